@@ -3,6 +3,7 @@ package io.orderingengine.internal;
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.KeyedCommand;
+import io.orderingengine.internal.command.Lookup;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.internal.execution.CommandContext;
 import io.orderingengine.internal.execution.Deadline;
@@ -10,13 +11,11 @@ import io.orderingengine.internal.execution.Execution;
 import io.orderingengine.internal.execution.Lifecycle;
 import io.orderingengine.internal.execution.Listeners;
 import io.orderingengine.internal.execution.WatchedCommand;
-import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
@@ -90,6 +89,11 @@ public final class CommandGateway {
                 : execution().run(command, deadline));
   }
 
+  <T> Outcome<T> run(Lookup<T> lookup) {
+    Deadline deadline = deadline();
+    return run(read(lookup::command, deadline), deadline);
+  }
+
   /** How calls of this thread run: in the transaction that it has open, or else in the engine's. */
   private Execution execution() {
     OrderingStore joined = context.store().joined();
@@ -107,7 +111,7 @@ public final class CommandGateway {
   /**
    * Runs a command without blocking the calling thread. If the command is refused, the stage fails.
    */
-  <T> CompletionStage<Outcome<T>> submit(Command<T> command, Deadline deadline) {
+  private <T> CompletionStage<Outcome<T>> submit(Command<T> command, Deadline deadline) {
     requireAsync();
     try {
       return lifecycle.until(
@@ -122,6 +126,18 @@ public final class CommandGateway {
 
   <T> CompletionStage<Outcome<T>> submit(RepeatableCommand<T> command, String key) {
     return submit(new KeyedCommand<>(command, key));
+  }
+
+  /** Looks the rows up on the executor; no thread blocks during the command. */
+  <T> CompletionStage<Outcome<T>> submit(Lookup<T> lookup) {
+    requireAsync();
+    return CompletableFuture.supplyAsync(
+            () -> {
+              Deadline deadline = deadline();
+              return submit(read(lookup::command, deadline), deadline);
+            },
+            executor)
+        .thenCompose(outcome -> outcome);
   }
 
   /**
@@ -207,23 +223,9 @@ public final class CommandGateway {
     List<R> rows(StoreQueries queries, Keyset keyset);
   }
 
-  /** Runs a call on the executor. */
-  <R extends @Nullable Object> CompletionStage<R> async(Supplier<R> call) {
-    requireAsync();
-    return CompletableFuture.supplyAsync(call, executor);
-  }
-
   /** Whether the application has a transaction open on the calling thread. */
   boolean isJoined() {
     return context.store().joined() != null;
-  }
-
-  /** Checks that the key is unused before a command is rejected without a decision. */
-  void requireUnused(UniqueKey<CommandKeyRow> key) {
-    OrderingStore joined = context.store().joined();
-    if (joined != null) {
-      joined.requireUnused(key);
-    }
   }
 
   private void requireAsync() {

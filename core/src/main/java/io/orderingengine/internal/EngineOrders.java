@@ -4,11 +4,12 @@ import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.AcceptUnpaid;
 import io.orderingengine.internal.command.CancelOrder;
 import io.orderingengine.internal.command.CancelOrder.Reach;
+import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.ConfirmPayment;
 import io.orderingengine.internal.command.ExpireOrders;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.KnownOrder;
-import io.orderingengine.internal.command.OutdatedOrder;
+import io.orderingengine.internal.command.OnKnownOrders;
 import io.orderingengine.internal.command.PlaceOrder;
 import io.orderingengine.internal.command.RefundItems;
 import io.orderingengine.internal.command.RefundMoney;
@@ -44,7 +45,6 @@ import org.jspecify.annotations.Nullable;
 
 public final class EngineOrders extends OrderAccess implements Orders {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.orders");
-  private static final String PAYMENT = "payment";
   private static final int MAX_EXPIRED = 1_000;
 
   private static final int EXPIRED_AT_ONCE = 100;
@@ -126,7 +126,7 @@ public final class EngineOrders extends OrderAccess implements Orders {
     Require.text("reference", reference, Require.TEXT);
     return run(
         orderId,
-        PAYMENT,
+        ConfirmPayment.KIND,
         (order, scope) -> new ConfirmPayment(order, reference, amount, repayments),
         null);
   }
@@ -141,7 +141,7 @@ public final class EngineOrders extends OrderAccess implements Orders {
     }
     return run(
         orderId,
-        PAYMENT,
+        ReportPayment.KIND,
         (order, scope) -> new ReportPayment(order, reference, amount.amount()),
         null);
   }
@@ -250,16 +250,19 @@ public final class EngineOrders extends OrderAccess implements Orders {
       for (int done = 0; done < over.size(); ) {
         List<KnownOrder> batch = first(over.subList(done, over.size()));
         done += batch.size();
-        try {
-          ExpireOrders.Result result = gateway.run(new ExpireOrders(batch)).orElseThrow();
-          expired += result.expired();
-          broken.addAll(result.broken());
-        } catch (OutdatedOrder changed) {
-          // Money has come for one of them. The next look finds those that are still over.
-        }
+        ExpireOrders.Result result = gateway.run(expiring(batch)).orElseThrow();
+        expired += result.expired();
+        broken.addAll(result.broken());
       }
     }
     return expired;
+  }
+
+  private static Command<ExpireOrders.Result> expiring(List<KnownOrder> orders) {
+    return new OnKnownOrders<>(
+        orders,
+        new ExpireOrders(orders),
+        queries -> expiring(orders.stream().map(order -> order.readAgain(queries)).toList()));
   }
 
   /** Orders that are over, but those that are broken. */
@@ -267,7 +270,7 @@ public final class EngineOrders extends OrderAccess implements Orders {
     return queries.expiredOrders(gateway.now(), most + broken.size()).stream()
         .filter(order -> !broken.contains(order.order().id()))
         .limit(most)
-        .map(order -> KnownOrder.closer(order, queries))
+        .map(order -> KnownOrder.of(order, queries))
         .toList();
   }
 

@@ -3,10 +3,11 @@ package io.orderingengine.internal;
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.KnownOrder;
-import io.orderingengine.internal.command.OutdatedOrder;
+import io.orderingengine.internal.command.Lookup;
+import io.orderingengine.internal.command.NotFound;
+import io.orderingengine.internal.command.OnKnownOrders;
 import io.orderingengine.internal.command.ReportMovement;
 import io.orderingengine.internal.command.ReportRepayment;
-import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.PaymentNotFound;
@@ -23,7 +24,6 @@ import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.List;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 public final class EngineRepayments implements Repayments {
   private final CommandGateway gateway;
@@ -58,26 +58,24 @@ public final class EngineRepayments implements Repayments {
     Require.text("reference", reference, Require.TEXT);
     Require.text("movement", movement, Require.TEXT);
     long moved = Require.positive("amount", Require.present("amount", amount).amount());
-    Deadline deadline = gateway.deadline();
-    for (; ; ) {
-      KnownOrder known = gateway.find(queries -> paid(reference, queries), deadline).orElse(null);
-      if (known == null) {
-        return Outcome.rejected(new PaymentNotFound(reference));
-      }
-      try {
-        return gateway.run(
-            new ReportMovement(known, reference, movement, moved, hasFailed), deadline);
-      } catch (OutdatedOrder changed) {
-        // Another command was faster. Read the order again.
-      }
-    }
+    return gateway.run(lookup(reference, movement, moved, hasFailed));
   }
 
-  /** The order of a payment, with all its payments. */
-  private static @Nullable KnownOrder paid(String reference, StoreQueries queries) {
-    OutsidePaymentRow payment = queries.find(Table.OUTSIDE_PAYMENTS.key(reference));
-    OrderRows order = payment == null ? null : queries.order(payment.orderId());
-    return order == null ? null : KnownOrder.whole(order, queries);
+  /** Finds the order of a payment, with all its payments. */
+  private static Lookup<Order> lookup(
+      String reference, String movement, long amount, boolean hasFailed) {
+    return queries -> {
+      OutsidePaymentRow payment = queries.find(Table.OUTSIDE_PAYMENTS.key(reference));
+      OrderRows order = payment == null ? null : queries.order(payment.orderId());
+      if (order == null) {
+        return new NotFound<>(ReportMovement.kind(hasFailed), new PaymentNotFound(reference), null);
+      }
+      KnownOrder known = KnownOrder.whole(order, queries);
+      return new OnKnownOrders<>(
+          List.of(known),
+          new ReportMovement(known, reference, movement, amount, hasFailed),
+          lookup(reference, movement, amount, hasFailed));
+    };
   }
 
   @Override

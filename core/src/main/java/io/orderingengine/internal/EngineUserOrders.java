@@ -1,11 +1,9 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
-import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.PayOrder;
 import io.orderingengine.internal.command.PlaceOrder;
-import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.UserOrders;
@@ -14,9 +12,7 @@ import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 final class EngineUserOrders extends OrderAccess implements UserOrders {
   private final UserId userId;
@@ -28,26 +24,12 @@ final class EngineUserOrders extends OrderAccess implements UserOrders {
 
   @Override
   public CompletionStage<Outcome<Order>> payAsync(OrderId orderId) {
-    return payLater(orderId, null);
+    return gateway.submit(lookup(orderId, PayOrder.KIND, PayOrder::new, null));
   }
 
   @Override
   public CompletionStage<Outcome<Order>> payAsync(OrderId orderId, String key) {
-    return payLater(orderId, Require.key(key));
-  }
-
-  /** Reads the order on the executor; no thread blocks during the payment. */
-  private CompletionStage<Outcome<Order>> payLater(OrderId orderId, @Nullable String key) {
-    Require.present("orderId", orderId);
-    return gateway.async(() -> submit(orderId, key)).thenCompose(outcome -> outcome);
-  }
-
-  private CompletionStage<Outcome<Order>> submit(OrderId orderId, @Nullable String key) {
-    Deadline deadline = gateway.deadline();
-    Command<Order> command = command(orderId, PayOrder.KIND, PayOrder::new, key, deadline);
-    return command == null
-        ? CompletableFuture.completedStage(notFound(orderId))
-        : gateway.submit(command, deadline);
+    return gateway.submit(lookup(orderId, PayOrder.KIND, PayOrder::new, Require.key(key)));
   }
 
   @Override

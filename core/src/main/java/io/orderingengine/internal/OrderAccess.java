@@ -2,14 +2,14 @@ package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.CancelOrder;
-import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.KeyedCommand;
 import io.orderingengine.internal.command.KnownOrder;
-import io.orderingengine.internal.command.OutdatedOrder;
+import io.orderingengine.internal.command.Lookup;
+import io.orderingengine.internal.command.NotFound;
+import io.orderingengine.internal.command.OnKnownOrders;
 import io.orderingengine.internal.command.PayOrder;
 import io.orderingengine.internal.command.RepeatableCommand;
-import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
@@ -20,6 +20,7 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -83,48 +84,36 @@ abstract class OrderAccess {
       String kind,
       BiFunction<KnownOrder, Long, RepeatableCommand<T>> made,
       @Nullable String key) {
-    Deadline deadline = gateway.deadline();
-    for (; ; ) {
-      Command<T> command = command(orderId, kind, made, key, deadline);
-      try {
-        return command == null ? notFound(orderId) : gateway.run(command, deadline);
-      } catch (OutdatedOrder changed) {
-        // Another command was faster. Read the order again.
-      }
-    }
+    return gateway.run(lookup(orderId, kind, made, key));
   }
 
-  static <T> Outcome<T> notFound(OrderId orderId) {
-    return Outcome.rejected(new OrderNotFound(orderId));
-  }
-
-  /** The command for an order, or null if the caller cannot see the order. */
-  final <T> @Nullable Command<T> command(
+  /** Finds an order that the caller can see, and makes a command for it. */
+  final <T> Lookup<T> lookup(
       OrderId orderId,
       String kind,
       BiFunction<KnownOrder, Long, RepeatableCommand<T>> made,
-      @Nullable String key,
-      Deadline deadline) {
+      @Nullable String key) {
     Require.present("orderId", orderId);
-    KnownOrder known = gateway.find(queries -> known(orderId, queries), deadline).orElse(null);
-    if (known == null) {
-      if (key != null) {
-        gateway.requireUnused(Table.COMMAND_KEYS.key(scope(), kind, key));
+    return queries -> {
+      OrderRows rows = visible(orderId, queries);
+      if (rows == null) {
+        return new NotFound<>(
+            kind,
+            new OrderNotFound(orderId),
+            key == null ? null : Table.COMMAND_KEYS.key(scope(), kind, key));
       }
-      return null;
-    }
-    RepeatableCommand<T> command = made.apply(known, scope());
-    return key == null ? command : new KeyedCommand<>(command, key);
+      KnownOrder known = KnownOrder.of(rows, queries);
+      RepeatableCommand<T> command = made.apply(known, scope());
+      return new OnKnownOrders<>(
+          List.of(known),
+          key == null ? command : new KeyedCommand<>(command, key),
+          lookup(orderId, kind, made, key));
+    };
   }
 
   /** Whose idempotency keys these calls use: those of the user, or of the shop. */
   private long scope() {
     return caller == null ? 0 : caller.value();
-  }
-
-  private @Nullable KnownOrder known(OrderId orderId, StoreQueries queries) {
-    OrderRows rows = visible(orderId, queries);
-    return rows == null ? null : KnownOrder.closer(rows, queries);
   }
 
   /** The rows of an order, or null if the caller cannot see it. */

@@ -267,6 +267,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class OvertakenMoney extends OvertakenMoneyContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class Racing extends RacesContract {
     @Override
     protected StoreFixture newFixture() {

@@ -244,6 +244,18 @@ public abstract class MoneyFromOutsideContract extends StoreContract {
     assertThat(owed().get(0).key()).isNotEqualTo(key);
   }
 
+  /** The oldest may be on its way: under a new key, it would be sent twice. */
+  @Test
+  void aReturnByHandWithdrawsTheNewestRepayment() {
+    pay("c", PRICE);
+    refund(600);
+    Repayment underWay = owed().get(0);
+    cancel();
+    returned("r1", 100);
+    assertThat(due()).containsExactly("c 600", "c 300");
+    assertThat(owed().get(0)).isEqualTo(underWay);
+  }
+
   @Test
   void allThatIsDueIsReturnedByHandAtOnce() {
     pay("c", PRICE);

@@ -3,16 +3,23 @@ package io.orderingengine.contract;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.StoreGuardException;
+import io.orderingengine.spi.StoreQueries;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A working store that runs another command once, between a command's decision and its commit. It
- * counts the commits that fail.
+ * A working store that runs another command once: between a command's decision and its commit, or
+ * between two of its queries. It counts the commits that fail.
  */
 final class OvertakingStore extends PlantedStore {
-  private final AtomicReference<Runnable> other = new AtomicReference<>();
+  /** The other commands, by the name of the method that they overtake. */
+  private final Map<String, Runnable> others = new ConcurrentHashMap<>();
+
   private final AtomicInteger refusals = new AtomicInteger();
 
   OvertakingStore(OrderingStore store) {
@@ -21,19 +28,43 @@ final class OvertakingStore extends PlantedStore {
 
   /** Does this before the next commit. */
   void beforeTheNextCommit(Runnable command) {
-    other.set(command);
+    others.put("commit", command);
+  }
+
+  /** Does this before the next call of a method of {@link StoreQueries}. */
+  void beforeTheNextQuery(String method, Runnable command) {
+    others.put(method, command);
   }
 
   int refusals() {
     return refusals.get();
   }
 
-  @Override
-  public void commit(Changes changes) {
-    Runnable command = other.getAndSet(null);
+  private void overtake(String method) {
+    Runnable command = others.remove(method);
     if (command != null) {
       CompletableFuture.runAsync(command).join();
     }
+  }
+
+  @Override
+  public StoreQueries queries() {
+    InvocationHandler overtaken =
+        (proxy, method, arguments) -> {
+          overtake(method.getName());
+          try {
+            return method.invoke(store().queries(), arguments);
+          } catch (InvocationTargetException failure) {
+            throw failure.getCause();
+          }
+        };
+    Class<?>[] types = {StoreQueries.class};
+    return (StoreQueries) Proxy.newProxyInstance(getClass().getClassLoader(), types, overtaken);
+  }
+
+  @Override
+  public void commit(Changes changes) {
+    overtake("commit");
     try {
       store().commit(changes);
     } catch (StoreGuardException refused) {

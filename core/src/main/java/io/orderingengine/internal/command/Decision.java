@@ -97,18 +97,18 @@ public sealed interface Decision<T> {
   /**
    * Not decided yet: the rows have shown that others are needed too.
    *
-   * @param command the same command, which names them; it runs next
+   * @param lookup makes the command that names them, which runs next
    */
-  record More<T>(Command<T> command) implements Decision<T> {
+  record More<T>(Lookup<T> lookup) implements Decision<T> {
     @Override
     public Outcome<T> outcome(
         Function<Function<StoreQueries, T>, T> read, Supplier<Instant> clock) {
-      throw new IllegalStateException("the command must run first: " + command);
+      throw new IllegalStateException("the command is not decided yet");
     }
   }
 
   static <T> Decision<T> more(RepeatableCommand<T> command) {
-    return new More<>(command);
+    return new More<>(queries -> command);
   }
 
   static <T> Decision<T> accept(T value, long resultId, Changes changes) {

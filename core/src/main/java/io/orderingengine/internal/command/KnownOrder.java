@@ -1,11 +1,14 @@
 package io.orderingengine.internal.command;
 
+import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 
 /**
  * An order as it was read for a command, so that the command can name its rows.
@@ -15,25 +18,36 @@ import org.jspecify.annotations.Nullable;
  */
 public record KnownOrder(
     OrderRows rows, List<OutsidePaymentRow> payments, List<RepaymentRow> repayments) {
-  /** An order whose payments say nothing more than itself. */
-  public static KnownOrder plain(OrderRows rows) {
-    return new KnownOrder(rows, List.of(), List.of());
-  }
-
-  /** Reads an order, or returns null if there is none. */
-  public static @Nullable KnownOrder read(long id, StoreQueries queries) {
-    OrderRows rows = queries.order(id);
-    return rows == null ? null : closer(rows, queries);
-  }
-
-  /** Looks closer at an order if that tells more. */
-  public static KnownOrder closer(OrderRows rows, StoreQueries queries) {
-    return rows.order().outsideAmount() == null ? plain(rows) : whole(rows, queries);
+  /** Reads the payments of an order only if they say more than the order itself. */
+  public static KnownOrder of(OrderRows rows, StoreQueries queries) {
+    return rows.order().outsideAmount() == null
+        ? new KnownOrder(rows, List.of(), List.of())
+        : whole(rows, queries);
   }
 
   /** Reads all payments of an order too. */
   public static KnownOrder whole(OrderRows rows, StoreQueries queries) {
     long id = rows.order().id();
     return new KnownOrder(rows, queries.outsidePayments(id), queries.repayments(id));
+  }
+
+  /** The order as it is now. */
+  public KnownOrder readAgain(StoreQueries queries) {
+    return of(Objects.requireNonNull(queries.order(rows.order().id())), queries);
+  }
+
+  /**
+   * Whether the payments and repayments are still as they were read. Whatever changes them gives
+   * the order a new version, except money that is owed back at once: only its payment shows that.
+   */
+  boolean isCurrent(Rows present) {
+    OrderRow order = Command.here(Table.ORDERS, rows.order().id(), present);
+    if (payments.isEmpty() && order.outsideAmount() == null) {
+      return true;
+    }
+    return order.version() == rows.order().version()
+        && payments.stream()
+            .allMatch(
+                each -> each.equals(present.find(Table.OUTSIDE_PAYMENTS.key(each.reference()))));
   }
 }

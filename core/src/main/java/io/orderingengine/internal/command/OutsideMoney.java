@@ -36,9 +36,6 @@ public final class OutsideMoney {
    */
   static OutsideMoney of(KnownOrder known, OrderRows present) {
     boolean isPlain = present.order().outsideAmount() == null && known.payments().isEmpty();
-    if (!isPlain && present.order().version() != known.rows().order().version()) {
-      throw new OutdatedOrder();
-    }
     var money = new OutsideMoney();
     String reference = present.payment().reference();
     if (isPlain && reference != null) {

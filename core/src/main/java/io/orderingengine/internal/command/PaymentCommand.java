@@ -38,14 +38,14 @@ abstract class PaymentCommand implements OrderCommand {
 
   @Override
   public final RowKeys keys() {
-    return OrderCommand.name(known(), RowKeys.builder())
-        .row(Table.OUTSIDE_PAYMENTS.key(reference))
-        .build();
+    RowKeys.Builder keys = OrderCommand.name(known(), RowKeys.builder());
+    OrderCommand.nameItems(known(), keys);
+    return keys.row(Table.OUTSIDE_PAYMENTS.key(reference)).build();
   }
 
   @Override
   public final Decision<Order> decide(Rows rows, Instant now, Ids ids) {
-    OrderRows present = OrderCommand.present(known(), rows);
+    OrderRows present = OrderCommand.presentWithItems(known(), rows);
     OutsidePaymentRow payment = rows.find(Table.OUTSIDE_PAYMENTS.key(reference));
     return payment == null || payment.orderId() == present.order().id()
         ? decide(present, payment, now, ids)
@@ -70,9 +70,6 @@ abstract class PaymentCommand implements OrderCommand {
       long more, OrderRows present, @Nullable OutsidePaymentRow payment, Instant now, Ids ids) {
     OrderRow row = present.order();
     boolean isUnpaid = row.status() == OrderStatus.PLACED;
-    if (!isUnpaid && row.version() != known().order().version()) {
-      throw new OutdatedOrder(); // its refunds may have changed too
-    }
     OutsideMoney money = OutsideMoney.of(order, present);
     money.add(reference, more);
     boolean pays = isUnpaid && money.sum() >= OutsideMoney.most(present);

@@ -33,8 +33,16 @@ import org.jspecify.annotations.Nullable;
 public record ReportMovement(
     KnownOrder order, String reference, String movement, long amount, boolean hasFailed)
     implements OrderCommand {
+  private static final Comparator<RepaymentRow> OLDEST_FIRST =
+      Comparator.comparing(RepaymentRow::createdAt).thenComparing(RepaymentRow::id);
+
   @Override
   public String kind() {
+    return kind(hasFailed);
+  }
+
+  /** The kind. */
+  public static String kind(boolean hasFailed) {
     return hasFailed ? "repayment failed" : "returned";
   }
 
@@ -53,9 +61,6 @@ public record ReportMovement(
   @Override
   public Decision<Order> decide(Rows rows, Instant now, Ids ids) {
     OrderRows present = OrderCommand.present(known(), rows);
-    if (present.order().version() != known().order().version()) {
-      throw new OutdatedOrder();
-    }
     List<RepaymentRow> repayments = new ArrayList<>();
     for (RepaymentRow each : order.repayments()) {
       repayments.add(Objects.requireNonNull(rows.find(Table.REPAYMENTS, each.id())));
@@ -65,7 +70,8 @@ public record ReportMovement(
       return Decision.read(this, present.order().id(), Changes.none());
     }
     RepaymentRow own = known != null ? known : unnamed(repayments);
-    Changes.Builder changes = Changes.builder();
+    Changes.Builder changes =
+        Changes.builder().update(Table.OUTSIDE_PAYMENTS, payment(), payment());
     RepaymentRow after = own == null ? added(now, ids) : own.reported(movement, now);
     after = hasFailed ? after.failed(now) : after;
     if (own == null) {
@@ -77,6 +83,13 @@ public record ReportMovement(
     repayments.add(after);
     withdraw(repayments, now, changes);
     return settle(present, repayments, reason(own, present.order()), changes, now, ids);
+  }
+
+  private OutsidePaymentRow payment() {
+    return order.payments().stream()
+        .filter(each -> each.reference().equals(reference))
+        .findAny()
+        .orElseThrow();
   }
 
   /** What the provider has reported under this name. */
@@ -97,8 +110,7 @@ public record ReportMovement(
         .filter(each -> each.reference().equals(reference) && each.amount() == amount)
         .min(
             Comparator.comparing((RepaymentRow each) -> each.doneAt() == null)
-                .thenComparing(RepaymentRow::createdAt)
-                .thenComparing(RepaymentRow::id))
+                .thenComparing(OLDEST_FIRST))
         .orElse(null);
   }
 
@@ -109,20 +121,19 @@ public record ReportMovement(
     return RepaymentRow.due(ids.next(), id, reason, reference, amount, now).reported(movement, now);
   }
 
-  /** Withdraws what can no longer be sent, because the payment does not have it any more. */
+  /**
+   * Withdraws what can no longer be sent, because the payment does not have it any more. The newest
+   * goes first: the oldest may be on its way.
+   */
   private void withdraw(List<RepaymentRow> repayments, Instant now, Changes.Builder changes) {
-    long left =
-        order.payments().stream()
-            .filter(payment -> payment.reference().equals(reference))
-            .mapToLong(OutsidePaymentRow::received)
-            .sum();
+    long left = payment().received();
     for (RepaymentRow each : repayments) {
       left -= each.isCounted() && each.reference().equals(reference) ? each.amount() : 0;
     }
     List<RepaymentRow> due =
         repayments.stream()
             .filter(each -> each.doneAt() == null && each.reference().equals(reference))
-            .sorted(Comparator.comparingLong(RepaymentRow::amount).reversed())
+            .sorted(OLDEST_FIRST.reversed())
             .toList();
     for (RepaymentRow each : due) {
       if (left < 0) {

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives an order all money that has come for it, whatever its amount and whenever it comes. */
 public final class ReportPayment extends PaymentCommand {
+  /** The kind. */
+  public static final String KIND = "report payment";
+
   private final long amount;
 
   /**
@@ -22,7 +25,7 @@ public final class ReportPayment extends PaymentCommand {
 
   @Override
   public String kind() {
-    return "report payment";
+    return KIND;
   }
 
   @Override

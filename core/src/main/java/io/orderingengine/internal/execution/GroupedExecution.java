@@ -43,14 +43,19 @@ public final class GroupedExecution implements Execution {
 
   @Override
   public <T> Outcome<T> run(Command<T> command, Deadline deadline) {
+    Decision<T> decision = decide(command, deadline);
+    while (decision instanceof Decision.More<T> more) {
+      decision = decide(read(more.lookup()::command, deadline), deadline);
+    }
+    return outcome(decision);
+  }
+
+  private <T> Decision<T> decide(Command<T> command, Deadline deadline) {
     Thread caller = Thread.currentThread();
     var queued = new QueuedCommand<>(command, deadline, told -> LockSupport.unpark(caller));
     queue.enter(queued);
     await(queued);
-    Decision<T> decision = queued.decision();
-    return decision instanceof Decision.More<T> more
-        ? run(more.command(), deadline)
-        : outcome(decision);
+    return queued.decision();
   }
 
   /** Waits even if interrupted, and restores the interrupt flag. */
@@ -83,7 +88,7 @@ public final class GroupedExecution implements Execution {
 
   private <T> CompletionStage<Outcome<T>> answer(Decision<T> decision, Deadline deadline) {
     return decision instanceof Decision.More<T> more
-        ? submit(more.command(), deadline)
+        ? submit(read(more.lookup()::command, deadline), deadline)
         : CompletableFuture.completedStage(outcome(decision));
   }
 

@@ -1,0 +1,28 @@
+package io.orderingengine.internal.command;
+
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.CommandKeyRow;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.UniqueKey;
+import io.orderingengine.value.Rejection;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rejects a call whose {@link Lookup} has found nothing.
+ *
+ * @param key the idempotency key of the call, or null
+ */
+public record NotFound<T>(String kind, Rejection reason, @Nullable UniqueKey<CommandKeyRow> key)
+    implements Command<T> {
+  @Override
+  public RowKeys keys() {
+    return RowKeys.builder().build();
+  }
+
+  @Override
+  public Decision<T> decide(Rows rows, Instant now, Ids ids) {
+    return new Decision.Reject<>(reason, key, Changes.none());
+  }
+}

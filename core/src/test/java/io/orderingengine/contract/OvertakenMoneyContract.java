@@ -1,0 +1,129 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.OrderingEngineBuilder;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.monitoring.EndedCommand;
+import io.orderingengine.monitoring.EngineListener;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Money comes or goes while a command looks up the payments of its order, or after it has. The
+ * command ends as if it had come second. The order has two units and costs 1,000.
+ */
+public abstract class OvertakenMoneyContract extends StoreContract {
+  private final List<EndedCommand> ended = new CopyOnWriteArrayList<>();
+  private OvertakingStore overtaking;
+  private OrderingEngine fast;
+  private OrderingEngine slow;
+  private UserId ada;
+  private ProductOptionId shoes;
+  private OrderId order;
+
+  @BeforeEach
+  void placeOrder() {
+    EngineListener listener =
+        new EngineListener() {
+          @Override
+          public void commandEnded(EndedCommand command) {
+            ended.add(command);
+          }
+        };
+    overtaking = new OvertakingStore(store);
+    fast = builder(store).build();
+    slow = builder(overtaking).listener(listener).build();
+    ada = user(5_000);
+    shoes = option(500, 10);
+    order = fast.orders().place(cart(ada, shoes, 2)).orElseThrow().id();
+  }
+
+  @AfterEach
+  void closeEngines() {
+    slow.close();
+    fast.close();
+  }
+
+  private OrderingEngineBuilder builder(OrderingStore rows) {
+    return OrderingEngine.builder().store(rows).clock(clock).events(true).repayments(true);
+  }
+
+  private void pay(String reference, long amount) {
+    fast.orders().reportPayment(order, reference, Money.of(amount)).orElseThrow();
+  }
+
+  private List<String> due() {
+    return fast.repayments().due(PageRequest.oldestFirst(100)).items().stream()
+        .map(due -> due.reference() + " " + due.amount())
+        .toList();
+  }
+
+  @Test
+  void anAsyncPaymentFindsThatAPartHasCome() {
+    overtaking.beforeTheNextCommit(() -> pay("a", 600));
+    Order paid =
+        slow.orders().forUser(ada).payAsync(order, "k").toCompletableFuture().join().orElseThrow();
+    assertThat(paid.status()).isEqualTo(OrderStatus.PAID);
+    assertThat(due()).containsExactly("a 600");
+    assertThat(slow.orders().forUser(ada).pay(order, "k").orElseThrow()).isEqualTo(paid);
+    assertThat(balance(ada)).isEqualTo(4_000);
+  }
+
+  @Test
+  void aListenerHearsOfOneCommandThatHasNotFailed() {
+    overtaking.beforeTheNextCommit(() -> pay("a", 600));
+    slow.orders().cancel(order).orElseThrow();
+    assertThat(ended).extracting(EndedCommand::result).containsExactly("ACCEPTED");
+    assertThat(due()).containsExactly("a 600");
+  }
+
+  @Test
+  void anExpiryFindsThatAPartHasCome() {
+    clock.advance(UNPAID_FOR);
+    overtaking.beforeTheNextCommit(() -> pay("a", 600));
+    assertThat(slow.orders().expireUnpaid(9)).as("expired orders").isOne();
+    assertThat(due()).containsExactly("a 600");
+  }
+
+  /** The lookup has the payment from before, and the repayment from afterwards. */
+  @Test
+  void tooMuchComesInTheMiddleOfALookup() {
+    pay("a", 600);
+    pay("b", 400);
+    overtaking.beforeTheNextQuery("repayments", () -> pay("a", 800));
+    slow.orders().cancel(order).orElseThrow();
+    assertThat(due()).containsExactlyInAnyOrder("a 200", "a 600", "b 400");
+  }
+
+  @Test
+  void tooMuchComesWhileItsReturnIsReported() {
+    pay("c", 1_000);
+    overtaking.beforeTheNextCommit(() -> pay("c", 1_200));
+    Order after = slow.repayments().returned("c", "r1", Money.of(200)).orElseThrow();
+    assertThat(due()).as("due, though it has gone back").isEmpty();
+    assertThat(after.toPay()).isEqualTo(Money.ZERO);
+  }
+
+  @Test
+  void aSecondPaymentFindsAUnitReturned() {
+    pay("c", 1_000);
+    List<ReturnedItem> one = List.of(ReturnedItem.toStock(shoes, 1));
+    overtaking.beforeTheNextCommit(() -> fast.orders().refundItems(order, one).orElseThrow());
+    Order after = slow.orders().reportPayment(order, "d", Money.of(1_000)).orElseThrow();
+    assertThat(after.refundedAmount()).isEqualTo(Money.of(500));
+    assertThat(due()).containsExactlyInAnyOrder("c 500", "d 1000");
+  }
+}
