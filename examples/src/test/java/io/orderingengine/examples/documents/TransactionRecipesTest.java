@@ -11,6 +11,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.testing.ShopFixtures;
+import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -95,8 +96,9 @@ final class TransactionRecipesTest {
   // tag::transfer[]
   /** Moves money from one customer to another, or nothing. */
   void transfer(UserId from, UserId to, Money amount, String key) {
-    Supplier<Outcome<Balance>> taken = () -> engine.balances().withdraw(from, amount, key);
-    Supplier<Outcome<Balance>> given = () -> engine.balances().topUp(to, amount, key);
+    String once = from + " to " + to + ": " + key; // new for both customers, or for neither
+    Supplier<Outcome<Balance>> taken = () -> engine.balances().withdraw(from, amount, once);
+    Supplier<Outcome<Balance>> given = () -> engine.balances().topUp(to, amount, once);
     boolean isTakenFirst = from.value() < to.value(); // the lower id, whoever gives
     jdbi.useTransaction(
         handle -> {
@@ -120,6 +122,15 @@ final class TransactionRecipesTest {
     assertThatThrownBy(() -> transfer(bob.id(), ada.id(), Money.of(16_001), "all"))
         .isInstanceOf(RejectedException.class);
     assertThat(shop.balance(ada)).isEqualTo(4_000);
+  }
+
+  @Test
+  void aKeyThatIsUsedForAnotherCustomerMakesNoMoney() {
+    User eve = engine.users().register(NewUser.named("Eve")).orElseThrow();
+    transfer(ada.id(), bob.id(), Money.of(300), "t");
+    transfer(ada.id(), bob.id(), Money.of(300), "t");
+    transfer(ada.id(), eve.id(), Money.of(300), "t");
+    assertThat(List.of(ada, bob, eve)).map(shop::balance).containsExactly(9_400L, 10_300L, 300L);
   }
 
   // tag::redeem[]
