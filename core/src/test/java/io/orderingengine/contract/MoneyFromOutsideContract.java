@@ -225,6 +225,19 @@ public abstract class MoneyFromOutsideContract extends StoreContract {
   }
 
   @Test
+  void aRejectedPaymentIsDisputedAfterItHasGoneBack() {
+    assertThat(shop.orders().confirmPayment(order, "c", Money.of(600)).isAccepted()).isFalse();
+    pay("right", PRICE);
+    returned("r1", 600);
+    assertThat(returned("d1", 600).toPay()).isEqualTo(Money.of(600));
+    assertThat(shop.audit().drifts()).isEmpty();
+    cancel();
+    assertThat(due()).containsExactly("right 400");
+    failed("d1", 600);
+    assertThat(due()).containsExactly("right 400", "right 600");
+  }
+
+  @Test
   void moneyIsReturnedByHandAndThenRefunded() {
     pay("c", PRICE);
     returned("r1", 100);

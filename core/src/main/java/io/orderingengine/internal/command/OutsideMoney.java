@@ -52,7 +52,15 @@ public final class OutsideMoney {
         money.refused.computeIfPresent(repayment.reference(), less);
       }
     }
+    money.refused.forEach(money::addLoss);
     return money;
+  }
+
+  /** A refused payment can lose more than it has brought, if it is disputed after its refund. */
+  private void addLoss(String reference, long amount) {
+    if (amount < 0) {
+      add(reference, amount);
+    }
   }
 
   /** What an order has. */
