@@ -1,6 +1,7 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
+import io.orderingengine.internal.command.ClaimRepayment;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.KnownOrder;
 import io.orderingengine.internal.command.Lookup;
@@ -22,6 +23,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
@@ -36,6 +38,14 @@ public final class EngineRepayments implements Repayments {
   public Page<Repayment> due(PageRequest request) {
     return gateway.page(
         request, StoreQueries::dueRepayments, CommandGateway::position, FromRows::repayment);
+  }
+
+  @Override
+  public boolean claim(long repaymentId, Duration time) {
+    Require.positive("repaymentId", repaymentId);
+    return gateway
+        .run(new ClaimRepayment(repaymentId, Require.positive("time", time)))
+        .orElseThrow();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,16 @@ import java.util.Optional;
 public interface Repayments {
   /** One page of the money to return, ordered by the time since when it is owed. */
   Page<Repayment> due(PageRequest request);
+
+  /**
+   * Reserves a repayment for the caller, so that only one process at a time sends it. That is
+   * needed only if the provider knows no idempotency keys. Call it outside of your transactions: a
+   * rollback would undo the claim.
+   *
+   * @param time for how long nobody can claim it again: longer than a refund can take
+   * @return false if it is not due, or somebody has claimed it
+   */
+  boolean claim(long repaymentId, Duration time);
 
   /**
    * Records that the money was returned. Repeating it changes nothing.

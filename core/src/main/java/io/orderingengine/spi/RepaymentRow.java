@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param movement what the provider calls it, if it has reported it; otherwise null
  * @param failedAt since when it does not count, because the money came back, or went another way;
  *     or null. Then it is not due either, so that {@code doneAt} is set too
+ * @param claimedUntil until when one sender has it reserved, or null
  */
 public record RepaymentRow(
     long id,
@@ -33,7 +34,8 @@ public record RepaymentRow(
     @Column(TIME) Instant modifiedAt,
     @Nullable String idempotencyKey,
     @Column(STATE) @Nullable String movement,
-    @Column(STATE) @Nullable Instant failedAt)
+    @Column(STATE) @Nullable Instant failedAt,
+    @Column(STATE) @Nullable Instant claimedUntil)
     implements Row {
   /** Money that was owed before version 5 of the tables. */
   public RepaymentRow(
@@ -56,6 +58,7 @@ public record RepaymentRow(
         doneAt,
         createdAt,
         modifiedAt,
+        null,
         null,
         null,
         null);
@@ -87,26 +90,36 @@ public record RepaymentRow(
         modifiedAt,
         key,
         movement,
-        failedAt);
+        failedAt,
+        claimedUntil);
+  }
+
+  /** The row, reserved for one sender. */
+  public RepaymentRow claimed(Instant until, Instant at) {
+    return with(doneAt, movement, failedAt, until, at);
   }
 
   /** The row, returned now. */
   public RepaymentRow done(Instant at) {
-    return with(at, movement, null, at);
+    return with(at, movement, null, claimedUntil, at);
   }
 
   /** The row, returned as the provider has reported it. */
   public RepaymentRow reported(String movement, Instant at) {
-    return with(doneAt == null ? at : doneAt, movement, failedAt, at);
+    return with(doneAt == null ? at : doneAt, movement, failedAt, claimedUntil, at);
   }
 
   /** The row, which does not count from now on. */
   public RepaymentRow failed(Instant at) {
-    return with(doneAt == null ? at : doneAt, movement, at, at);
+    return with(doneAt == null ? at : doneAt, movement, at, claimedUntil, at);
   }
 
   private RepaymentRow with(
-      Instant done, @Nullable String movement, @Nullable Instant failed, Instant at) {
+      @Nullable Instant done,
+      @Nullable String movement,
+      @Nullable Instant failed,
+      @Nullable Instant claimed,
+      Instant at) {
     return new RepaymentRow(
         id,
         orderId,
@@ -119,6 +132,7 @@ public record RepaymentRow(
         Table.later(modifiedAt, at),
         idempotencyKey,
         movement,
-        failed);
+        failed,
+        claimed);
   }
 }

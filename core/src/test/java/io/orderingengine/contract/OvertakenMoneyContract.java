@@ -15,6 +15,7 @@ import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -125,5 +126,19 @@ public abstract class OvertakenMoneyContract extends StoreContract {
     Order after = slow.orders().reportPayment(order, "d", Money.of(1_000)).orElseThrow();
     assertThat(after.refundedAmount()).isEqualTo(Money.of(500));
     assertThat(due()).containsExactlyInAnyOrder("c 500", "d 1000");
+  }
+
+  @Test
+  void oneOfTwoSendersClaimsARepaymentUntilItsTimeIsOver() {
+    pay("c", 1_200);
+    long id = fast.repayments().next("c").orElseThrow().id();
+    Duration minute = Duration.ofMinutes(1);
+    overtaking.beforeTheNextCommit(() -> assertThat(fast.repayments().claim(id, minute)).isTrue());
+    assertThat(slow.repayments().claim(id, minute)).as("at the same moment").isFalse();
+    clock.advance(minute);
+    assertThat(slow.repayments().claim(id, minute)).as("after its time").isTrue();
+    slow.repayments().done(id).orElseThrow();
+    clock.advance(minute);
+    assertThat(fast.repayments().claim(id, minute)).as("after it is done").isFalse();
   }
 }

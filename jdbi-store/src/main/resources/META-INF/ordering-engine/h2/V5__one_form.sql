@@ -72,6 +72,7 @@ ALTER TABLE ${prefix}order ADD COLUMN IF NOT EXISTS kept_amount BIGINT;
 ALTER TABLE ${prefix}repayment ADD COLUMN IF NOT EXISTS idempotency_key VARCHAR(36);
 ALTER TABLE ${prefix}repayment ADD COLUMN IF NOT EXISTS movement VARCHAR(255);
 ALTER TABLE ${prefix}repayment ADD COLUMN IF NOT EXISTS failed_at TIMESTAMP(6) WITH TIME ZONE;
+ALTER TABLE ${prefix}repayment ADD COLUMN IF NOT EXISTS claimed_until TIMESTAMP(6) WITH TIME ZONE;
 
 -- What was paid outside the engine. A reference that a copied shop has used for several orders belongs to the first.
 INSERT INTO ${prefix}outside_payment (id, order_id, reference, received, is_refused, created_at, modified_at)

@@ -76,7 +76,8 @@ ALTER TABLE ${prefix}order
 ALTER TABLE ${prefix}repayment
   ADD COLUMN IF NOT EXISTS idempotency_key VARCHAR(36),
   ADD COLUMN IF NOT EXISTS movement VARCHAR(255),
-  ADD COLUMN IF NOT EXISTS failed_at DATETIME(6);
+  ADD COLUMN IF NOT EXISTS failed_at DATETIME(6),
+  ADD COLUMN IF NOT EXISTS claimed_until DATETIME(6);
 
 -- What was paid outside the engine. A reference that a copied shop has used for several orders belongs to the first.
 INSERT INTO ${prefix}outside_payment (id, order_id, reference, received, is_refused, created_at, modified_at)

@@ -114,7 +114,7 @@ SET @change = IF(
   EXISTS (SELECT 1 FROM INFORMATION_SCHEMA.COLUMNS
     WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = '${prefix}repayment' AND COLUMN_NAME = 'movement'),
   'DO 0',
-  'ALTER TABLE ${prefix}repayment ADD COLUMN idempotency_key VARCHAR(36), ADD COLUMN movement VARCHAR(255), ADD COLUMN failed_at DATETIME(6)');
+  'ALTER TABLE ${prefix}repayment ADD COLUMN idempotency_key VARCHAR(36), ADD COLUMN movement VARCHAR(255), ADD COLUMN failed_at DATETIME(6), ADD COLUMN claimed_until DATETIME(6)');
 PREPARE change_table FROM @change;
 EXECUTE change_table;
 DEALLOCATE PREPARE change_table;

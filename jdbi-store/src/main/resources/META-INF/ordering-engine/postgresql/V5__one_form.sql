@@ -62,7 +62,8 @@ ALTER TABLE ${prefix}order
 ALTER TABLE ${prefix}repayment
   ADD COLUMN idempotency_key VARCHAR(36),
   ADD COLUMN movement VARCHAR(255),
-  ADD COLUMN failed_at TIMESTAMP(6) WITH TIME ZONE;
+  ADD COLUMN failed_at TIMESTAMP(6) WITH TIME ZONE,
+  ADD COLUMN claimed_until TIMESTAMP(6) WITH TIME ZONE;
 -- What was paid outside the engine. A reference that a copied shop has used for several orders belongs to the first.
 INSERT INTO ${prefix}outside_payment (id, order_id, reference, received, is_refused, created_at, modified_at)
 SELECT p.id, p.order_id,

@@ -28,6 +28,9 @@ final class RepaymentJob implements Runnable {
   private static final Duration FIRST_PAUSE = Duration.ofMinutes(1);
   private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
 
+  /** Also after a failure: the provider may still be working on a request that has timed out. */
+  private static final Duration CLAIM = Duration.ofMinutes(10);
+
   private final Repayments repayments;
   private final RepaymentHandler handler;
   private final Clock clock;
@@ -71,7 +74,7 @@ final class RepaymentJob implements Runnable {
     return attempts == null ? null : attempts.reason();
   }
 
-  /** Tries it in the next run, whatever its pause is. */
+  /** Tries it as soon as it is its turn and nobody has claimed it, whatever its pause is. */
   void retry(long repayment) {
     wanted.add(repayment);
   }
@@ -89,35 +92,35 @@ final class RepaymentJob implements Runnable {
   }
 
   private void returnAll() {
+    Set<Long> asked = Set.copyOf(wanted);
     Set<Long> due = new HashSet<>();
     Page.stream(PageRequest.oldestFirst(100), repayments::due)
         .takeWhile(each -> !isStopped.getAsBoolean())
         .forEach(
             each -> {
               returnMoney(each);
-              if (failed.containsKey(each.id())) {
+              if (failed.containsKey(each.id()) || wanted.contains(each.id())) {
                 due.add(each.id());
               }
             });
     if (!isStopped.getAsBoolean()) {
       failed.keySet().retainAll(due);
+      wanted.removeIf(id -> asked.contains(id) && !due.contains(id));
     }
   }
 
   private void returnMoney(Repayment due) {
     Attempts before = failed.getOrDefault(due.id(), new Attempts(0, due.createdAt(), ""));
-    boolean isWanted = wanted.remove(due.id());
+    boolean isWanted = wanted.contains(due.id());
     if (!isWanted && !before.areOver(clock.instant())) {
       return;
     }
     try {
-      // It may have been returned since the page was read.
-      if (repayments.next(due.reference()).equals(Optional.of(due))
-          && (isWanted || refused(due).areOver(clock.instant()))) {
-        handler.handle(due);
-        repayments.done(due.id()).orElseThrow();
+      if (isNext(due) && (isWanted || refused(due).areOver(clock.instant())) && claim(due)) {
+        wanted.remove(due.id());
+        send(due);
+        failed.remove(due.id());
       }
-      failed.remove(due.id());
     } catch (Exception failure) {
       String reason = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
       failed.put(due.id(), new Attempts(before.count() + 1, clock.instant(), reason));
@@ -126,6 +129,23 @@ final class RepaymentJob implements Runnable {
           "repayment %d of order %s, %s through %s, is still due: %s"
               .formatted(due.id(), due.orderId(), due.amount(), due.reference(), failure),
           before.count() == 0 ? failure : null);
+    }
+  }
+
+  /** Reads it again, because it may have been returned in the meantime. */
+  private boolean isNext(Repayment due) {
+    return repayments.next(due.reference()).equals(Optional.of(due));
+  }
+
+  private boolean claim(Repayment due) {
+    return handler.isIdempotent() || repayments.claim(due.id(), CLAIM);
+  }
+
+  private void send(Repayment due) throws Exception {
+    handler.reconcile(due.reference(), repayments);
+    if (isNext(due)) {
+      handler.handle(due);
+      repayments.done(due.id()).orElseThrow();
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Repayment;
 import io.orderingengine.order.Repayments;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.value.Money;
@@ -93,5 +94,69 @@ class RepaymentJobTest {
     job.run();
     repayments.returned("card", "refund-1", Money.of(1_000)).orElseThrow();
     assertThat(sentWithin(Duration.ofHours(1))).isZero();
+  }
+
+  /** Pays whenever it is asked. The response to the first request is lost. */
+  private final class ProviderWithoutKeys implements RepaymentHandler {
+    private Runnable meanwhile = () -> {};
+    private int requests;
+
+    @Override
+    public void handle(Repayment due) throws IOException {
+      boolean isFirst = requests++ == 0;
+      if (isFirst) {
+        meanwhile.run();
+      }
+      sent.add("refund-" + sent.size());
+      if (isFirst) {
+        throw new IOException("no response");
+      }
+    }
+
+    @Override
+    public void reconcile(String reference, Repayments known) {
+      sent.forEach(refund -> known.returned(reference, refund, Money.of(1_000)).orElseThrow());
+    }
+
+    @Override
+    public boolean isIdempotent() {
+      return false;
+    }
+
+    RepaymentJob newProcess() {
+      return new RepaymentJob(repayments, this, shop.clock(), () -> false);
+    }
+  }
+
+  /** The job of the new process runs before the provider has repeated its report. */
+  @Test
+  void aRefundUnderWayIsNotRepeatedAfterTwoHoursOfOutage() {
+    var provider = new ProviderWithoutKeys();
+    provider.newProcess().run();
+    shop.clock().advance(Duration.ofHours(2));
+    provider.newProcess().run();
+    assertThat(sent).as("refunds").hasSize(1);
+    assertThat(repayments.next("card")).isEmpty();
+  }
+
+  @Test
+  void withoutKeysOneProcessAtATimeSends() {
+    var provider = new ProviderWithoutKeys();
+    provider.meanwhile = provider.newProcess();
+    provider.newProcess().run();
+    assertThat(sent).as("refunds").hasSize(1);
+  }
+
+  @Test
+  void theReasonOfAFailureStaysUntilTheClaimIsOver() {
+    RepaymentJob only = new ProviderWithoutKeys().newProcess();
+    long id = repayments.next("card").orElseThrow().id();
+    only.run();
+    only.retry(id);
+    only.run();
+    assertThat(only.failure(id)).isEqualTo("no response");
+    shop.clock().advance(Duration.ofMinutes(10));
+    only.run();
+    assertThat(only.failure(id)).isNull();
   }
 }

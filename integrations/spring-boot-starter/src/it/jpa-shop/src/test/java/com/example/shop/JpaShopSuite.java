@@ -2,12 +2,15 @@ package com.example.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Repayment;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -149,6 +152,37 @@ abstract class JpaShopSuite {
     assertSold(0);
     assertThat(buy(ada, "/gifts?text=Hello")).isEqualTo(200);
     assertSold(1);
+  }
+
+  @Test
+  void latePaymentsInTransactionsGoBackOnce() throws Exception {
+    List<Callable<OrderId>> customers = new ArrayList<>();
+    for (int i = 0; i < CUSTOMERS; i++) {
+      Member customer = join(i);
+      customers.add(() -> payTooLate(customer));
+    }
+    ExecutorService provider = Executors.newFixedThreadPool(CUSTOMERS);
+    try {
+      for (Future<OrderId> order : provider.invokeAll(customers)) {
+        assertThat(engine.repayments().of(order.get()))
+            .extracting(Repayment::amount, Repayment::doneAt)
+            .containsExactly(tuple(Money.of(10), null));
+      }
+    } finally {
+      provider.shutdown();
+    }
+    assertThat(engine.audit().drifts()).isEmpty();
+  }
+
+  /** The provider reports the payment of a cancelled order, again and again. */
+  private OrderId payTooLate(Member customer) {
+    Checkout cart = Checkout.by(UserId.of(customer.getAccount())).item(mug, 1);
+    OrderId order = engine.orders().place(cart).orElseThrow().id();
+    engine.orders().cancelUnpaid(order).orElseThrow();
+    String path = "/orders/%s/payments?reference=card-%s&amount=10".formatted(order, order);
+    assertThat(repeat("report", () -> http.post(path, "", "{}").status()))
+        .containsOnly("report 200");
+    return order;
   }
 
   /** Whether the database writes in read-only transactions too. */

@@ -1,0 +1,28 @@
+package com.example.shop;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.value.Money;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Where the card provider reports payments. */
+@RestController
+@Transactional
+public class WebhookController {
+  private final OrderingEngine engine;
+
+  WebhookController(OrderingEngine engine) {
+    this.engine = engine;
+  }
+
+  @PostMapping("/orders/{order}/payments")
+  public Order paid(
+      @PathVariable OrderId order, @RequestParam String reference, @RequestParam long amount) {
+    return engine.orders().reportPayment(order, reference, Money.of(amount)).orElseThrow();
+  }
+}
