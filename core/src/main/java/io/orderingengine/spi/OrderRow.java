@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param feeAmount the fee on the whole order, a part of the total, or null
  * @param expiresAt when it expires unless it is paid, or null if it was paid at once; see {@link
  *     #end}
- * @param balanceAmount the part of the payment that was taken from the balance before the rest is
- *     paid; or null
+ * @param balanceAmount the part of the payment that was taken from the balance when it was placed,
+ *     or null; see {@link #fromBalance}
  * @param otherRefunds the money that was refunded without units, or null
  * @param moneyVersion always the version again
  * @param outsideAmount what it has of the money that was paid outside the engine; or null if that
@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param isShared whether refunds go back to where the money came from in proportion
  * @param acceptedAt when it was accepted unpaid, or null
  * @param keptAmount what the shop has kept of the money of returned units, or null
+ * @param chosenBalanceAmount what was chosen later in place of {@code balanceAmount}, or null
  */
 public record OrderRow(
     long id,
@@ -45,13 +46,14 @@ public record OrderRow(
     @Column(TIME) Instant modifiedAt,
     @Column(STATE) @Nullable Instant shippedAt,
     @Nullable Long feeAmount,
-    @Column(isCorrectable = true, wasFixed = true) @Nullable Long balanceAmount,
+    @Nullable Long balanceAmount,
     @Column(STATE) @Nullable Long otherRefunds,
     @Column(value = STATE, isRetired = true) @Nullable Long moneyVersion,
     @Column(STATE) @Nullable Long outsideAmount,
     boolean isShared,
     @Column(STATE) @Nullable Instant acceptedAt,
-    @Column(STATE) @Nullable Long keptAmount)
+    @Column(STATE) @Nullable Long keptAmount,
+    @Column(STATE) @Nullable Long chosenBalanceAmount)
     implements Row {
   /** Any {@code moneyVersion} will do. */
   public OrderRow {
@@ -99,6 +101,7 @@ public record OrderRow(
         moneyVersion,
         null,
         false,
+        null,
         null,
         null);
   }
@@ -177,6 +180,12 @@ public record OrderRow(
     return acceptedAt == null ? expiresAt : null;
   }
 
+  /** The part of the payment that was taken from the balance before the rest is paid. */
+  public long fromBalance() {
+    Long part = chosenBalanceAmount == null ? balanceAmount : chosenBalanceAmount;
+    return part == null ? 0 : part;
+  }
+
   /** The next version of the row, in this status. */
   public OrderRow next(OrderStatus next, Instant at) {
     return next(next, issuedCouponId, shippedAt, acceptedAt, at);
@@ -225,36 +234,42 @@ public record OrderRow(
         outsideAmount,
         isShared,
         accepted,
-        keptAmount);
+        keptAmount,
+        chosenBalanceAmount);
   }
 
   /** The row with other money from outside the engine. */
   public OrderRow with(@Nullable Long outside) {
     return Objects.equals(outside, outsideAmount)
         ? this
-        : with(balanceAmount, otherRefunds, outside, keptAmount);
+        : with(chosenBalanceAmount, otherRefunds, outside, keptAmount);
   }
 
   /** The row with another part of the payment from the balance. */
-  public OrderRow withBalance(@Nullable Long part) {
+  public OrderRow withBalance(long part) {
     return with(part, otherRefunds, outsideAmount, keptAmount);
   }
 
   /**
-   * The row with more money refunded without units. What was kept of returned ones goes back first.
+   * The next version of the row, with more money refunded without units. What was kept of returned
+   * ones goes back first.
    */
-  public OrderRow refunded(long amount) {
+  public OrderRow refunded(long amount, Instant at) {
     long kept = keptAmount == null ? 0 : keptAmount;
     long others = otherRefunds == null ? 0 : otherRefunds;
     long back = Math.min(kept, amount);
     return with(
-        balanceAmount, positive(others + amount - back), outsideAmount, positive(kept - back));
+            chosenBalanceAmount,
+            positive(others + amount - back),
+            outsideAmount,
+            positive(kept - back))
+        .next(status, at);
   }
 
   /** The row with more money kept of returned units. */
   public OrderRow kept(long amount) {
     long kept = amount + (keptAmount == null ? 0 : keptAmount);
-    return with(balanceAmount, otherRefunds, outsideAmount, positive(kept));
+    return with(chosenBalanceAmount, otherRefunds, outsideAmount, positive(kept));
   }
 
   private static @Nullable Long positive(long amount) {
@@ -262,7 +277,7 @@ public record OrderRow(
   }
 
   private OrderRow with(
-      @Nullable Long balance, @Nullable Long refunds, @Nullable Long outside, @Nullable Long kept) {
+      @Nullable Long chosen, @Nullable Long refunds, @Nullable Long outside, @Nullable Long kept) {
     return new OrderRow(
         id,
         userId,
@@ -279,12 +294,13 @@ public record OrderRow(
         modifiedAt,
         shippedAt,
         feeAmount,
-        balance,
+        balanceAmount,
         refunds,
         null,
         outside,
         isShared,
         acceptedAt,
-        kept);
+        kept,
+        chosen);
   }
 }

@@ -44,6 +44,7 @@ final class ReleasedApiTest {
   @MethodSource("released")
   void everythingIsStillThere(Path then) throws IOException {
     Map<String, Set<String>> now = types(NOW.resolve(then.getFileName()));
+    now.putAll(types(NOW.resolve("io.orderingengine.imports.txt"))); // comes with the JDBI store
     types(then)
         .forEach(
             (type, members) -> {

@@ -105,7 +105,7 @@ SET @change = IF(
   EXISTS (SELECT 1 FROM INFORMATION_SCHEMA.COLUMNS
     WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = '${prefix}order' AND COLUMN_NAME = 'outside_amount'),
   'DO 0',
-  'ALTER TABLE ${prefix}order ADD COLUMN outside_amount BIGINT, ADD COLUMN is_shared BOOLEAN DEFAULT FALSE NOT NULL, ADD COLUMN accepted_at DATETIME(6), ADD COLUMN kept_amount BIGINT');
+  'ALTER TABLE ${prefix}order ADD COLUMN outside_amount BIGINT, ADD COLUMN is_shared BOOLEAN DEFAULT FALSE NOT NULL, ADD COLUMN accepted_at DATETIME(6), ADD COLUMN kept_amount BIGINT, ADD COLUMN chosen_balance_amount BIGINT');
 PREPARE change_table FROM @change;
 EXECUTE change_table;
 DEALLOCATE PREPARE change_table;

@@ -58,7 +58,8 @@ ALTER TABLE ${prefix}order
   ADD COLUMN outside_amount BIGINT,
   ADD COLUMN is_shared BOOLEAN DEFAULT FALSE NOT NULL,
   ADD COLUMN accepted_at TIMESTAMP(6) WITH TIME ZONE,
-  ADD COLUMN kept_amount BIGINT;
+  ADD COLUMN kept_amount BIGINT,
+  ADD COLUMN chosen_balance_amount BIGINT;
 ALTER TABLE ${prefix}repayment
   ADD COLUMN idempotency_key VARCHAR(36),
   ADD COLUMN movement VARCHAR(255),

@@ -188,7 +188,7 @@ public final class FromRows {
 
   /** What a placed order costs outside the engine: all but what was taken from the balance. */
   static long toPay(OrderRow order) {
-    return order.paymentAmount() - (order.balanceAmount() == null ? 0 : order.balanceAmount());
+    return order.paymentAmount() - order.fromBalance();
   }
 
   /** What has come from the balance so far. */
@@ -196,7 +196,7 @@ public final class FromRows {
     boolean isPaidByIt = rows.payment().paidAt() != null && rows.payment().reference() == null;
     return isPaidByIt
         ? Money.of(rows.order().paymentAmount())
-        : money(rows.order().balanceAmount());
+        : Money.of(rows.order().fromBalance());
   }
 
   private static Money money(@Nullable Long amount) {

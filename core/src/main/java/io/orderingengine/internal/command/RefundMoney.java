@@ -1,7 +1,6 @@
 package io.orderingengine.internal.command;
 
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.TooMuchRefunded;
 import io.orderingengine.spi.Changes;
@@ -47,7 +46,7 @@ public final class RefundMoney extends RefundCommand {
     }
     return accept(
         present,
-        present.order().next(OrderStatus.PAID, now).refunded(amount.amount()),
+        present.order().refunded(amount.amount(), now),
         present.items(),
         rows,
         now,

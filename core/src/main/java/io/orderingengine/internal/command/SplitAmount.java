@@ -27,7 +27,7 @@ public record SplitAmount(long outside, long balance) {
   /** All that was paid. */
   public static SplitAmount paid(OrderRows rows) {
     OrderRow order = rows.order();
-    long balance = order.balanceAmount() == null ? 0 : order.balanceAmount();
+    long balance = order.fromBalance();
     if (order.status() == OrderStatus.PLACED) {
       return new SplitAmount(0, balance);
     }

@@ -258,7 +258,7 @@ final class StoreLines {
         o.discountAmount(),
         o.paymentAmount(),
         o.feeAmount(),
-        o.balanceAmount(),
+        o.fromBalance() == 0 ? null : o.fromBalance(),
         o.otherRefunds(),
         o.keptAmount(),
         o.externalId(),

@@ -79,7 +79,7 @@ final class ConsoleInBrowserTest {
       visit.photograph("console-repayments-phone");
       for (int left = 1; left >= 0; left--) {
         int rows = left;
-        visit.find("main .links .act:last-child").sendKeys(Keys.ENTER);
+        visit.find("main summary.act").sendKeys(Keys.ENTER);
         visit.until("it asks once", () -> visit.find("main button").isDisplayed());
         assertFits(visit);
         visit.photograph("console-question-phone");

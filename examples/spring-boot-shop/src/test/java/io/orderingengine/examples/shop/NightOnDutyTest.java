@@ -134,7 +134,9 @@ final class NightOnDutyTest {
   /** Presses a link or a button with this text. */
   private void click(String text) {
     clicks++;
-    By control = By.xpath("//main//*[self::a or self::button][contains(., \"" + text + "\")]");
+    By control =
+        By.xpath(
+            "//main//*[self::a or self::button or self::summary][contains(., \"" + text + "\")]");
     visit.until("there is " + text, () -> !visit.browser.findElements(control).isEmpty());
     visit.browser.findElements(control).get(0).click();
   }

@@ -106,7 +106,10 @@ final class EventsPage implements FormPage {
   }
 
   private static @Nullable Html retry(LocalizedHtml html, List<DelayedEvents> delayed) {
-    return delayed.isEmpty() ? null : html.act("retry-events", Message.RETRY_ALL, Map.of());
+    String question = html.context().say(Message.RETRY_ALL_HINT);
+    return delayed.isEmpty()
+        ? null
+        : html.ask("retry-events", Message.RETRY_ALL, question, Map.of());
   }
 
   /** What programs send that use the form of an earlier version. */

@@ -137,6 +137,26 @@ record LocalizedHtml(PageContext context) {
         : null;
   }
 
+  /** Like {@link #act}, but the question unfolds in the page itself. */
+  @Nullable Html ask(String code, Message text, String question, Map<String, ?> parameters) {
+    if (!context.mayAct()) {
+      return null;
+    }
+    return tag(
+        "details",
+        tag("summary", Map.of("class", "act"), context.say(text)),
+        tag(
+            "form",
+            Map.of("method", "post", "action", "act"),
+            context.token(),
+            Html.hidden("do", code),
+            parameters.entrySet().stream()
+                .map(each -> Html.hidden(each.getKey(), each.getValue()))
+                .toList(),
+            Html.note("hint", question),
+            tag("button", context.say(Message.DO_IT))));
+  }
+
   /** An address with parameters, and one more. */
   static String address(String page, Map<String, ?> parameters, String name, String value) {
     var address = UriComponentsBuilder.fromPath(page).queryParam(name, "{" + name + "}");

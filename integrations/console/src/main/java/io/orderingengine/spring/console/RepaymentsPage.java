@@ -68,6 +68,7 @@ final class RepaymentsPage implements FormPage {
   }
 
   private List<@Nullable Object> row(LocalizedHtml html, Repayment due) {
+    String question = html.context().say(Message.IS_BACK_HINT, html.context().text(due.amount()));
     return Arrays.asList(
         LocalizedHtml.link(EntityType.ORDER, due.orderId().value()),
         due.amount(),
@@ -76,10 +77,10 @@ final class RepaymentsPage implements FormPage {
         due.createdAt(),
         attempts == null ? null : attempts.failure(due.id()),
         Html.tag(
-            "span",
+            "div",
             Map.of("class", "links"),
             attempts == null ? null : html.act("try-again", Message.TRY_AGAIN, about(due)),
-            html.act("returned", Message.IS_BACK, about(due))));
+            html.ask("returned", Message.IS_BACK, question, about(due))));
   }
 
   private static Map<String, Long> about(Repayment due) {

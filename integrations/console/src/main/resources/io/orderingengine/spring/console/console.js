@@ -39,6 +39,7 @@ async function refresh() {
   const html = response?.ok && await response.text().catch(() => null);
   const isSignedOut =
     response?.type === 'opaqueredirect' || response?.status === 401 || response?.status === 403;
+  if (html && isBusy()) return; // since it was asked for
   show(html, html ? '' : isSignedOut ? 'signed-out' : 'stopped');
 }
 

@@ -171,12 +171,13 @@ final class ActionsTest {
   @Test
   void moneyCountsAsReturnedOnce() throws Exception {
     Repayment due = due();
-    String returned = ShopConsole.linkOf(shop.page("repayments"), "Returned by hand");
-    assertThat(shop.text(returned)).contains("Only if you have returned 3,800 yourself");
-    assertThat(shop.act(returned)).doesNotContain("back already");
+    String page = shop.page("repayments");
+    assertThat(page).contains("Only if you have returned 3,800 yourself");
+    assertThat(shop.press(page)).doesNotContain("back already");
     assertThat(shop.engine.repayments().of(due.orderId()).get(0).doneAt()).isNotNull();
-    assertThat(shop.text(returned)).as("a second operator").contains("This money is back already.");
-    assertThat(shop.act(returned)).contains("This money is back already.");
+    assertThat(shop.press(page)).as("a second operator").contains("This money is back already.");
+    assertThat(shop.text("act?do=returned&id=" + due.orderId() + "&repayment=" + due.id()))
+        .contains("This money is back already.");
   }
 
   @Test
