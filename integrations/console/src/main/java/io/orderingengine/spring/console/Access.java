@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.servlet.function.ServerRequest;
 
 /**
- * Who may see the console, and who may act there: users with a role, by whatever security the host
- * has. Without it, whoever sits at the machine itself.
+ * Decides who may view the console and who may act in it. Users need a role, checked by the host
+ * application's security. A request without a user is allowed only from the server's own machine.
  *
- * @param role the name of the role of those who may see it
- * @param hasRole whether the user of a request has it
+ * @param role the name of the role needed to view the console
+ * @param hasRole whether the user of a request has that role
  * @param mayAct whether the user of a request may act
  */
 record Access(
@@ -24,21 +24,21 @@ record Access(
   private static final Set<String> THIS_MACHINE =
       Set.of("localhost", "127.0.0.1", "::1", "[::1]", "0:0:0:0:0:0:0:1");
 
-  /** What only proxies send, in lower case. */
+  /** Headers that only proxies send, in lower case. */
   private static final Set<String> OF_PROXIES = Set.of("forwarded", "via", "x-real-ip");
 
-  /** Whoever has these roles by the standard of servlets. */
+  /** Checks the roles with the servlet API's {@code isUserInRole}. */
   Access(String role, String operatorRole) {
     this(
         role, request -> request.isUserInRole(role), request -> request.isUserInRole(operatorRole));
   }
 
-  /** Whoever may act may also look. */
+  /** Whether the user may view the console. Operators always may. */
   boolean isAllowed(ServerRequest request) {
     return hasRole.test(request.servletRequest()) || operator(request) != null;
   }
 
-  /** The name of a user who may act, or null. */
+  /** Returns the user's name if the user may act, otherwise null. */
   @Nullable String operator(ServerRequest request) {
     boolean isAlone = request.principal().isEmpty() && isLocal(request);
     return isAlone || mayAct.test(request.servletRequest())
@@ -48,9 +48,10 @@ record Access(
 
   /**
    * Whether the request comes from this machine: not through a proxy, and not from another site
-   * whose name leads to this machine (DNS rebinding). Browsers do not speak HTTP 1.0, but proxies
-   * do. The address of the client may be what a proxy has claimed, but that at which the connection
-   * arrived is the server's own, and other machines do not reach the loopback.
+   * whose name resolves to this machine (DNS rebinding). HTTP 1.0 is refused because proxies use it
+   * and browsers do not. The local address is checked too: the client address may just be a proxy's
+   * claim, but the server knows where the connection arrived, and other machines cannot reach the
+   * loopback address.
    */
   private static boolean isLocal(ServerRequest request) {
     HttpServletRequest received = received(request.servletRequest());
@@ -62,8 +63,9 @@ record Access(
   }
 
   /**
-   * Whether a proxy may have passed the request on. Tomcat can be told to believe such headers, as
-   * Spring Boot does on Kubernetes. Then it removes them, and leaves this attribute.
+   * Whether a proxy may have forwarded the request. Tomcat can be configured to trust forwarding
+   * headers, as Spring Boot does on Kubernetes. It then removes the headers and sets this
+   * attribute.
    */
   private static boolean isForwarded(HttpServletRequest received) {
     return received.getAttribute("org.apache.tomcat.request.forwarded") != null
@@ -72,7 +74,7 @@ record Access(
             .anyMatch(name -> name.startsWith("x-forwarded-") || OF_PROXIES.contains(name));
   }
 
-  /** The request as the server received it: filters may have changed what it tells. */
+  /** Returns the request as the server received it, because filters may have changed its values. */
   private static HttpServletRequest received(HttpServletRequest request) {
     ServletRequest inner = request;
     while (inner instanceof ServletRequestWrapper wrapper) {
@@ -81,7 +83,7 @@ record Access(
     return inner instanceof HttpServletRequest received ? received : request;
   }
 
-  /** Whether a form was sent by a page of this application, as browsers tell. */
+  /** Whether a form was submitted from a page of this application, according to the browser. */
   static boolean isOwnForm(ServerRequest request) {
     String site = request.headers().firstHeader("Sec-Fetch-Site");
     return site == null || site.equals("same-origin");

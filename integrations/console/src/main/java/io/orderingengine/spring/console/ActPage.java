@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Asks before it does what an operator wants, and then shows what was done. */
+/** Asks an operator to confirm an action, runs it, and redirects to the result. */
 final class ActPage implements FormPage {
   private final List<Action> actions;
   private final Journal journal;
@@ -34,7 +34,7 @@ final class ActPage implements FormPage {
     return reads.read(() -> form(action, context), context);
   }
 
-  /** What a question shows as a field must not be in a hidden one, too. */
+  /** Builds the confirmation form. Parameters become hidden fields unless it already has them. */
   private static Html form(Action action, PageContext context) {
     Html question = action.question().apply(context);
     return tag(

@@ -3,11 +3,13 @@ package io.orderingengine.spring.console;
 import java.util.function.Function;
 
 /**
- * Something that an operator can do. The console asks once, does it, and remembers who wanted it.
+ * Something that an operator can do. The console asks for confirmation, runs the action, and
+ * records who requested it.
  *
- * @param code its name in addresses
- * @param question what it will do, with the fields to fill in; or why it cannot be done
- * @param run does it, and says what was done
+ * @param code the action's name in URLs
+ * @param question renders what the action will do, with the fields to fill in, or why it is not
+ *     possible
+ * @param run runs the action and renders the result
  */
 record Action(
     String code,

@@ -4,7 +4,7 @@ import io.orderingengine.spring.console.Journal.Entry;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 
-/** What operators did, and how far the orders are that are cancelled or refunded together. */
+/** Lists the operators' actions, and shows the progress of bulk cancellations and refunds. */
 record ActionsPage(Journal journal, BulkActions bulk) implements ConsolePage {
   @Override
   public int refreshSeconds() {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/** What this process did in the last minutes. Needs no database. */
+/** Shows this process's activity in the last few minutes. Needs no database. */
 record ActivitySection(RecentActivity recent, PageContext context) {
   private static final int MAX_REASONS = 10;
   private static final int MAX_ENTITIES = 3;

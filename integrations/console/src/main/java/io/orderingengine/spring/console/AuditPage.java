@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionException;
 
 /** Starts audits, and shows the last report and when the next one is due. */
 final class AuditPage implements FormPage {
-  /** A report names no more. */
+  /** The maximum number of drifts in an audit report. */
   private static final int MAX_DRIFTS = 1_000;
 
   private final OrderingEngine engine;
@@ -44,7 +44,7 @@ final class AuditPage implements FormPage {
 
   @Override
   public Html content(PageContext context) {
-    // First: an audit that ends meanwhile has its report.
+    // Read this first, so that an audit that ends in between is shown with its report.
     boolean isRunning = audits.isRunning();
     Ended last = audits.report();
     Failed failure = audits.failure();
@@ -58,7 +58,7 @@ final class AuditPage implements FormPage {
         last == null ? null : result(context, last));
   }
 
-  /** Reads a row, which shows whether the database responds: an audit tells it much later. */
+  /** Reads one row to check that the database responds. An audit would reveal that much later. */
   private Html touch() {
     var unused = engine.users().find(UserId.of(1));
     return Html.NOTHING;

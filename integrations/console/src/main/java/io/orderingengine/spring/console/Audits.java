@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one audit at a time, beside the open shop, and keeps the last report. Thread-safe. */
+/** Runs one audit at a time while the shop stays open, and keeps the last report. Thread-safe. */
 final class Audits {
   private final OrderingEngine engine;
   private final Clock clock;
@@ -20,7 +20,7 @@ final class Audits {
   /** A report, and when it was finished. */
   record Ended(AuditReport report, Instant at) {}
 
-  /** Why an audit could not be finished, and since when. */
+  /** Why and when an audit failed. */
   record Failed(RuntimeException reason, Instant at) {}
 
   Audits(OrderingEngine engine, Clock clock) {

@@ -11,10 +11,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read on a thread of its own, so that a database that does not respond delays nobody for long.
- * It runs once at a time: whoever asks meanwhile waits for the same value. Thread-safe.
+ * Runs a read on its own thread, so that an unresponsive database does not block callers for long.
+ * Only one read runs at a time: callers that arrive meanwhile wait for the same result.
+ * Thread-safe.
  *
- * <p>Public for the starter, whose health and metrics are read in this way too.
+ * <p>Public because the starter reads its health and metrics this way too.
  */
 public final class BackgroundRead<T> {
   private final String thread;
@@ -32,8 +33,8 @@ public final class BackgroundRead<T> {
   /**
    * Returns the value.
    *
-   * @throws CompletionException if it cannot be read; because of a {@link TimeoutException} if not
-   *     in time
+   * @throws CompletionException if the read fails; the cause is a {@link TimeoutException} if it
+   *     takes too long
    */
   public T get(Duration patience) {
     try {

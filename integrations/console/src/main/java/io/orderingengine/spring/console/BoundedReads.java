@@ -10,16 +10,19 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a few pages at once, each for a limited time, and shows why one cannot be read. */
+/**
+ * Limits how many page reads run at once and how long a request waits for one. If a read fails,
+ * shows the reason.
+ */
 final class BoundedReads {
-  /** So that a page is there within 2 seconds, with the reason if not with its content. */
+  /** The read timeout. Every page responds within 2 seconds, with its content or an error. */
   static final Duration LONGEST = Duration.ofMillis(1_700);
 
   static final int MOST = 4;
 
   private final LongSupplier nanoTime;
 
-  /** When each read began that is still running, the oldest first. */
+  /** The start times of the running reads, oldest first. */
   private final List<Long> running = new ArrayList<>();
 
   BoundedReads() {
@@ -30,15 +33,15 @@ final class BoundedReads {
     this.nanoTime = nanoTime;
   }
 
-  /** Returns what was read, or why it could not be read. */
+  /** Returns the content, or a message that says why it could not be read. */
   Html read(Supplier<Html> read, PageContext context) {
     return read(read, UnaryOperator.identity(), context);
   }
 
   /**
-   * Returns what was read.
+   * Returns the content, or a fallback if it could not be read.
    *
-   * @param unread returns what to show instead, from the reason why it could not be read
+   * @param unread builds the fallback from the error message
    */
   Html read(Supplier<Html> read, UnaryOperator<Html> unread, PageContext context) {
     Long begun = begin();
@@ -59,7 +62,7 @@ final class BoundedReads {
     }
   }
 
-  /** Returns the time, or null if too many reads are running. */
+  /** Registers a read and returns its start time, or null if too many reads are running. */
   private synchronized @Nullable Long begin() {
     if (running.size() == MOST) {
       return null;
@@ -69,7 +72,7 @@ final class BoundedReads {
     return now;
   }
 
-  /** A read that nobody waits for any more still takes its place. */
+  /** A read counts against the limit until it ends, even after its caller has timed out. */
   private Html readAndEnd(Supplier<Html> read, Long begun) {
     try {
       return read.get();

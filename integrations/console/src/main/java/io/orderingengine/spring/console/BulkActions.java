@@ -29,7 +29,7 @@ final class BulkActions {
   private final OrderingEngine engine;
   private final Clock clock;
 
-  /** The orders that are to be changed at this moment, and those of them that are done. */
+  /** The number of orders in the running bulk actions; {@code done} counts the processed ones. */
   private final AtomicInteger all = new AtomicInteger();
 
   private final AtomicInteger done = new AtomicInteger();
@@ -63,8 +63,8 @@ final class BulkActions {
   }
 
   /**
-   * @param isOpen whether it can be done with an order
-   * @param change does it, and says so
+   * @param isOpen whether the action applies to an order
+   * @param change applies the action to an order and returns the result text
    */
   private Action action(
       String code,
@@ -83,7 +83,10 @@ final class BulkActions {
                 found -> run(context, found.orders().stream().filter(isOpen).toList(), change)));
   }
 
-  /** Never about the orders of the whole shop. */
+  /**
+   * Finds the orders that match the filter. Requires an option, product or coupon, so that a bulk
+   * action never covers the whole shop.
+   */
   private Html ofOrders(PageContext context, Duration longest, Function<Found, Html> content) {
     var filter = new OrderFilter(engine, context, clock);
     Html problem = filter.problem();
@@ -95,7 +98,7 @@ final class BulkActions {
         : Html.note("problem", context.say(Message.NO_SUBJECT));
   }
 
-  /** How many orders it is about, and how much money goes back. Others are not meant. */
+  /** Shows the number of orders and the amount to refund, counting only eligible orders. */
   private Html question(PageContext context, Found found, Predicate<Order> isOpen) {
     List<Order> orders = found.orders().stream().filter(isOpen).toList();
     var html = new LocalizedHtml(context);
@@ -149,7 +152,7 @@ final class BulkActions {
             .table(List.of(Message.ORDER, Message.ITEMS, Message.RESULT), results));
   }
 
-  /** How far they are, or null if none is to be changed. */
+  /** Returns a progress bar, or null if no bulk action is running. */
   @Nullable Html progress() {
     int orders = all.get();
     return orders == 0

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** Ends the damage that a wrong price, a wrong stock or a leaked coupon does. */
+/** Actions that stop the damage from a wrong price, a wrong stock level or a leaked coupon. */
 record CatalogActions(OrderingEngine engine) {
   private static final int MAX_REASON = 255;
 
@@ -83,7 +83,7 @@ record CatalogActions(OrderingEngine engine) {
     return Html.note("problem", context.say(Message.NOTHING_FOUND));
   }
 
-  /** What the option is like, and the field for what it shall be like. */
+  /** Shows the option's current values, and the field for the new value. */
   private Html ofOption(PageContext context, BiFunction<LocalizedHtml, ProductOption, Html> field) {
     var html = new LocalizedHtml(context);
     return engine
@@ -137,7 +137,7 @@ record CatalogActions(OrderingEngine engine) {
     return reason.length() > MAX_REASON ? context.say(Message.CHANGE_STOCK) : reason;
   }
 
-  /** What was sold since the operator saw the stock stays sold. */
+  /** Adjusts the stock by the difference, so units sold since the form was shown stay sold. */
   private Html changeStock(PageContext context) {
     String stock = context.parameter("stock");
     return !stock.matches("\\d{1,12}")

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A line over the last minutes, with its newest value as a number. */
+/** A line chart of the last few minutes, with the newest value shown as a number. */
 final class Chart {
   private static final int HEIGHT = 40;
 

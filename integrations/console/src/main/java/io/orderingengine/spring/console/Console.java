@@ -25,7 +25,7 @@ import org.springframework.web.servlet.function.ServerResponse;
 final class Console {
   static final String PATH = "/ordering-engine";
 
-  /** Only the console's own files, and in no frame of somebody else. */
+  /** The Content Security Policy: load only the console's own files, and forbid framing. */
   private static final String POLICY =
       "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src data:;"
           + " form-action 'self'; base-uri 'self'; frame-ancestors 'none'";
@@ -37,7 +37,7 @@ final class Console {
   private final Map<String, ConsolePage> pages;
 
   /**
-   * @param attempts how returning money goes, if a job of this application does it
+   * @param attempts the repayment job's attempts, or null if this application has no such job
    */
   Console(
       OrderingEngine engine,
@@ -107,7 +107,7 @@ final class Console {
     };
   }
 
-  /** Does what a form asks for, and shows its page again. */
+  /** Handles a submitted form, and redirects to the page that follows it. */
   private HandlerFunction<ServerResponse> submit(FormPage page) {
     return request -> {
       PageContext context = context(request);
@@ -150,7 +150,7 @@ final class Console {
     }
   }
 
-  /** The token of Spring Security, which need not be there. */
+  /** Renders Spring Security's CSRF token, by reflection because that library is optional. */
   private static Html hidden(Object token) {
     return Html.hidden(property(token, "parameterName"), property(token, "token"));
   }

@@ -17,7 +17,7 @@ import org.springframework.security.config.core.GrantedAuthorityDefaults;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/** Opens the console, if the application wants it. */
+/** Sets up the console if the application enables it. */
 @AutoConfiguration
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @ConditionalOnClass(RouterFunction.class)

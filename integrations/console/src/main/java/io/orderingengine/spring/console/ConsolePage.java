@@ -1,10 +1,10 @@
 package io.orderingengine.spring.console;
 
-/** A page of the console: what stands below the navigation. */
+/** A page of the console: the content below the navigation. */
 interface ConsolePage {
   Html content(PageContext context);
 
-  /** How often an open page shows its newest state, in seconds; 0 for never. */
+  /** The page's refresh interval in seconds, or 0 if it does not refresh. */
   default int refreshSeconds() {
     return 0;
   }

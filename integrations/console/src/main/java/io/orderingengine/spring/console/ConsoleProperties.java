@@ -9,11 +9,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The settings of the console.
  *
- * @param console Whether the operator's console is opened under /ordering-engine.
- * @param consoleRole The role of the users who may see the console from other machines.
- * @param consoleOperatorRole The role of those who may also change something there. By default the
- *     same role.
- * @param consoleCurrency The currency of the shop's amounts, such as USD. Without it, they are
+ * @param console Whether to serve the operator console at /ordering-engine.
+ * @param consoleRole The role needed to view the console from other machines.
+ * @param consoleOperatorRole The role needed to make changes in the console. Defaults to the
+ *     console role.
+ * @param consoleCurrency The currency of the shop's amounts, such as USD. If not set, amounts are
  *     shown in the smallest unit.
  * @param consoleAuditHour The hour of the day in which the console starts an audit, 0 to 23 in the
  *     server's time zone, or off.
@@ -38,7 +38,7 @@ record ConsoleProperties(
     }
   }
 
-  /** The role of those who may change something. */
+  /** The role needed to make changes. */
   String operatorRole() {
     return consoleOperatorRole == null ? consoleRole : consoleOperatorRole;
   }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A customer with orders, balance and coupons. */
 record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
-  /** Few, so that a phone soon shows the balance below them. */
+  /** A small page size, so that the balance history below is easy to reach on a phone. */
   private static final PageRequest NEWEST = PageRequest.newestFirst(8);
 
   Html of(User user) {

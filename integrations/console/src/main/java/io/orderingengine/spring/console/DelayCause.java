@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delayed events with one cause: their reasons differ in numbers only, such as "timeout after 5003
- * ms" and "timeout after 5001 ms". Those that were set aside are apart, since nobody retries them.
+ * Delayed events with the same cause: their reasons differ only in numbers, such as "timeout after
+ * 5003 ms" and "timeout after 5001 ms". Events that were set aside form a separate group, because
+ * they are not retried automatically.
  *
  * @param events at least one, the oldest first
  */
@@ -24,7 +25,7 @@ record DelayCause(List<DelayedEvents> events) {
     }
   }
 
-  /** Groups events, which come the oldest first, and returns the most frequent cause first. */
+  /** Groups events, given oldest first, by cause. Returns the most frequent cause first. */
   static List<DelayCause> of(List<DelayedEvents> delayed) {
     return delayed.stream().collect(Collectors.groupingBy(Key::of)).values().stream()
         .map(DelayCause::new)
@@ -38,7 +39,7 @@ record DelayCause(List<DelayedEvents> events) {
     return events.get(0).createdAt();
   }
 
-  /** The reason of the newest, whose numbers tell most about the present. */
+  /** The newest event's reason, because its numbers are the most current. */
   @Nullable String reason() {
     return events.get(events.size() - 1).reason();
   }
@@ -54,7 +55,10 @@ record DelayCause(List<DelayedEvents> events) {
         .collect(Collectors.joining(", "));
   }
 
-  /** A few of them, orders first: they tell an operator more than users or stocks. */
+  /**
+   * Returns a few examples. Order events come first: they tell an operator more than user or stock
+   * events.
+   */
   List<DelayedEvents> examples(int most) {
     return events.stream()
         .sorted(Comparator.comparing((DelayedEvents each) -> !isOfOrder(each)))
@@ -67,7 +71,7 @@ record DelayCause(List<DelayedEvents> events) {
     return type != null && type.toString().startsWith("ORDER_");
   }
 
-  /** When the next of them is tried, or null if they were set aside. */
+  /** The time of the next retry, or null if the events were set aside. */
   @Nullable Instant retryAt() {
     return events.stream()
         .map(DelayedEvents::retryAt)

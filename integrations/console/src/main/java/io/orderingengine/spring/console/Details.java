@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Everything about one thing in the shop. */
+/** Renders the details of one entity, such as an order, a customer or a product. */
 final class Details {
   private static final PageRequest NEWEST = PageRequest.newestFirst(20);
 
@@ -89,7 +89,7 @@ final class Details {
         html.link("orders?product=" + product.id(), Message.ALL_ORDERS));
   }
 
-  /** An option with its product, and why its stock has changed. */
+  /** Shows an option with its product and its stock history. */
   Html of(ProductOption option) {
     Page<StockEntry> history =
         engine.catalog().stockHistory(option.id(), html.request("history", NEWEST));
@@ -127,7 +127,7 @@ final class Details {
         changes(option));
   }
 
-  /** What an operator can do with an option. */
+  /** Links to the actions for an option, and to its orders. */
   private Html changes(ProductOption option) {
     Map<String, Object> id = Map.of("id", option.id());
     Map<String, Object> sale = Map.of("id", option.id(), "on", !option.forSale());

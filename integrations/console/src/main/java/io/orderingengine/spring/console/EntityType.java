@@ -1,6 +1,6 @@
 package io.orderingengine.spring.console;
 
-/** What can be found. */
+/** The kinds of entity that the console can look up. */
 enum EntityType {
   ORDER("order"),
   CUSTOMER("customer"),

@@ -5,7 +5,7 @@ import io.orderingengine.event.DelayedEvents;
 import java.time.Instant;
 import java.util.List;
 
-/** Delivers events again that other systems have refused. */
+/** Actions that retry the delivery of events that other systems have refused. */
 record EventActions(OrderingEngine engine) {
   List<Action> all() {
     return List.of(

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What other systems do not know yet, and why. */
+/** Shows the events that have not been delivered yet, and why. */
 final class EventsPage implements FormPage {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(PageRequest.MAX_SIZE);
   private static final int MOST = 2_000;
@@ -31,7 +31,7 @@ final class EventsPage implements FormPage {
     this.reads = reads;
   }
 
-  /** After a retry, the events leave the page while one looks. */
+  /** Refreshes often, so that the operator sees events disappear after a retry. */
   @Override
   public int refreshSeconds() {
     return 2;
@@ -112,7 +112,7 @@ final class EventsPage implements FormPage {
         : html.ask("retry-events", Message.RETRY_ALL, question, Map.of());
   }
 
-  /** What programs send that use the form of an earlier version. */
+  /** Handles the retry form of older versions, which programs may still post. */
   @Override
   public Html submit(PageContext context) {
     boolean isAll = !context.parameter("all").isEmpty();

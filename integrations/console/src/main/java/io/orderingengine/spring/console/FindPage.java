@@ -27,22 +27,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything with an id, the application's own id, or a payment reference; and customers, products
- * and coupons by a part of their name.
+ * Finds entities by id, external id or payment reference. Also finds customers, products and
+ * coupons by part of their name.
  */
 final class FindPage implements ConsolePage {
   static final int LONGEST = 255;
 
-  /** What to find, if it is not an {@link EntityType}: customers by name or email address. */
+  /**
+   * The value of the {@code of} parameter, instead of an {@link EntityType}, that selects the
+   * search by name or email address.
+   */
   private static final String NAME = "name";
 
   private static final int FEW = 20;
   private static final int MANY = 500;
 
-  /** So many products or coupons are looked through. */
+  /** The maximum number of products or coupons that a search by name scans. */
   private static final int MAX_READ = 50_000;
 
-  /** How people write the number of an order. */
+  /** An order number as people write it, such as #123. */
   private static final String NUMBER = "#\\s*(\\d+)";
 
   private final OrderingEngine engine;
@@ -122,7 +125,7 @@ final class FindPage implements ConsolePage {
             title, tag("span", Map.of("class", "links"), found.stream().map(link).toList()));
   }
 
-  /** The newest whose name contains a text. */
+  /** Returns the newest entities whose name contains the text. */
   private static <T> List<T> named(
       String wanted, Function<PageRequest, Page<T>> list, Function<T, String> name) {
     String text = wanted.toLowerCase(Locale.ROOT);
@@ -163,7 +166,7 @@ final class FindPage implements ConsolePage {
         Html.note("hint", context.say(Message.SEARCHABLE)));
   }
 
-  /** The application may use the same number for something else, so both are shown. */
+  /** Finds by id and by external id. The same number may match both, and then both are shown. */
   private Stream<Html> found(EntityType type, String wanted, boolean byAnyId, Details details) {
     Optional<Html> own = id(wanted).flatMap(id -> byId(type, id, details));
     Optional<Html> other = byAnyId ? byOtherId(type, wanted, details) : Optional.empty();
@@ -206,7 +209,7 @@ final class FindPage implements ConsolePage {
     };
   }
 
-  /** The order that this payment was for, but could not pay. */
+  /** Finds the order of an unusable payment, such as a late or duplicate one. */
   private Optional<Order> byUnusablePayment(String reference) {
     return OrderDetails.repayments(engine).stream()
         .flatMap(repayments -> repayments.findByReference(reference).stream())

@@ -2,10 +2,10 @@ package io.orderingengine.spring.console;
 
 /** A page with a form. */
 interface FormPage extends ConsolePage {
-  /** Does what the form asks for. Returns the problem, or {@link Html#NOTHING}. */
+  /** Handles the submitted form. Returns an error message, or {@link Html#NOTHING}. */
   Html submit(PageContext context);
 
-  /** The page to show after that, or an empty text for this one. */
+  /** The page to show after the submit, or an empty string for this page. */
   default String next() {
     return "";
   }

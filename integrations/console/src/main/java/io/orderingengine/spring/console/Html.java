@@ -5,7 +5,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.HtmlUtils;
 
-/** A part of a page. Only this class writes markup: everything else becomes text. */
+/** An HTML fragment. Only this class writes markup; all other values are escaped as text. */
 record Html(String code) {
   private static final Set<String> EMPTY = Set.of("meta", "link", "input", "base");
 
@@ -34,7 +34,7 @@ record Html(String code) {
   }
 
   /**
-   * Writes a paragraph of a kind.
+   * Writes a paragraph with a CSS class.
    *
    * @param kind {@code hint}, {@code good} or {@code problem}
    */

@@ -12,14 +12,14 @@ import java.util.function.Supplier;
 import org.springframework.web.util.HtmlUtils;
 
 /**
- * What operators did, and who they are. The log of the application keeps all of it, and this the
- * last thousand entries of the process. Thread-safe.
+ * Records each action and the operator who ran it. All entries go to the application's log, and
+ * this process keeps the last thousand in memory. Thread-safe.
  */
 final class Journal {
   private static final System.Logger LOGGER = System.getLogger("io.orderingengine.console");
   private static final int KEPT = 1_000;
 
-  /** A page waits for a result that comes soon. */
+  /** How long a request waits for an action's result before it responds without it. */
   private static final int PATIENCE_MILLIS = 1_000;
 
   private final Deque<Entry> entries = new ArrayDeque<>();
@@ -28,7 +28,7 @@ final class Journal {
   /**
    * One action.
    *
-   * @param result what it did, once it is done
+   * @param result the action's result, once it has finished
    */
   record Entry(Instant at, String operator, Message action, CompletableFuture<Html> result) {}
 
@@ -36,7 +36,7 @@ final class Journal {
     this.clock = clock;
   }
 
-  /** Does something for an operator, and returns when it is done, or when it takes long. */
+  /** Runs an action for an operator. Returns when it has finished, or after a second at most. */
   void run(PageContext context, Message action, Supplier<Html> work) {
     String operator = Objects.requireNonNull(context.operator());
     var result = new BackgroundRead<>("ordering-engine-console-action", work).start();
@@ -57,12 +57,12 @@ final class Journal {
     return HtmlUtils.htmlUnescape(html.code().replaceAll("(<[^>]*>)+", " "));
   }
 
-  /** In one line, whatever names and messages contain. */
+  /** Logs a single line, even if names or messages contain line breaks. */
   private static void log(String line) {
     LOGGER.log(System.Logger.Level.INFO, line.replaceAll("\\p{Cntrl}", " ").strip());
   }
 
-  /** The newest first. */
+  /** Returns the entries, newest first. */
   List<Entry> entries() {
     synchronized (entries) {
       return List.copyOf(entries);

@@ -18,20 +18,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads the newest orders, which tell how fast an option sells at this moment, and whether the
- * orders of one option or coupon multiply. Thread-safe.
+ * Reads the newest orders to find how fast each option is selling right now, and whether orders for
+ * one option or coupon are surging. Thread-safe.
  */
 final class LatestOrders {
   private static final int READ = 400;
   private static final Duration LONGEST = Duration.ofMinutes(10);
   private static final Duration SHORTEST = Duration.ofMinutes(1);
 
-  /** Fewer orders are no crowd, and fewer before that tell nothing about what is usual. */
+  /** The minimum number of orders in a surge, and of earlier orders to compare them with. */
   private static final int CROWD = 20;
 
   private static final int TIMES = 5;
 
-  /** What hardly any order had before counts as in every twentieth. */
+  /** The minimum usual share: a rarer option or coupon is treated as being in 1 of 20 orders. */
   private static final double RARE = 1.0 / 20;
 
   private static final int REMEMBERED = 10_000;
@@ -39,7 +39,7 @@ final class LatestOrders {
   private final OrderingEngine engine;
   private final Clock clock;
 
-  /** The coupons of issued ones. */
+  /** Caches the coupon id for each issued coupon id. */
   private final Map<Long, Long> coupons =
       new LinkedHashMap<>() {
         @Override
@@ -53,15 +53,15 @@ final class LatestOrders {
     this.clock = clock;
   }
 
-  /** An option or a coupon, in many more orders than before. */
+  /** An option or a coupon that appears in a much larger share of the orders than before. */
   record Surge(EntityType type, long id, long orders) {}
 
   /**
    * The newest orders.
    *
-   * @param recent those of the last minutes
-   * @param time how long these have taken
-   * @param surges what multiplies in them
+   * @param recent the orders of the last few minutes
+   * @param time the length of that period
+   * @param surges the options and coupons that are surging in these orders
    */
   record State(List<Order> recent, Duration time, List<Surge> surges) {
     /** How many units of an option are sold in an hour, at the pace of the last minutes. */
@@ -99,7 +99,7 @@ final class LatestOrders {
             .toList());
   }
 
-  /** Finds what far more of the recent orders have than of those before. */
+  /** Finds the ids that are far more common in the recent orders than in the earlier ones. */
   private static Stream<Surge> surges(
       EntityType type, Function<Order, Stream<Long>> ids, List<Order> recent, List<Order> earlier) {
     if (earlier.size() < CROWD) {
@@ -117,7 +117,9 @@ final class LatestOrders {
         .map(each -> new Surge(type, each.getKey(), each.getValue()));
   }
 
-  /** Compares large shares too: a best seller cannot have several times its own. */
+  /**
+   * Converts a share to odds. A best seller's share cannot grow several times, but its odds can.
+   */
   private static double odds(double share) {
     return share / (1 - Math.min(1 - RARE, share));
   }

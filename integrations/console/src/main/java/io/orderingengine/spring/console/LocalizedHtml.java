@@ -24,7 +24,7 @@ import org.springframework.web.util.UriComponentsBuilder;
 
 /** Facts, tables and links, in the language of the request. */
 record LocalizedHtml(PageContext context) {
-  /** A cell of a table, or the value of a fact; an empty one if there is nothing to show. */
+  /** Formats a table cell or the value of a fact. Returns null if there is nothing to show. */
   private @Nullable Object shown(@Nullable Object value) {
     if (value instanceof Message message) {
       return context.say(message);
@@ -40,17 +40,17 @@ record LocalizedHtml(PageContext context) {
     return value;
   }
 
-  /** In UTC; the browser shows it in its own zone. */
+  /** Renders a time in UTC. The browser displays it in its own time zone. */
   static Html time(Instant time) {
     return tag("time", Map.of("datetime", time), time.truncatedTo(ChronoUnit.SECONDS));
   }
 
-  /** A title with what belongs to it. */
+  /** A section with a title and content. */
   Html section(Message title, @Nullable Object... content) {
     return tag("section", tag("h2", context.say(title)), Arrays.asList(content));
   }
 
-  /** Terms and their values, in turns; those without a value are left out. */
+  /** A definition list from alternating terms and values. Terms without a value are left out. */
   Html facts(@Nullable Object... termsAndValues) {
     List<Html> facts = new ArrayList<>();
     for (int i = 0; i < termsAndValues.length; i += 2) {
@@ -62,7 +62,7 @@ record LocalizedHtml(PageContext context) {
     return tag("dl", facts);
   }
 
-  /** A table, whose cells know their column's name, so that a phone can show one below another. */
+  /** A table. Each cell carries its column's name, so that a phone can stack the cells. */
   Html table(List<Message> columns, List<? extends List<? extends @Nullable Object>> rows) {
     if (rows.isEmpty()) {
       return tag("p", context.say(Message.EMPTY));
@@ -95,7 +95,7 @@ record LocalizedHtml(PageContext context) {
   /**
    * A field of a form.
    *
-   * @param usual its value, unless the address has one
+   * @param usual the default value, used unless the request has this parameter
    */
   Html field(String name, Message label, String usual) {
     String given = context.parameter(name);
@@ -127,7 +127,7 @@ record LocalizedHtml(PageContext context) {
                 .toList()));
   }
 
-  /** A link to the question before an action, for those who may do it. */
+  /** A link to an action's confirmation page, or null if the user may not act. */
   @Nullable Html act(String code, Message text, Map<String, ?> parameters) {
     return context.mayAct()
         ? tag(
@@ -137,7 +137,7 @@ record LocalizedHtml(PageContext context) {
         : null;
   }
 
-  /** Like {@link #act}, but the question unfolds in the page itself. */
+  /** Like {@link #act}, but the confirmation expands within the current page. */
   @Nullable Html ask(String code, Message text, String question, Map<String, ?> parameters) {
     if (!context.mayAct()) {
       return null;
@@ -157,7 +157,7 @@ record LocalizedHtml(PageContext context) {
             tag("button", context.say(Message.DO_IT))));
   }
 
-  /** An address with parameters, and one more. */
+  /** Builds a URL from the given parameters plus one more. */
   static String address(String page, Map<String, ?> parameters, String name, String value) {
     var address = UriComponentsBuilder.fromPath(page).queryParam(name, "{" + name + "}");
     parameters.keySet().forEach(each -> address.queryParam(each, "{" + each + "}"));
@@ -166,7 +166,7 @@ record LocalizedHtml(PageContext context) {
     return address.encode().buildAndExpand(values).toUriString();
   }
 
-  /** What an action did, or why it was refused. */
+  /** Renders an action's result, or the reason why it was rejected. */
   static <T> Html result(PageContext context, Outcome<T> outcome, Function<T, Html> done) {
     return outcome.fold(
         done, no -> Html.note("problem", context.say(Message.REFUSED, no.message())));
@@ -199,12 +199,12 @@ record LocalizedHtml(PageContext context) {
     return link(EntityType.COUPON, coupon.id().value(), Details.name(coupon));
   }
 
-  /** A link to everything that has an id. */
+  /** A link to the search for this id among all entity types. */
   static Html link(long id) {
     return tag("a", Map.of("href", "find?q=" + id), id);
   }
 
-  /** A link to everything about something. */
+  /** A link to the details of an entity. */
   static Html link(EntityType type, long id) {
     return link(type, id, "" + id);
   }
@@ -213,7 +213,7 @@ record LocalizedHtml(PageContext context) {
     return tag("a", Map.of("href", "find?of=" + type.code + "&q=" + id), text);
   }
 
-  /** The part of a list that the request asks for, or the first one. */
+  /** Returns the page request in a parameter, or {@code first} if it is missing or invalid. */
   PageRequest request(String parameter, PageRequest first) {
     String token = context.parameter(parameter);
     try {
@@ -223,7 +223,7 @@ record LocalizedHtml(PageContext context) {
     }
   }
 
-  /** A link to the next part of a list, if there is one. */
+  /** A link to the next page of a list, if there is one. */
   List<Html> more(String address, Page<?> page) {
     return page.next().stream().map(next -> link(address + next.token(), Message.MORE)).toList();
   }

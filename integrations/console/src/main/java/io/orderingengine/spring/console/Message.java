@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.ResourceBundle;
 
-/** The texts of the console. There is a file of them for each language. */
+/** The texts of the console. Each language has its own resource file. */
 enum Message {
   CONSOLE,
   NOW,

@@ -6,7 +6,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 
-/** Says so if an application wants the console, but is of a kind that cannot show it. */
+/** Logs a warning if the console is enabled in a web application that does not use Spring MVC. */
 @AutoConfiguration(after = ConsoleAutoConfiguration.class)
 @ConditionalOnWebApplication
 @ConditionalOnProperty("ordering-engine.console")

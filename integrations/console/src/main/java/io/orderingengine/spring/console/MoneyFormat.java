@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How amounts look: in the shop's currency, or as the engine counts them.
+ * Formats and parses amounts, in the shop's currency or else in the smallest unit.
  *
- * @param currency null if the application has not said it
+ * @param currency null if the application has not configured one
  */
 record MoneyFormat(@Nullable Currency currency) {
   private static final String WHOLE = "\\d+|\\d{1,3}(,\\d{3})+";
@@ -33,12 +33,12 @@ record MoneyFormat(@Nullable Currency currency) {
     return format.format(BigDecimal.valueOf(amount.amount(), digits()));
   }
 
-  /** The amount as {@link #read} takes it. */
+  /** Formats an amount in the form that {@link #read} accepts. */
   String plain(Money amount) {
     return BigDecimal.valueOf(amount.amount(), digits()).toPlainString();
   }
 
-  /** Reads an amount such as 38, 38.50 or 1,200.00; a comma for the cents is refused. */
+  /** Parses an amount such as 38, 38.50 or 1,200.00. A decimal comma is not accepted. */
   Optional<Money> read(String written) {
     try {
       return written.matches(currency == null ? WHOLE : NUMBER)

@@ -16,7 +16,7 @@ import java.util.PriorityQueue;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads orders from the newest on. */
+/** Iterates over orders, newest first. */
 final class NewestOrders implements Iterator<Order> {
   private static final PageRequest NEWEST = PageRequest.newestFirst(200);
 
@@ -34,14 +34,14 @@ final class NewestOrders implements Iterator<Order> {
   /**
    * Merges lists.
    *
-   * @param last where to go on, or null
+   * @param last the position to continue after, or null
    */
   private NewestOrders(Stream<Stream<Placed>> lists, @Nullable Position last) {
     this.last = last;
     lists.forEach(orders -> add(orders.iterator()));
   }
 
-  /** Those in one of these statuses. */
+  /** Returns the orders that have one of these statuses. */
   static NewestOrders in(
       Collection<OrderStatus> statuses, OrderingEngine engine, @Nullable Position last) {
     return new NewestOrders(
@@ -53,7 +53,7 @@ final class NewestOrders implements Iterator<Order> {
         last);
   }
 
-  /** Those of one of these options, which the history of its stock names. */
+  /** Returns the orders that contain one of these options, found through the stock history. */
   static NewestOrders of(Collection<Long> options, OrderingEngine engine, @Nullable Position last) {
     return new NewestOrders(
         options.stream()
@@ -83,7 +83,7 @@ final class NewestOrders implements Iterator<Order> {
     }
   }
 
-  /** Where another one can go on after the last order. */
+  /** The position of the last order returned, from which another iterator can continue. */
   @Nullable Position last() {
     return last;
   }
@@ -93,7 +93,9 @@ final class NewestOrders implements Iterator<Order> {
     return !sources.isEmpty();
   }
 
-  /** An order of several options comes once, as its items have ids in a row. */
+  /**
+   * Returns an order with several of the options only once, since its items have consecutive ids.
+   */
   @Override
   public Order next() {
     if (sources.isEmpty()) {

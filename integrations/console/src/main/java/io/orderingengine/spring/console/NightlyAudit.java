@@ -10,8 +10,8 @@ import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.scheduling.support.SimpleTriggerContext;
 
 /**
- * Starts an audit each night, at a time that each process chooses at random, so that several do not
- * read all rows at once. Thread-safe.
+ * Starts an audit every night. Each process picks a random time within the hour, so that processes
+ * do not all scan the database at once. Thread-safe.
  */
 final class NightlyAudit implements AutoCloseable {
   private static final int PER_MINUTE_OR_HOUR = 60;
@@ -22,7 +22,7 @@ final class NightlyAudit implements AutoCloseable {
   private final @Nullable CronTrigger nightly;
 
   /**
-   * @param hour in which hour of the day it starts, or null for never
+   * @param hour the hour of the day in which the audit starts, or null for never
    */
   NightlyAudit(Audits audits, Clock clock, ZoneId zone, @Nullable Integer hour) {
     this.audits = audits;
@@ -44,7 +44,7 @@ final class NightlyAudit implements AutoCloseable {
     return audits;
   }
 
-  /** When the next audit starts, or null if none does by itself. */
+  /** When the next audit starts, or null if none is scheduled. */
   @Nullable Instant next() {
     return nightly == null ? null : nightly.nextExecution(new SimpleTriggerContext(clock));
   }

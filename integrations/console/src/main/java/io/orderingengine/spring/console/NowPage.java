@@ -4,7 +4,7 @@ import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
 
-/** How the shop is doing at this moment: what is wrong, and then what is sold. */
+/** Shows how the shop is doing right now: first the warnings, then activity and sales. */
 final class NowPage implements ConsolePage {
   private final OrderingEngine engine;
   private final RecentActivity recent;

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Repairs single orders: their payment, and the money that goes back. */
+/** Actions that fix a single order's payment or return its money. */
 record OrderActions(OrderingEngine engine, @Nullable RepaymentAttempts attempts) {
   List<Action> all() {
     return List.of(
@@ -80,14 +80,14 @@ record OrderActions(OrderingEngine engine, @Nullable RepaymentAttempts attempts)
     return OrderId.of(context.number("id"));
   }
 
-  /** The money that an order still has of its buyer. */
+  /** Returns the amount that the buyer has paid for an order and that has not been refunded. */
   static Money left(Order order) {
     return order.status() == OrderStatus.CANCELLED
         ? Money.ZERO
         : order.paymentAmount().minus(order.toPay()).minus(order.refundedAmount());
   }
 
-  /** What the operator has to return, if the engine does not remember it. */
+  /** Tells the operator to return the money by hand if the engine does not record repayments. */
   static String byHand(OrderingEngine engine, PageContext context, Money toReturn) {
     return toReturn.isPositive() && OrderDetails.repayments(engine).isEmpty()
         ? context.say(Message.RETURN_YOURSELF, context.text(toReturn))
@@ -148,7 +148,7 @@ record OrderActions(OrderingEngine engine, @Nullable RepaymentAttempts attempts)
                     byHand(engine, context, refund.toReturn())));
   }
 
-  /** The engine remembers money that does not fit, if it remembers repayments. */
+  /** If repayments are on, reports the payment, so that the engine also records a wrong amount. */
   private Html confirm(PageContext context) {
     Optional<Money> amount = context.money().read(context.parameter("amount"));
     amount = amount.filter(Money::isPositive);
@@ -201,7 +201,7 @@ record OrderActions(OrderingEngine engine, @Nullable RepaymentAttempts attempts)
     return Html.note("problem", context.say(Message.ALREADY_BACK));
   }
 
-  /** Somebody else may have returned the money since the question was shown. */
+  /** Marks a repayment as done, unless somebody else has done so since the form was shown. */
   private Html returned(PageContext context) {
     if (repayment(context).filter(due -> due.doneAt() == null).isEmpty()) {
       return already(context);

@@ -30,7 +30,7 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html) {
     }
   }
 
-  /** The status, and the word that people look for. */
+  /** Returns the status, followed by SHIPPED or EXPIRED where that applies. */
   static String status(Order order) {
     if (order.shippedAt() != null) {
       return order.status() + ", SHIPPED";
@@ -46,7 +46,7 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html) {
         && !order.modifiedAt().isBefore(order.expiresAt());
   }
 
-  /** The money that must still go back outside. */
+  /** Returns the amount that still has to be repaid outside the engine. */
   static Money owed(List<Repayment> repayments) {
     return repayments.stream()
         .filter(each -> each.doneAt() == null)
@@ -54,7 +54,7 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html) {
         .reduce(Money.ZERO, Money::plus);
   }
 
-  /** The money of an order that is back: what must still go back outside is not. */
+  /** Returns the amount that the buyer has actually got back, excluding repayments still due. */
   static Money back(Order order, List<Repayment> repayments) {
     return refunded(order)
         .minus(
@@ -64,7 +64,7 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html) {
                     .toList()));
   }
 
-  /** The money that was refunded or returned by a cancellation, or must still go back for it. */
+  /** Returns the amount of all refunds and of a cancellation, including repayments still due. */
   static Money refunded(Order order) {
     if (order.status() != OrderStatus.CANCELLED) {
       return order.refundedAmount();
@@ -98,13 +98,13 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html) {
         Message.REFUNDED, ifAny(back(order, repayments)),
         Message.STILL_OWED, ifAny(owed(repayments)),
         Message.PAYMENT,
-            // It must not look as if all money were back while some is due.
+            // The order must not look fully refunded while a repayment is still due.
             owed(repayments).isPositive()
                 ? html.context().say(Message.NOT_ALL_BACK, payment)
                 : payment);
   }
 
-  /** What an operator can do with the order now. */
+  /** Links to the actions that the order's current state allows. */
   private Html actions(Order order) {
     Map<String, Object> id = Map.of("id", order.id());
     boolean isOpen = order.status() != OrderStatus.CANCELLED;
@@ -142,7 +142,7 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html) {
         Message.WITHOUT_UNITS, ifAny(order.otherRefunds()));
   }
 
-  /** An erased customer has no name. */
+  /** Links to the customer. Shows the id if the name has been erased. */
   static Html customer(OrderingEngine engine, Order order) {
     String name = engine.users().find(order.userId()).map(User::name).orElse("");
     return LocalizedHtml.link(

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The balance entries of an order. They are looked for among the customer's entries from the time
- * when the order was placed, and, if there are many, among those before its last change.
+ * The balance entries of an order. The search reads the customer's entries forward from the time
+ * the order was placed and, if there are many, also backward from the order's last change.
  *
- * @param areAll whether the search has covered the whole time
+ * @param areAll whether the search covered the whole period
  */
 record OrderEntries(List<BalanceEntry> items, boolean areAll) {
   private static final int MOST = 500;

@@ -25,17 +25,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which orders an operator wants to see, or to cancel: those of an option, a product or a coupon,
- * with a status, of the last hours, and with a total.
+ * Selects the orders that an operator wants to view, cancel or refund: by option, product or
+ * coupon, and by status, age and total.
  */
 final class OrderFilter {
-  /** What can be packed. */
+  /** The status filter for orders that await shipping. */
   private static final String TO_SHIP = "ship";
 
   private static final List<String> FIELDS =
       List.of("option", "product", "coupon", "status", "hours", "least", "most");
 
-  /** So that a page is there in time, with what was found until then. */
+  /** The time limit of a search. After it, the page shows the orders found so far. */
   static final Duration LONGEST = Duration.ofSeconds(1);
 
   private final OrderingEngine engine;
@@ -45,7 +45,7 @@ final class OrderFilter {
   private final String status;
   private final @Nullable Instant since;
 
-  /** The last moment, in milliseconds since 1970, or 0 for now. */
+  /** The latest creation time to include, in epoch milliseconds, or 0 for no limit. */
   private final long until;
 
   private final Optional<Money> least;
@@ -54,7 +54,7 @@ final class OrderFilter {
   /**
    * Orders that were found.
    *
-   * @param next where to go on, or null if there are no more
+   * @param next the position to continue after, or null if there are no more orders
    */
   record Found(List<Order> orders, @Nullable Position next) {}
 
@@ -113,7 +113,7 @@ final class OrderFilter {
             .isPresent();
   }
 
-  /** Looks for orders from the newest on, as long as a page may take. */
+  /** Searches from the newest order backward, for at most {@link #LONGEST}. */
   Found find(int limit) {
     return find(limit, LONGEST);
   }
@@ -141,12 +141,14 @@ final class OrderFilter {
     return new Found(found, null);
   }
 
-  /** Whether it is about one option, product or coupon, and not about the whole shop. */
+  /** Whether the filter names an option, product or coupon, rather than covering the whole shop. */
   boolean hasSubject() {
     return coupon > 0 || !options.isEmpty();
   }
 
-  /** Says which amount cannot be read, or returns null: a limit must not be ignored. */
+  /**
+   * Returns an error if an amount limit is invalid, or null. A limit must not be silently ignored.
+   */
   @Nullable Html problem() {
     String field = !isRead("least", least) ? "least" : !isRead("most", most) ? "most" : "";
     return field.isEmpty() ? null : LocalizedHtml.unreadable(context, field);
@@ -156,7 +158,7 @@ final class OrderFilter {
     return amount.isPresent() || context.parameter(field).isEmpty();
   }
 
-  /** The fields that are filled in, for an address. */
+  /** Returns the fields that are filled in, as URL parameters. */
   Map<String, String> parameters() {
     Map<String, String> given = new TreeMap<>();
     FIELDS.stream()
@@ -165,7 +167,7 @@ final class OrderFilter {
     return given;
   }
 
-  /** The form to change it. */
+  /** Renders the filter form. */
   Html form(LocalizedHtml html) {
     return tag(
         "form",

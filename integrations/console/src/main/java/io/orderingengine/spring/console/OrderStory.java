@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What has happened to an order, in order of time, and how things are now. */
+/** Shows an order's history in chronological order, followed by its current state. */
 record OrderStory(OrderingEngine engine, LocalizedHtml html) {
   /**
    * One line of the story.
@@ -82,7 +82,7 @@ record OrderStory(OrderingEngine engine, LocalizedHtml html) {
     if (payment.paidAt() == null) {
       return;
     }
-    // An earlier version did not remember which order an entry belongs to.
+    // Entries written by older versions do not name their order.
     if (fromBalance.isEmpty() && order.balanceAmount().isPositive()) {
       steps.add(new Step(payment.paidAt(), Message.PAID_FROM_BALANCE, order.balanceAmount(), null));
     }
@@ -92,7 +92,7 @@ record OrderStory(OrderingEngine engine, LocalizedHtml html) {
     }
   }
 
-  /** Why a payment could not pay the order. */
+  /** Returns why a payment could not be used for the order. */
   private static Message unusable(Order order, Repayment payment) {
     Instant paidAt = order.payment().paidAt();
     if (paidAt != null && !payment.createdAt().isBefore(paidAt)) {
@@ -138,7 +138,7 @@ record OrderStory(OrderingEngine engine, LocalizedHtml html) {
         due.reference() + ", " + due.reason());
   }
 
-  /** Adds what is still to come. */
+  /** Adds rows for the current state, such as an outstanding payment or shipment. */
   private void addPresent(Order order, List<List<@Nullable Object>> rows) {
     if (order.awaitsPayment()) {
       rows.add(
@@ -157,7 +157,7 @@ record OrderStory(OrderingEngine engine, LocalizedHtml html) {
     try {
       rows.add(events(engine.events(), order));
     } catch (IllegalStateException writesNone) {
-      // Then there is nothing to say about them.
+      // Events are off, so there is no row for them.
     }
   }
 
@@ -172,7 +172,7 @@ record OrderStory(OrderingEngine engine, LocalizedHtml html) {
         : tag("span", html.context().say(what), ": ", LocalizedHtml.time(time));
   }
 
-  /** Says whether other systems know of the order's last change. */
+  /** Returns a row that says whether the events of the order's last change have been delivered. */
   private List<@Nullable Object> events(Events events, Order order) {
     Optional<DelayedEvents> delayed = events.delayed(order.id());
     if (delayed.isPresent()) {

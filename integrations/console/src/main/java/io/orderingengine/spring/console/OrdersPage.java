@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Orders from the newest on, and what can be done with all of them. */
+/** Lists orders, newest first, with the bulk actions for them. */
 record OrdersPage(OrderingEngine engine, BoundedReads reads, Clock clock) implements ConsolePage {
   private static final int SHOWN = 50;
 
@@ -52,7 +52,7 @@ record OrdersPage(OrderingEngine engine, BoundedReads reads, Clock clock) implem
         LocalizedHtml.address("orders", filter.parameters(), "from", from), Message.MORE);
   }
 
-  /** What all these orders have. */
+  /** Shows the option, product or coupon that the list is filtered by. */
   private static @Nullable Html about(LocalizedHtml html) {
     PageContext context = html.context();
     return html.facts(

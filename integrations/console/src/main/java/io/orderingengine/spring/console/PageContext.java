@@ -7,11 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request for a page, as far as its content depends on it.
+ * The parts of a request that a page's content depends on.
  *
- * @param token the hidden field that the host's protection against forged requests wants in forms
- * @param money how the shop writes amounts
- * @param operator who asks, or null if they may only look
+ * @param token the hidden field with the host application's CSRF token, for forms
+ * @param money formats and parses amounts
+ * @param operator the user's name, or null if the user may only view
  */
 record PageContext(
     Locale language,
@@ -32,7 +32,7 @@ record PageContext(
     return parameters.getOrDefault(name, "").strip();
   }
 
-  /** Returns a parameter as a number, or 0 if it is none. */
+  /** Returns a parameter as a number, or 0 if it is missing or not a number. */
   long number(String name) {
     try {
       return Long.parseLong(parameter(name));

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.servlet.function.ServerRequest;
 
 /**
- * What all pages have around their content.
+ * The layout that surrounds the content of every page.
  *
  * @param path the path of the page
  * @param base the path of the console
@@ -52,7 +52,7 @@ record PageFrame(String path, String base, PageContext context) {
                 : null));
   }
 
-  /** Why the page is outdated, which the script shows with the time of the page. */
+  /** A hidden notice that the page is outdated. The script reveals it and adds the page's time. */
   private Html outdated(String id, Message reason, @Nullable Html link) {
     return tag(
         "p",

@@ -27,7 +27,7 @@ final class RecentActivity implements EngineListener {
   private final LongSupplier nanoTime;
   private final long start;
 
-  /** A ring, with room for the first minute and for the interval that has just begun. */
+  /** A ring buffer, with extra room for the oldest minute and for the current interval. */
   private final AtomicReferenceArray<@Nullable Interval> intervals =
       new AtomicReferenceArray<>(INTERVALS + OF_A_MINUTE);
 
@@ -36,7 +36,7 @@ final class RecentActivity implements EngineListener {
     start = nanoTime.getAsLong();
   }
 
-  /** What happened in ten seconds. */
+  /** The counters of one ten-second interval. */
   static final class Interval {
     private final long number;
     final LongAdder orders = new LongAdder();
@@ -95,7 +95,7 @@ final class RecentActivity implements EngineListener {
     interval.grouped.add(commands);
   }
 
-  /** The minute that ended with each interval, the oldest first. */
+  /** Returns, for each completed interval, the minute that ends with it, oldest first. */
   List<RecentMinute> minutes() {
     long now = now();
     return LongStream.rangeClosed(Math.max(0, now - INTERVALS) + 1, now)

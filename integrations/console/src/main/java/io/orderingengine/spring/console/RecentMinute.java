@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
 /**
- * What happened in a minute.
+ * The activity of one minute.
  *
- * @param intervals its parts; fewer if the process is younger than a minute
+ * @param intervals the minute's intervals; fewer if the process started less than a minute ago
  */
 record RecentMinute(List<Interval> intervals) {
   private long sum(Function<Interval, LongAdder> count) {
@@ -33,7 +33,9 @@ record RecentMinute(List<Interval> intervals) {
     return intervals.stream().mapToLong(Interval::refused).sum();
   }
 
-  /** On average: each command counts for the share of the time in which it waited. */
+  /**
+   * The average number of waiting commands: their total waiting time divided by the elapsed time.
+   */
   double waiting() {
     return (double) sum(interval -> interval.waitedNanos)
         / RecentActivity.INTERVAL.multipliedBy(intervals.size()).toNanos();

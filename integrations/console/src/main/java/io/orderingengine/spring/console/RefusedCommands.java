@@ -9,8 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the commands that were refused for one reason, and keeps the last few of them, however
- * many there are. Thread-safe.
+ * Counts the commands that were refused for one reason, and keeps only the last few. Thread-safe.
  */
 final class RefusedCommands {
   static final int KEPT = 16;
@@ -27,7 +26,7 @@ final class RefusedCommands {
     return times.get();
   }
 
-  /** The last ones, the newest first. */
+  /** Returns the last few commands, newest first. */
   List<EndedCommand> last() {
     long end = times.get();
     return LongStream.rangeClosed(1, Math.min(end, KEPT))

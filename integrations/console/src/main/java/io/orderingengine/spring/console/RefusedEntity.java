@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order, product or other entity that a refused command was about; after an exception, whose
- * command it was: they may have paid.
+ * The order, product or other entity that a refused command was about. If the command failed with
+ * an exception, this is its order or customer, because the customer may have paid.
  */
 record RefusedEntity(EntityType type, Message title, long id) {
   /** Returns the entities that most of these commands are about. */

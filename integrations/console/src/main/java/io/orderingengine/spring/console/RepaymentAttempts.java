@@ -3,13 +3,16 @@ package io.orderingengine.spring.console;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the application fares with returning money. Public for the starter, whose job does it.
- * Thread-safe.
+ * The application's attempts to pay out repayments. Public because the starter's job makes these
+ * attempts. Thread-safe.
  */
 public interface RepaymentAttempts {
-  /** Why the last attempt of this process has failed, or null. */
+  /** Returns why this process's last attempt at a repayment failed, or null. */
   @Nullable String failure(long repaymentId);
 
-  /** Tries again now, and not after the next pause. Returns false if no job here does it. */
+  /**
+   * Retries a repayment now instead of waiting for the next attempt. Returns false if no job in
+   * this process handles it.
+   */
   boolean retry(long repaymentId);
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Money that must still go back outside the engine. */
+/** Lists the money that still has to be repaid outside the engine. */
 final class RepaymentsPage implements FormPage {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(50);
 
@@ -32,7 +32,7 @@ final class RepaymentsPage implements FormPage {
     this.journal = journal;
   }
 
-  /** What was returned in the meantime must not be returned again by hand. */
+  /** Refreshes, so that an operator does not repay by hand what has been repaid in the meantime. */
   @Override
   public int refreshSeconds() {
     return 5;
@@ -87,7 +87,7 @@ final class RepaymentsPage implements FormPage {
     return Map.of("id", due.orderId().value(), "repayment", due.id());
   }
 
-  /** What programs send that use the form of an earlier version. */
+  /** Handles the form of older versions, which programs may still post. */
   @Override
   public Html submit(PageContext context) {
     long id = context.number("repayment");

@@ -14,8 +14,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The history of a balance, with the balance after each entry. Only the first page reads the
- * balance; each link to the next page says what it was there, which never changes.
+ * Shows the history of a balance, with the running balance after each entry. Only the first page
+ * reads the current balance. The link to each further page carries the balance at that point, which
+ * never changes.
  */
 record RunningBalance(OrderingEngine engine, LocalizedHtml html) {
   private static final PageRequest NEWEST = PageRequest.newestFirst(20);
@@ -27,7 +28,7 @@ record RunningBalance(OrderingEngine engine, LocalizedHtml html) {
   /**
    * Shows a page of the history.
    *
-   * @param here the address of the customer
+   * @param here the URL of the customer's page
    */
   Html of(UserId user, String here) {
     Part part = part(user);
@@ -58,7 +59,10 @@ record RunningBalance(OrderingEngine engine, LocalizedHtml html) {
         : new Part(engine.balances().history(user, later), html.context().number("balance"));
   }
 
-  /** Reads again if the balance has changed meanwhile, since it would not fit the entries. */
+  /**
+   * Reads the first page. Retries if the balance changed meanwhile and so may not match the
+   * entries.
+   */
   private Part newest(UserId user) {
     Optional<Balance> before = engine.balances().find(user);
     for (int i = 0; ; i++) {

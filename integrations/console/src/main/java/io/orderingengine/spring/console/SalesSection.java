@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What sells best, and which options run out next. Sales are counted per product, so how fast an
- * option sells is not known. But none sells faster than its whole product: this gives the time that
- * its stock lasts at least.
+ * Shows the best sellers, and the options that will run out next. Sales are counted per product,
+ * not per option. But no option sells faster than its whole product, which gives a lower bound for
+ * how long its stock lasts.
  */
 record SalesSection(OrderingEngine engine, PageContext context, LatestOrders.State latest) {
   private static final Duration DAY = Duration.ofDays(1);
@@ -28,8 +28,9 @@ record SalesSection(OrderingEngine engine, PageContext context, LatestOrders.Sta
   /**
    * An option that will run out.
    *
-   * @param unitsOfProduct how many units of all the product's options were sold today
-   * @param lasts how long it lasts if only this option is sold, at the fastest pace of today
+   * @param unitsOfProduct the units sold in the last 24 hours, over all the product's options
+   * @param lasts how long the stock lasts if only this option is sold, at the fastest pace of the
+   *     last day, hour or few minutes
    */
   private record Ending(
       Product product, ProductOption option, long unitsOfProduct, Duration lasts) {

@@ -21,21 +21,23 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What is wrong with the shop at this moment; each line leads to its page. */
+/** Shows the shop's current problems. Each warning links to the relevant page. */
 record Warnings(
     OrderingEngine engine, Audits audits, @Nullable RepaymentAttempts attempts, Clock clock) {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(100);
 
-  /** An event that waits for longer is late, whether or not an attempt has failed. */
+  /** An event that has waited longer than this is late, whether or not an attempt has failed. */
   private static final Duration LATE_EVENT = Duration.ofSeconds(10);
 
-  /** One or two failures are usual, and are over a few seconds later. */
+  /**
+   * The number of failures that causes a warning. One or two are normal and clear up in seconds.
+   */
   private static final int MANY_FAILURES = 3;
 
   /** The starter tries to return money each minute. */
   private static final Duration LATE_REPAYMENT = Duration.ofMinutes(3);
 
-  /** Reads what is wrong, or that nothing is. */
+  /** Returns the warnings, or a note that all is well. */
   Html read(PageContext context, LatestOrders.State orders) {
     List<Html> warnings =
         Stream.concat(
@@ -49,12 +51,12 @@ record Warnings(
         : tag("div", Map.of("class", "warnings"), warnings);
   }
 
-  /** What is known without a database. */
+  /** Returns the read error, plus the warnings that need no database. */
   Html unread(Html problem, PageContext context) {
     return tag("div", Map.of("class", "warnings"), problem, audit(context).orElse(null));
   }
 
-  /** Leads to the page where an operator can stop the coupon, or take the option off sale. */
+  /** Links to the page where an operator can stop the coupon or take the option off sale. */
   private Html surge(PageContext context, Surge surge, int orders) {
     Optional<String> name =
         surge.type() == EntityType.COUPON

@@ -1,4 +1,4 @@
-/** The operator's console: pages about the running shop, without a framework of their own. */
+/** The operator's console: pages about the running shop, built without a UI framework. */
 @NullMarked
 package io.orderingengine.spring.console;
 
