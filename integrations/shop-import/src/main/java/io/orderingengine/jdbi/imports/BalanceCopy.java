@@ -15,23 +15,27 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the history of a user's balance. Its entries tell which orders were paid from the balance:
- * they name the order, or have its amount and time. An order without one was paid elsewhere.
+ * Copies the history of a user's balance. The entries show which orders were paid from the balance:
+ * an entry either names the order, or matches its amount and time. An order without such an entry
+ * was paid outside.
  */
 final class BalanceCopy {
-  /** How far apart the two rows of one payment are, if it has a reference or none. */
+  /**
+   * The largest time gap at which an entry matches a payment that has a reference. {@code SOON}
+   * applies to a payment without one.
+   */
   private static final Duration AT_ONCE = Duration.ofSeconds(2);
 
   private static final Duration SOON = Duration.ofMinutes(1);
 
-  /** How far apart two rows may be, before they have nothing to do with each other. */
+  /** The time gap beyond which an entry and a payment are considered unrelated. */
   private static final Duration PERHAPS = Duration.ofDays(1);
 
-  /** What a payment says of where its money came from. */
+  /** What a payment row indicates about the source of its money. */
   enum Hint {
     BALANCE,
     NONE,
-    /** A reference, which a payment from the balance can have too. */
+    /** The payment has a reference, but a payment from the balance can have one too. */
     REFERENCE,
     OUTSIDE
   }
@@ -47,10 +51,10 @@ final class BalanceCopy {
   /** The payments and refunds that name no order, by their amounts. */
   private final Map<Long, List<BalanceHistoryRow>> others = new HashMap<>();
 
-  /** Those that were given to an order by their amount and time. */
+  /** The entries that were matched to an order by amount and time. */
   private final List<BalanceHistoryRow> claimed = new ArrayList<>();
 
-  /** The orders that a refund without one can belong to. */
+  /** The candidate orders for a refund entry that names no order. */
   private final List<Refunded> paid = new ArrayList<>();
 
   private boolean isClear = true;
@@ -87,7 +91,7 @@ final class BalanceCopy {
     return isClear;
   }
 
-  /** Amounts may have a sign or not. */
+  /** Adds an entry. The old shop may store its amount with or without a sign. */
   private void add(OldRow old, BalanceEntryType type, long amount) {
     boolean isOut = type == BalanceEntryType.USE || type == BalanceEntryType.WITHDRAWAL;
     long signed =
@@ -119,12 +123,12 @@ final class BalanceCopy {
     others.computeIfAbsent(entry.amount(), none -> new ArrayList<>()).add(entry);
   }
 
-  /** What an order took from the balance. */
+  /** Returns the amount that an order took from the balance. */
   long used(long order) {
     return -sum(order, BalanceEntryType.USE);
   }
 
-  /** What came back to the balance for an order. */
+  /** Returns the amount that was refunded to the balance for an order. */
   long returned(long order) {
     return sum(order, BalanceEntryType.REFUND);
   }
@@ -161,27 +165,27 @@ final class BalanceCopy {
     return Duration.between(entry.createdAt(), at).abs();
   }
 
-  /** Whether another order has an entry that could as well belong to this one. */
+  /** Whether an entry that was matched to another order would match this one equally well. */
   private boolean hasRival(long amount, Instant at, Hint hint) {
     return hint == Hint.NONE
         && claimed.stream()
             .anyMatch(entry -> entry.amount() == -amount && apart(entry, at).compareTo(SOON) <= 0);
   }
 
-  /** An entry that the shop should have, if it says that the money came from the balance. */
+  /** Creates the missing entry for a payment that the old shop marks as paid from the balance. */
   private BalanceHistoryRow missing(long amount, Instant at) {
     sum -= amount;
     return new BalanceHistoryRow(ids.next(), userId, null, -amount, BalanceEntryType.USE, at);
   }
 
-  /** Looks for the entry that returned what an order had taken. */
+  /** Looks for the entry that refunded the amount that an order took from the balance. */
   void claimRefund(OldRow order) {
     nearest(used(order.id()), order.time("modified_at", "order_date", "created_at"))
         .filter(entry -> entry.amount() > 0)
         .ifPresent(entry -> give(order.id(), entry));
   }
 
-  /** Remembers a paid order, whose money may have gone back with an entry that does not name it. */
+  /** Remembers a paid order as a candidate for refund entries that name no order. */
   void addPaid(Refunded order) {
     if (!others.isEmpty()) {
       paid.add(order);
@@ -199,10 +203,10 @@ final class BalanceCopy {
   }
 
   /**
-   * Takes the entries of an order. If more came back than they say, only the rest counts as its
-   * payment.
+   * Removes and returns the entries of an order. If more was refunded than the entries show, only
+   * the remainder counts as the order's payment.
    *
-   * @param kept what the shop still has of them
+   * @param kept the amount from the balance that the shop still holds for the order
    */
   List<BalanceHistoryRow> take(long order, @Nullable Long coupon, long kept) {
     boolean isExact = used(order) - returned(order) == kept;
@@ -246,9 +250,10 @@ final class BalanceCopy {
   }
 
   /**
-   * Copies what belongs to no order, and explains the balance.
+   * Copies the entries that belong to no order, and adds a correcting entry if the history does not
+   * add up to the balance.
    *
-   * @param difference the id of an entry for what the history does not explain
+   * @param difference the id to use for the correcting entry
    */
   void finish(long balance, long difference, Instant opened, Findings findings) {
     ofOrders.values().forEach(entries -> entries.forEach(this::addOther));
@@ -282,7 +287,7 @@ final class BalanceCopy {
     return others.getOrDefault(amount, List.of()).size();
   }
 
-  /** An entry that is neither the payment of an order nor its refund. */
+  /** Converts an entry to a top-up or withdrawal that belongs to no order. */
   private BalanceHistoryRow plain(BalanceHistoryRow entry) {
     BalanceEntryType type =
         entry.amount() < 0 ? BalanceEntryType.WITHDRAWAL : BalanceEntryType.TOP_UP;

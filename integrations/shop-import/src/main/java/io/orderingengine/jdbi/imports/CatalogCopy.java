@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Copies products with their options, and remembers the options: orders need their names, and the
- * stocks the number of units that orders have taken. So an import keeps all options in memory.
+ * Copies products with their options. All options stay in memory during an import, because order
+ * items need their names, and the stock history needs the number of units sold.
  */
 final class CatalogCopy {
   private final OldShop shop;
@@ -22,10 +22,10 @@ final class CatalogCopy {
   private final NewIds ids;
   private final Map<Long, Option> options = new TreeMap<>();
 
-  /** Best sellers look back two months. */
+  /** The start of the period that counts for best sellers, about two months ago. */
   private final Instant recent = Instant.now().minus(Duration.ofDays(63));
 
-  /** An option, and the units that were sold of it. */
+  /** An option, and the number of its units that were sold. */
   static final class Option {
     final ProductOptionRow row;
     long sold;
@@ -115,7 +115,7 @@ final class CatalogCopy {
             false));
   }
 
-  /** What can be sold. */
+  /** Returns the number of units that are available for sale. */
   private static long stock(OldRow option) {
     if (option.has("available_stock")) {
       return option.count("available_stock");
@@ -133,7 +133,7 @@ final class CatalogCopy {
     return option;
   }
 
-  /** The option of an item. If it was deleted, it comes back for the orders that have it. */
+  /** Returns an item's option. A deleted option is recreated for the orders that refer to it. */
   Option of(OldRow item) {
     long id = item.id("product_detail_id");
     Option option = options.get(id);
@@ -144,7 +144,7 @@ final class CatalogCopy {
     return id == 0 ? unknown() : withoutProduct(id, id);
   }
 
-  /** The option of items that name none. */
+  /** Returns the placeholder option for items that name no option. */
   Option unknown() {
     Option option = options.get(ids.beside(0));
     return option == null ? withoutProduct(ids.beside(0), 0) : option;
@@ -166,7 +166,7 @@ final class CatalogCopy {
     }
   }
 
-  /** Explains each stock: what came in is what is there, and what was sold. */
+  /** Adds an opening stock adjustment for each option: its current stock plus the units sold. */
   void addStocks() {
     options.forEach(
         (id, option) ->

@@ -6,18 +6,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What the name of an unknown column tells about it. */
+/** Classifies an unknown column by its name. */
 enum ColumnWords {
-  /** An address, a note, a picture. */
+  /** The name suggests something like an address, a note or a picture. */
   HARMLESS,
-  /** Nothing: most names and languages are unknown to us. */
+  /** The name is not recognized. The word lists cover only a few names and languages. */
   UNCLEAR,
-  /** Money, a deletion, an end, a refund or a shipment. */
+  /** The name suggests money, a deletion, an expiry, a refund or a shipment. */
   DOUBTFUL;
 
   private static final Map<String, List<String>> WORDS = WordList.read("unread.txt");
 
-  /** Tables in which another id may be a condition, or a reference. */
+  /** Tables in which an unknown id column may matter, as a condition or a reference. */
   private static final Set<Table<?>> WITH_OTHER_IDS =
       Set.of(Table.COUPONS, Table.ISSUED_COUPONS, Table.BALANCE_HISTORIES, Table.PAYMENTS);
 
@@ -35,7 +35,7 @@ enum ColumnWords {
     return words(kind).stream().anyMatch(KnownColumn.plain(name)::contains);
   }
 
-  /** In the table of users, only what is doubtful matters. */
+  /** Classifies a column. In the users table, every column that is not doubtful is harmless. */
   static ColumnWords of(Table<?> table, ShopColumn column) {
     String name = column.name();
     if (has(table.name() + ".harmless", name)

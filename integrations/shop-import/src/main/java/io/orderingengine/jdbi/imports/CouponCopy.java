@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies the coupons that can be issued.
  *
- * @param terms gets what is known of each coupon
+ * @param terms receives the terms of each copied coupon
  */
 record CouponCopy(
     OldShop shop,
@@ -29,7 +29,7 @@ record CouponCopy(
   private static final long WHOLE = 100;
   private static final long UNLIMITED = 1_000_000_000;
 
-  /** Copies each coupon that is there, or that somebody has. */
+  /** Copies every coupon that exists in the old shop or that a user still holds. */
   void run() {
     try (RowCursor coupons = shop.byId(Table.COUPONS);
         RowCursor holders = shop.holders()) {
@@ -42,7 +42,8 @@ record CouponCopy(
   }
 
   /**
-   * @param holders how many users have it, how many of them a second time, and so on
+   * @param holders one row with the number of users who hold the coupon, one for those who hold it
+   *     a second time, and so on
    */
   private void add(long id, OldRow coupon, List<OldRow> holders) {
     if (coupon.isDeleted()) {
@@ -106,7 +107,7 @@ record CouponCopy(
     return upTo(MAX_DAYS, "valid_days", coupon);
   }
 
-  /** A number that cannot be larger. */
+  /** Reads a number from 0 to {@code most}. A larger one is reported and read as 0. */
   private static long upTo(long most, String column, OldRow coupon) {
     long number = coupon.count(column);
     if (number > most) {
@@ -115,7 +116,7 @@ record CouponCopy(
     return number > most ? 0 : Math.max(0, number);
   }
 
-  /** The percentage, which the number of a fixed discount can be too. */
+  /** Returns the percentage, or 0. Some shops store it in the column for the fixed discount. */
   private long percent(OldRow coupon) {
     Discount type = words.read(coupon, "discount_type", Discount.class);
     if (type == Discount.AMOUNT) {
@@ -125,7 +126,9 @@ record CouponCopy(
     return percent == 0 && type != null ? upTo(WHOLE, "discount_price", coupon) : percent;
   }
 
-  /** A discount of 10 is one of 10 % if the name of the coupon says so. */
+  /**
+   * Returns the discount as a percentage if the coupon's name says so, such as "10 %"; otherwise 0.
+   */
   private static long named(OldRow coupon) {
     String name = coupon.text("name");
     String discount = coupon.digits("discount_price");

@@ -4,16 +4,16 @@ import io.orderingengine.spi.CouponRow;
 import java.util.List;
 
 /**
- * A coupon as users have it.
+ * The terms of a copied coupon, as needed to copy its issued coupons.
  *
- * @param ids of the coupon, and of those for users who have it a second time, and so on: the engine
- *     gives each coupon once
- * @param validDays how long it can be used, or 0 if it does not say that
+ * @param ids the coupon's id, then the ids of its duplicates for users who hold it a second time,
+ *     and so on; the engine issues a coupon only once per user
+ * @param validDays how many days an issued coupon is valid, or 0 if not specified
  */
 record CouponTerms(CouponRow coupon, List<Long> ids, long validDays) {
   private static final long WHOLE = 100;
 
-  /** What it takes off these goods. */
+  /** Returns the discount on goods with this total price. */
   long discount(long goods) {
     long percent = coupon.percent();
     long part = percent == 0 ? goods : goods / WHOLE * percent + goods % WHOLE * percent / WHOLE;

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Copies users one after the other, each with balance, coupons and orders. All tables are read side
- * by side, so a user's whole history need not fit into memory: only the entries of the balance and
- * the coupons of one user.
+ * Copies users one by one, each with their balance, coupons and orders. All tables are read in
+ * parallel, so only one user's balance entries and coupons have to fit into memory, not the user's
+ * whole history.
  */
 record CustomerCopy(
     OldShop shop,
@@ -59,7 +59,7 @@ record CustomerCopy(
     }
   }
 
-  /** An order with its items and payments, unless it has no id. */
+  /** Reads an order with its items and payments. Returns empty if the order has no id. */
   private Optional<OldOrder> order(
       long owner,
       OldRow row,
@@ -88,9 +88,10 @@ record CustomerCopy(
   private record User(long id, long balance, Instant since) {}
 
   /**
-   * Whoever is gone loses the name, as a shop has to forget it.
+   * Copies a user with their balance. A deleted user is copied without name or other personal data,
+   * because a shop has to erase those.
    *
-   * @param id 0 for all orders without a user
+   * @param id 0 for the guest user, who gets all orders without a user
    */
   private User add(long id, OldRow user, List<OldRow> balances) {
     boolean isGone =

@@ -12,9 +12,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what does not fit, by its causes. Keeps the first findings of each, and counts all. */
+/**
+ * Collects findings, grouped by cause. Counts all of them, and keeps the first ones of each cause.
+ */
 final class Findings {
-  /** What causes other questions. */
+  /** Problems that are listed first, because they cause other questions. */
   private static final List<Problem> FIRST =
       List.of(
           Problem.FRACTION,
@@ -26,7 +28,7 @@ final class Findings {
   private static final int KEPT = 1_000;
   private static final int SHOWN = 60;
 
-  /** A column of free text is no status, and its words need not all be remembered. */
+  /** Limits memory use when a status column turns out to hold free text. */
   private static final int MAX_CAUSES = 200;
 
   private final Map<Cause, Kind> kinds = new LinkedHashMap<>();
@@ -43,7 +45,7 @@ final class Findings {
     final List<ImportFinding> first = new ArrayList<>();
     long count;
 
-    /** The money that it is about, in the smallest unit. */
+    /** The total amount affected, in the smallest unit. */
     BigDecimal money = BigDecimal.ZERO;
 
     Kind(Cause cause, boolean isOpen) {
@@ -51,12 +53,12 @@ final class Findings {
       this.isOpen = isOpen;
     }
 
-    /** The cause, with the money that it is about. */
+    /** Returns the cause, with the total amount affected. */
     String text() {
       return cause.text() + (money.signum() == 0 ? "" : " (" + money(money) + " in all)");
     }
 
-    /** What is done about all of them, or has to be. */
+    /** Returns what the import does about these findings, or what the application has to do. */
     String solution() {
       return solution(money);
     }
@@ -74,8 +76,8 @@ final class Findings {
   }
 
   /**
-   * @param accepted questions that the application has answered with what the import does
-   * @param decimals those of amounts
+   * @param accepted the questions for which the application has accepted the import's default
+   * @param decimals the number of decimal places in amounts
    */
   Findings(Set<String> accepted, int decimals, Consumer<ImportFinding> reader) {
     this.accepted = accepted;
@@ -92,15 +94,15 @@ final class Findings {
   }
 
   /**
-   * @param value a column with its value, or an empty text
-   * @param money what it is about, in the smallest unit
+   * @param value a column with its value, or an empty string
+   * @param money the amount affected, in the smallest unit
    */
   void add(Cause cause, Table<?> table, long id, String value, long money) {
     add(cause, table + " " + id, value, money);
   }
 
   /**
-   * @param row what it is about
+   * @param row names the affected row or table
    */
   void add(Cause cause, String row, String value, long money) {
     Kind kind = kinds.size() < MAX_CAUSES ? kinds.computeIfAbsent(cause, this::kind) : like(cause);
@@ -124,14 +126,17 @@ final class Findings {
     return new Kind(cause, cause.problem().isQuestion() && !isAccepted(cause));
   }
 
-  /** A name without its subject answers only the first question of its kind. */
+  /**
+   * Whether a cause is accepted. A problem's name without a table or column accepts only the first
+   * cause of that problem.
+   */
   private boolean isAccepted(Cause cause) {
     return accepted.contains(cause.name())
         || (accepted.contains(cause.problem().name())
             && kinds.keySet().stream().noneMatch(each -> each.problem() == cause.problem()));
   }
 
-  /** The kind of a cause, or another one of the same problem. */
+  /** Returns the kind for this cause or, failing that, an existing kind with the same problem. */
   private Kind like(Cause cause) {
     Kind kind = kinds.get(cause);
     return kind != null
@@ -142,7 +147,7 @@ final class Findings {
             .orElseGet(() -> kinds.computeIfAbsent(cause, this::kind));
   }
 
-  /** An amount in the smallest unit, as the shop writes it. */
+  /** Formats an amount, given in the smallest unit, with the shop's decimal places. */
   String money(long amount) {
     return money(BigDecimal.valueOf(amount));
   }
@@ -151,7 +156,7 @@ final class Findings {
     return ("%,." + decimals + "f").formatted(amount.movePointLeft(decimals));
   }
 
-  /** Remembers how an amount was understood, best of all one with decimals. */
+  /** Remembers one example of how an amount was converted, preferably one with decimals. */
   void sample(BigDecimal amount, long copied) {
     boolean hasFraction = amount.stripTrailingZeros().scale() > 0;
     if (sample == null || (hasFraction && !hasFractions)) {
@@ -160,7 +165,7 @@ final class Findings {
     }
   }
 
-  /** An amount of the shop, and how it was copied, or null if there is none. */
+  /** Returns an example of an old amount and its copied value, or null if there is none. */
   @Nullable String sample() {
     return sample;
   }
@@ -169,7 +174,9 @@ final class Findings {
     return hasFractions;
   }
 
-  /** The findings by cause: questions first, and of these the ones about most money. */
+  /**
+   * Returns the findings by cause: open questions first, then by {@link #FIRST}, then by amount.
+   */
   List<Kind> kinds() {
     return kinds.values().stream()
         .sorted(

@@ -1,8 +1,8 @@
 package io.orderingengine.jdbi.imports;
 
 /**
- * Something that shops count in different ways. Without any habit, everything counts as its column
- * is named, and an order cost its {@code payment_amount}.
+ * A way in which a shop's order amounts can differ from the default. By default, each amount means
+ * what its column name says, and an order's cost is its {@code payment_amount}.
  */
 enum Habit {
   PAYMENT_WITHOUT_POINTS("payment_amount leaves out what came from the balance"),
@@ -23,12 +23,12 @@ enum Habit {
     this.text = text;
   }
 
-  /** What it means, for the owner of a shop. */
+  /** Describes the habit for the shop's owner. */
   String text() {
     return text;
   }
 
-  /** Whether it has to explain orders that nothing else does. */
+  /** Whether the habit is assumed only if it explains orders that the common habits do not. */
   boolean isRare() {
     return compareTo(FEE_NOT_PAID) >= 0;
   }

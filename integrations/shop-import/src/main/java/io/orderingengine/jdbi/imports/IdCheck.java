@@ -9,7 +9,7 @@ import org.jdbi.v3.core.Jdbi;
 
 /** Finds rows of an existing shop that share an id, or an external id. */
 record IdCheck(Jdbi jdbi, OldTables tables, OutsidePayments payments, Findings findings) {
-  /** More of them would tell nothing new. */
+  /** The maximum number of rows that a check reads. More would add no information. */
   private static final int MOST = 1_000;
 
   void run() {
@@ -28,7 +28,7 @@ record IdCheck(Jdbi jdbi, OldTables tables, OutsidePayments payments, Findings f
     }
   }
 
-  /** A SELECT with a join may repeat a row, which does no harm. */
+  /** Reports different rows with the same id. A row that a join merely repeats is harmless. */
   private void checkIds(Table<?> table, Handle handle) {
     String rows = " FROM (" + tables.select(table) + ") t";
     String count = "SELECT COUNT(t.id) - COUNT(DISTINCT t.id)" + rows;
@@ -44,7 +44,7 @@ record IdCheck(Jdbi jdbi, OldTables tables, OutsidePayments payments, Findings f
     }
   }
 
-  /** Compares exactly: for some databases, upper and lower case are the same. */
+  /** Reports duplicate external ids. Compares in Java, because some databases ignore case. */
   private void checkExternalIds(Table<?> table, Handle handle) {
     String shared = repeated(table, "external_id", "id").formatted("t.external_id");
     Set<String> seen = new HashSet<>();
@@ -64,7 +64,7 @@ record IdCheck(Jdbi jdbi, OldTables tables, OutsidePayments payments, Findings f
                     "external_id = " + row.getValue()));
   }
 
-  /** Several orders can have one payment. The first of them keeps it. */
+  /** Registers the payment references that several orders share. The first order keeps each one. */
   private void shareReferences(Handle handle) {
     String shared = repeated(Table.PAYMENTS, "reference", "order_id");
     handle
@@ -73,7 +73,7 @@ record IdCheck(Jdbi jdbi, OldTables tables, OutsidePayments payments, Findings f
         .forEach(payments::share);
   }
 
-  /** A SELECT of what several rows with different ids have in a column. */
+  /** Returns a SELECT of the values of a column that occur in rows with different ids. */
   private String repeated(Table<?> table, String column, String id) {
     return "SELECT %%s FROM (%3$s) t WHERE CAST(t.%1$s AS CHAR(250)) <> '' GROUP BY t.%1$s HAVING COUNT(DISTINCT t.%2$s) > 1"
         .formatted(column, id, String.valueOf(tables.select(table)).replace("%", "%%"));

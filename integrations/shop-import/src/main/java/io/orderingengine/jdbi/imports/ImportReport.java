@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an import has found, and what it does about it. Its text is meant to be read: print it.
- * Immutable.
+ * The findings of an import, and what the import does about them. Print it to get a readable
+ * report. Immutable.
  */
 public final class ImportReport {
   private static final int EXAMPLES = 5;
@@ -25,9 +25,9 @@ public final class ImportReport {
   private final @Nullable AuditReport audit;
 
   /**
-   * @param rows the rows read by table
-   * @param words how the words of status columns were understood, and how often they were read
-   * @param kinds in the order in which they should be read
+   * @param rows the number of rows read from each table
+   * @param words how each status value was interpreted, and how often it occurred
+   * @param kinds the findings by cause, in display order
    */
   ImportReport(
       Map<String, Long> rows,
@@ -102,7 +102,10 @@ public final class ImportReport {
     return kinds.stream().filter(kind -> kind.isOpen == open).flatMap(ImportReport::lines);
   }
 
-  /** The cause with the money that it is about, the answer, and a few rows. */
+  /**
+   * Returns the lines for one cause: its text with the amount, the solution, and a few example
+   * rows.
+   */
   private static Stream<String> lines(Findings.Kind kind) {
     String examples =
         kind.first.stream()

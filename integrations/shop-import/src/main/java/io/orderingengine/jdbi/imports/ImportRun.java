@@ -19,8 +19,8 @@ import org.jdbi.v3.core.statement.TemplateEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of an import. It reads all orders two or three times: to learn how the shop counts, to
- * check them, and to copy them.
+ * One run of an import. It reads all orders two or three times: to learn how the shop calculates
+ * its amounts, to check the orders, and to copy them.
  */
 final class ImportRun {
   private final ImportSettings told;
@@ -131,7 +131,7 @@ final class ImportRun {
     }
   }
 
-  /** What the tables do not tell, and the import takes for granted. */
+  /** Returns the assumptions that the import makes where the tables give no answer. */
   private List<String> assumptions(Findings findings, Vocabulary.Reader words, Survey survey) {
     String sample = findings.sample();
     boolean isWhole = told.decimals > 0 && !findings.hasFractions();

@@ -10,17 +10,19 @@ import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import javax.sql.DataSource;
 
-/** What the application has told an import. Changed only before it is shared. */
+/** The settings of an import. An instance is changed only before it is shared. */
 final class ImportSettings {
   final DataSource database;
 
-  /** SELECTs of tables, empty for those that the shop does not have. */
+  /** The SELECT given for each table; an empty string if the shop does not have the table. */
   final Map<Table<?>, String> selects = new HashMap<>();
 
   /** Columns to leave behind. */
   final Map<Table<?>, Set<String>> ignored = new HashMap<>();
 
-  /** Questions whose default is right, and the way to count. */
+  /**
+   * The questions whose default was accepted, and the name of the chosen {@link Reading}, if any.
+   */
   final Set<String> accepted = new HashSet<>();
 
   Vocabulary vocabulary = Vocabulary.usual();

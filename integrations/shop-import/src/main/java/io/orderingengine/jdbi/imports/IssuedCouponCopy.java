@@ -15,14 +15,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the coupons of a user, and knows which order used each. Several orders can have the same:
- * a race of the old shop.
+ * Copies a user's coupons, and tracks which order used each. After a race condition in the old
+ * shop, several orders can have the same coupon.
  */
 final class IssuedCouponCopy {
   /** Each copied coupon, with the order that used it, or 0. */
   private final Map<Long, Long> orders = new HashMap<>();
 
-  /** The coupons that any order has, a cancelled one too. */
+  /** The coupons that any order refers to, including cancelled orders. */
   private final Set<Long> named = new HashSet<>();
 
   /** The terms of each copied coupon. */
@@ -30,7 +30,7 @@ final class IssuedCouponCopy {
 
   /**
    * @param rows the coupons of the user
-   * @param users the orders that have one
+   * @param users the user's orders that have a coupon
    * @param coupons the terms of all coupons of the shop
    */
   IssuedCouponCopy(
@@ -89,7 +89,7 @@ final class IssuedCouponCopy {
             created));
   }
 
-  /** Without an end of its own, it can be used as long as its coupon says, or for ever. */
+  /** The expiry of an issued coupon that has none: after the coupon's valid days, or else never. */
   private Instant end(OldRow row) {
     long days = Objects.requireNonNull(terms.get(row.id())).validDays();
     return days == 0 || !row.has("created_at")
@@ -97,7 +97,7 @@ final class IssuedCouponCopy {
         : row.time("created_at", "used_at").plus(days, ChronoUnit.DAYS);
   }
 
-  /** What an issued coupon takes off these goods, or 0 if the user does not have it. */
+  /** Returns an issued coupon's discount on these goods, or 0 if the user does not hold it. */
   long discount(long issuedCoupon, long goods) {
     CouponTerms its = terms.get(issuedCoupon);
     return its == null ? 0 : its.discount(goods);
@@ -107,7 +107,7 @@ final class IssuedCouponCopy {
     return status == IssuedCouponStatus.ISSUED || (status == null && !row.has("used_at"));
   }
 
-  /** Whether an order can keep a coupon: it used it, or gave it back. */
+  /** Whether an order may keep its coupon: it is the order that used it, or it was cancelled. */
   boolean has(long issuedCoupon, long order, boolean isLive) {
     Long user = orders.get(issuedCoupon);
     return user != null && (!isLive || user == order);

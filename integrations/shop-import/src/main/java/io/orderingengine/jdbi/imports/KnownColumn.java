@@ -10,7 +10,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * A column that the import copies or obeys, under its own name and those that shops give it.
+ * A column that the import copies or evaluates, with its name in the model and the other names that
+ * shops use for it.
  *
  * @param isRequired whether the table cannot be copied without it
  * @param others its other names, without underscores
@@ -30,7 +31,9 @@ record KnownColumn(String name, Meaning type, boolean isRequired, List<String> o
 
   private static final Map<String, List<KnownColumn>> ALL = read();
 
-  /** A name without a column stands for all columns of other tables. */
+  /**
+   * Reads columns.txt. A line with only a table name includes all columns of the tables it lists.
+   */
   private static Map<String, List<KnownColumn>> read() {
     Map<String, List<KnownColumn>> all = new HashMap<>();
     WordList.read("columns.txt")
@@ -66,12 +69,12 @@ record KnownColumn(String name, Meaning type, boolean isRequired, List<String> o
     return ALL.getOrDefault(table.name(), List.of());
   }
 
-  /** The columns of a table by their own names. */
+  /** The columns of a table, by their names in the model. */
   static Map<String, KnownColumn> byName(Table<?> table) {
     return of(table).stream().collect(Collectors.toMap(KnownColumn::name, column -> column));
   }
 
-  /** Whether shops call it so. */
+  /** Whether this is one of the column's other names. */
   boolean isCalled(String plainName) {
     return others.contains(plainName);
   }

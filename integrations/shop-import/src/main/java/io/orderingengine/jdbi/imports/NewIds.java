@@ -4,8 +4,8 @@ import io.orderingengine.spi.OrderingStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ids of rows that the existing shop does not have. They are above all of its own, and new rows
- * of the engine will be above both.
+ * Provides ids for rows that the existing shop does not have. They are higher than all of the
+ * shop's ids, and the ids that the engine assigns later are higher still.
  */
 final class NewIds {
   private final long last;
@@ -26,7 +26,7 @@ final class NewIds {
   }
 
   /**
-   * The id of a row that an old one brings with it, which is the same in each copy.
+   * Returns the id for an extra row that is derived from an old one. It is the same in every run.
    *
    * @param oldId 0 for a row that belongs to the whole shop
    */
@@ -34,7 +34,7 @@ final class NewIds {
     return last + 1 + oldId;
   }
 
-  /** An id that no other row has. Only for rows that are written together with an old one. */
+  /** Returns an unused id. Use it only for rows that are written together with an old row. */
   long next() {
     if (next == end) {
       next = store == null ? 1 : store.reserveIds(OrderingStore.MAX_IDS);

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The amounts of an order, as its shop has them.
+ * The amounts of an order, as the old shop stores them.
  *
- * @param discount that of the order, beside or with those of its items
- * @param tax that of the order, if its items have none
+ * @param discount the order's discount, which may or may not include the item discounts
+ * @param tax the order's tax, or 0 if its items have their own
  * @param fee for delivery and the like
- * @param coupon what its coupon takes off, or 0 if that is not known
- * @param payment what the shop says that it cost, with the points or without
- * @param points what came from the balance
- * @param received all money that came, with the points, or -1 if nobody knows
- * @param doubtful the part of it that is there twice if the points have paid it all
+ * @param coupon the coupon's discount, or 0 if unknown
+ * @param payment the order's cost according to the shop, which may or may not include the points
+ * @param points the amount paid from the balance
+ * @param received all money received, including the points, or -1 if unknown
+ * @param doubtful the part of {@code received} that is counted twice if points paid the whole order
  */
 record OldAmounts(
     List<OldItem> items,
@@ -44,17 +44,17 @@ record OldAmounts(
         money.doubtful());
   }
 
-  /** Without what its coupon takes off today. */
+  /** Returns these amounts without the discount that the coupon's current terms give. */
   OldAmounts withoutCoupon() {
     return new OldAmounts(items, discount, tax, fee, 0, payment, points, received, doubtful);
   }
 
-  /** Whether the shop says what was taken off. */
+  /** Whether the shop records a discount on the order or on an item. */
   boolean hasDiscount() {
     return discount > 0 || items.stream().anyMatch(item -> item.discount() > 0);
   }
 
-  /** The habits that make a difference here. */
+  /** Returns the habits that affect this order's amounts. */
   Set<Habit> relevant() {
     boolean hasOwn = items.stream().anyMatch(item -> item.discount() > 0);
     boolean hasTax = tax > 0 || items.stream().anyMatch(item -> item.tax() > 0);
@@ -76,7 +76,7 @@ record OldAmounts(
     }
   }
 
-  /** What the goods cost, before everything else. */
+  /** Returns the price of the goods, before discounts, taxes and fees. */
   long goods() {
     long sum = 0;
     for (OldItem item : items) {

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * What an order cost, as the engine keeps it: each item has its part of all discounts and taxes.
+ * An order's amounts as the engine stores them: each item has its share of all discounts and taxes.
  *
- * @param discounts those of the items
- * @param taxes what comes on top of them
- * @param payment what the buyer paid, or has to, from everywhere
+ * @param discounts the discount of each item
+ * @param taxes the tax added to each item
+ * @param payment the total that the buyer paid or has to pay, from all sources
  */
 record OldBill(List<Long> discounts, List<Long> taxes, long fee, long payment) {
   /**
-   * Counts an order in one way. What does not add up becomes a fee, or a discount: the order cost
-   * what its shop says.
+   * Calculates the bill under one reading. Any difference from {@code payment} becomes a fee or a
+   * discount, so that the order costs what the old shop says.
    *
-   * @param taxesFee whether a tax of the whole order is also for the fee
+   * @param taxesFee whether an order-level tax also covers the fee
    */
   static OldBill of(OldAmounts order, Reading reading, boolean taxesFee, long payment) {
     long[] own = order.items().stream().mapToLong(reading::discount).toArray();
@@ -40,7 +40,10 @@ record OldBill(List<Long> discounts, List<Long> taxes, long fee, long payment) {
         plus(own, shares), plus(ownTaxes, split(tax - onFee, left)), fee - offFee + onFee, payment);
   }
 
-  /** Splits an amount in proportion, to the last unit: the share of all so far, less the others. */
+  /**
+   * Splits an amount in proportion to the weights. Each share is the rounded cumulative share minus
+   * the earlier shares, so no unit is lost.
+   */
   private static long[] split(long amount, long[] weights) {
     long all = amount == 0 ? 0 : sum(weights);
     long[] shares = new long[weights.length];
@@ -67,17 +70,17 @@ record OldBill(List<Long> discounts, List<Long> taxes, long fee, long payment) {
     return IntStream.range(0, one.length).mapToLong(i -> one[i] - other[i]).toArray();
   }
 
-  /** Whether as much comes back for everything as with another bill. */
+  /** Whether both bills would give the same refund for every item, the fee and the whole order. */
   boolean isSameMoney(OldBill other) {
     return payment == other.payment && fee == other.fee && changes().equals(other.changes());
   }
 
-  /** What is added to the price of each item. */
+  /** Returns each item's tax minus its discount. */
   private List<Long> changes() {
     return IntStream.range(0, taxes.size()).mapToObj(i -> taxes.get(i) - discounts.get(i)).toList();
   }
 
-  /** What the goods cost, with everything, before the discounts. */
+  /** Returns the total including taxes and the fee, before discounts. */
   long total() {
     return payment + discounts.stream().mapToLong(Long::longValue).sum();
   }

@@ -18,10 +18,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column of the rows of an existing shop, which reads its values: numbers as {@link BigDecimal},
- * times as {@link Instant}, flags as {@link Boolean} if they are clear, and all others as text.
+ * Reads the values of one column of an existing shop: numbers as {@link BigDecimal}, times as
+ * {@link Instant}, unambiguous flags as {@link Boolean}, and everything else as text.
  *
- * @param index in the result, from 1
+ * @param index the column's position in the result set, starting at 1
  */
 record OldColumn(String name, Meaning wanted, ShopColumn column, int index) {
   private static final String NO_DATE = "0000-00-00";
@@ -47,7 +47,7 @@ record OldColumn(String name, Meaning wanted, ShopColumn column, int index) {
     }
   }
 
-  /** MySQL has the date 0000-00-00, which means none, and which its driver refuses. */
+  /** Handles a failed read. MySQL's date 0000-00-00, which its driver rejects, is read as null. */
   private @Nullable Object unreadable(ResultSet row, Exception cause) {
     String message = String.valueOf(cause.getMessage());
     try {
@@ -91,7 +91,7 @@ record OldColumn(String name, Meaning wanted, ShopColumn column, int index) {
         : new Unreadable(text);
   }
 
-  /** A day without a time, or with midnight, is meant to its end. */
+  /** Reads an end time. A date without a time, or at midnight, means the end of that day. */
   private @Nullable Instant end(ResultSet row, ZoneId zone) throws SQLException {
     Instant time = time(row, zone);
     if (time == null) {
@@ -115,7 +115,7 @@ record OldColumn(String name, Meaning wanted, ShopColumn column, int index) {
         time -> time.toLocalDateTime().atZone(zone).toInstant());
   }
 
-  /** Reads a type of java.time. Older drivers know only the older type. */
+  /** Reads a java.time value, falling back to {@link Timestamp} for older drivers. */
   private <T> @Nullable Instant timeOf(
       ResultSet row, Class<T> type, Function<T, Instant> read, Function<Timestamp, Instant> old)
       throws SQLException {

@@ -14,28 +14,29 @@ import org.jdbi.v3.core.mapper.RowMapper;
 import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
 
 /**
- * What is special about the database of an existing shop: how names are quoted, and how to read
- * many rows without holding them in memory, however long the reader takes.
+ * The specifics of an existing shop's database: how to quote names, and how to stream many rows
+ * without holding them in memory or timing out.
  *
- * @param quote what stands on both sides of a quoted name
+ * @param quote the string that encloses a quoted name
  */
 record OldDatabase(Kind kind, String quote) {
   private static final int FETCHED = 1_000;
 
-  /**
-   * What PostgreSQL needs for a cursor that is read whole, slowly, and whatever the host has set.
-   */
+  /** Tells PostgreSQL that the whole cursor will be read, and turns off any configured timeouts. */
   private static final String NO_LIMITS =
       """
       SELECT set_config(name, CASE name WHEN 'cursor_tuple_fraction' THEN '1' ELSE '0' END, true) FROM pg_settings
       WHERE name IN ('cursor_tuple_fraction', 'statement_timeout', 'idle_in_transaction_session_timeout', 'transaction_timeout')""";
 
-  /** Each has its own name, because a pool's connection remembers the columns of a statement. */
+  /** Gives each cursor a unique name, because a pooled connection caches a statement's columns. */
   private static final AtomicLong CURSORS = new AtomicLong();
 
   private static final String DAY = "86400";
 
-  /** How long MariaDB and MySQL wait for a reader, as far as they know these settings. */
+  /**
+   * The settings for how long MariaDB and MySQL wait for a client. Not every server has all of
+   * them.
+   */
   private static final List<String> WAITS =
       List.of(
           "net_write_timeout",
@@ -90,16 +91,19 @@ record OldDatabase(Kind kind, String quote) {
         .iterator();
   }
 
-  /** A cursor of our own, because the driver reads all rows at once with some of its settings. */
+  /**
+   * Fetches from an explicit cursor, because with some settings the driver loads all rows at once.
+   */
   private static <T> List<T> fetch(String cursor, RowMapper<T> mapper, Handle handle) {
     return handle.createQuery("FETCH " + FETCHED + " FROM " + cursor).map(mapper).list();
   }
 
   /**
-   * Lets MariaDB or MySQL think in the shop's zone, as the shop does, and wait while other tables
-   * are read. If it does not know zones by name, the present offset has to do.
+   * Sets a MariaDB or MySQL session to the shop's time zone, and raises its timeouts so that it
+   * waits while other tables are read. Uses the zone's current offset if the server does not know
+   * zone names.
    *
-   * @return a statement that restores the settings, or an empty text
+   * @return a statement that restores the settings, or an empty string
    */
   String prepare(ZoneId zone, Handle handle) {
     if (!isInnoDb()) {

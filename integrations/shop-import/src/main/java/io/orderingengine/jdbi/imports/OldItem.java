@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * An item of an order.
  *
- * @param discount its own discount, at most what it costs
- * @param tax what comes on top
- * @param returned the units that went back
- * @param name what it was called when it was sold, or null
+ * @param discount the item's own discount, at most its total price
+ * @param tax the tax added to the price
+ * @param returned the number of units returned
+ * @param name the item's name at the time of sale, or null
  */
 record OldItem(
     long id,
@@ -21,7 +21,7 @@ record OldItem(
     long returned,
     @Nullable String name,
     Instant createdAt) {
-  /** So that the sum of a thousand items fits into 64 bits. */
+  /** The highest total price of an item, so that the sum of a thousand items fits into 64 bits. */
   private static final long MOST = Long.MAX_VALUE >> 10;
 
   /** Returns null if there is nothing to copy. */
@@ -48,7 +48,7 @@ record OldItem(
         row.has("created_at") ? row.time("created_at", "modified_at") : ordered);
   }
 
-  /** What an order without items was for. */
+  /** Creates a placeholder item for an order without items. */
   static OldItem unknown(OldRow order, Instant ordered, CatalogCopy catalog, NewIds ids) {
     order.report(Problem.ORDER_WITHOUT_ITEMS);
     long price = Math.max(0, order.amount("payment_amount"));

@@ -11,8 +11,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order of an existing shop, as its items, payments and entries of the balance explain it. Where
- * they contradict each other, it asks.
+ * An order of an existing shop, reconstructed from its items, payments and balance entries.
+ * Contradictions between them are reported as questions.
  */
 final class OldOrder {
   private final OldRow row;
@@ -77,7 +77,10 @@ final class OldOrder {
     }
   }
 
-  /** What the shop says. Without a payment, the order can still say that it was paid. */
+  /**
+   * Returns the status according to the shop. An order without payment rows counts as paid if its
+   * own columns say so.
+   */
   private @Nullable OrderStatus said(@Nullable PaymentStatus toldPayment, Vocabulary.Reader words) {
     OrderStatus said = words.read(row, "status", OrderStatus.class);
     if (!row.has("status")) {
@@ -92,7 +95,7 @@ final class OldOrder {
     return OrderStatus.PAID;
   }
 
-  /** The money decides, unless the shop says that the order is paid. */
+  /** Derives the status from the money received, unless the shop marks the order as paid. */
   private OrderStatus status(@Nullable OrderStatus said, long cost) {
     long due = cost - money.fromBalance();
     long received = money.received();
@@ -117,8 +120,8 @@ final class OldOrder {
   }
 
   /**
-   * Compares what a paid order had to get from outside with what it got. What never came counts as
-   * a discount.
+   * Returns how much of a paid order's outside payment never arrived, and reports any mismatch. The
+   * missing amount becomes a discount.
    */
   private long missing(long cost, boolean isToldUnpaid, boolean hasPayments) {
     long due = cost - money.fromBalance();
@@ -145,7 +148,7 @@ final class OldOrder {
     return row.money(received) + " instead of " + row.money(due);
   }
 
-  /** The units of each item that went back, as far as the shop says it. */
+  /** Returns the returned units of each item, as far as the shop records them. */
   long[] namedReturns() {
     return items.stream().mapToLong(OldItem::returned).toArray();
   }
@@ -216,26 +219,32 @@ final class OldOrder {
     return status == OrderStatus.PAID || (!isLive() && !payments.received().isEmpty());
   }
 
-  /** Whether money has come from outside, or must have. */
+  /** Whether money was received from outside, or must have been because the order is paid. */
   boolean isPaidOutside() {
     return status == OrderStatus.PAID
         ? bill.payment() > money.fromBalance()
         : !money.outside().isEmpty() && (!isLive() || money.received() > 0);
   }
 
-  /** What has gone back so far of what was paid. */
+  /** Returns the amount refunded so far. */
   long refunded() {
     return status == OrderStatus.PAID ? money.refunded() : wasPaid() ? bill.payment() : 0;
   }
 
-  /** Until when it can be paid: the order or its payment says it, or it is over. */
+  /**
+   * Returns the payment deadline from the payment or the order. Without one, returns the order
+   * date, so the order has already expired.
+   */
   Instant expiresAt() {
     OldRow payment = payments.first();
     Instant end = payment == null ? null : payment.time("expires_at");
     return end == null ? row.time("expires_at", "order_date", "created_at") : end;
   }
 
-  /** When it was shipped, or null. Without a time, it was then changed for the last time. */
+  /**
+   * Returns when the order was shipped, or null. If only its status says that it was shipped,
+   * returns the time of its last change.
+   */
   @Nullable Instant shippedAt() {
     Instant time = row.time("shipped_at");
     if (time != null && time.isAfter(Instant.now())) {

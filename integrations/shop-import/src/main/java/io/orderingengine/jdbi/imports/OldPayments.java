@@ -8,16 +8,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The payments of an order: an existing shop can have several, because some failed, because a part
- * came from the balance, or because money that went back is a payment too.
+ * The payments of an order. An existing shop can have several per order: some may have failed, a
+ * part may have come from the balance, or refunds may be stored as payments.
  *
  * @param order the order
- * @param received those that brought money, each once
- * @param refunded what has gone back, as far as it is known
- * @param repeated what has gone back besides, or is the same refund once more
- * @param returned what has gone back of the payments with each reference
- * @param isImplied whether only a status says so, and no amount
- * @param isUnclear whether it is not known how much went back of which payment
+ * @param received the payments that brought in money, without duplicates
+ * @param refunded the amount refunded, as far as it is known
+ * @param repeated an amount that is either a further refund or the same refund recorded twice
+ * @param returned the amount refunded for each payment reference
+ * @param isImplied whether {@code refunded} is inferred from a status alone, with no refund amount
+ * @param isUnclear whether it is unknown how much of which payment was refunded
  * @param first any payment, or null if there is none
  */
 record OldPayments(
@@ -75,7 +75,10 @@ record OldPayments(
         order, received, refunded, repeated, returned, isImplied, isUnclear, first);
   }
 
-  /** Without a status, the time of the payment tells. A cancelled one without a time was none. */
+  /**
+   * Returns a payment's status. Without a status, the payment time decides. A cancelled payment
+   * with an empty payment time was never made.
+   */
   private static PaymentStatus status(OldRow row, Vocabulary.Reader words) {
     PaymentStatus status = words.read(row, "status", PaymentStatus.class);
     boolean hasTime = row.time("paid_at") != null || row.amount("amount") < 0;
@@ -92,7 +95,7 @@ record OldPayments(
     };
   }
 
-  /** What a payment brought. Without an amount, it is that of the order. */
+  /** Returns a payment's amount, or the order's amount if the payment has none. */
   long amount(OldRow payment) {
     return amount(payment, order);
   }

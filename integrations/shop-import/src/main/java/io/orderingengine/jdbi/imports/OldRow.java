@@ -15,7 +15,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A row of an existing shop. Reports what cannot be read, and gives the next best value. */
+/**
+ * A row of an existing shop. Reports values that cannot be read, and returns a fallback for them.
+ */
 final class OldRow {
   private static final Pattern NOT_STORABLE = Pattern.compile("[\\x00\\p{Cs}]");
   private static final BigDecimal MOST = BigDecimal.valueOf(Long.MAX_VALUE / 2);
@@ -26,14 +28,14 @@ final class OldRow {
   private final int decimals;
   private final Findings findings;
 
-  /** What was reported already: a value can be read more than once. */
+  /** The problems already reported, because a value can be read more than once. */
   private @Nullable Set<List<Object>> reported;
 
   private boolean isMuted;
 
   /**
-   * @param columns those of the table
-   * @param values by the names of their columns; those without a value are missing
+   * @param columns the names of the table's columns
+   * @param values the values by column name; null values are absent
    */
   OldRow(
       Table<?> table,
@@ -48,7 +50,9 @@ final class OldRow {
     this.findings = findings;
   }
 
-  /** What is known of a row that is not there, though others belong to it. */
+  /**
+   * Returns an empty placeholder for a row that does not exist, although other rows refer to it.
+   */
   static OldRow missing(Table<?> table, Findings findings) {
     return new OldRow(table, Set.of(), Map.of(), 0, findings);
   }
@@ -71,7 +75,7 @@ final class OldRow {
     return values.get(column) instanceof BigDecimal id && id.signum() > 0 ? id.longValue() : 0;
   }
 
-  /** Whether the table has the column, with a value in this row or not. */
+  /** Whether the table has the column, even if this row has no value in it. */
   boolean mayHave(String column) {
     return columns.contains(column);
   }
@@ -85,7 +89,7 @@ final class OldRow {
     return isMissing() || has("deleted_at") || is("deleted", true);
   }
 
-  /** Whether a flag is there with this value. */
+  /** Whether a flag is present and has this value. */
   boolean is(String column, boolean wanted) {
     Object value = values.get(column);
     if (value instanceof Unreadable) {
@@ -148,7 +152,7 @@ final class OldRow {
     return null;
   }
 
-  /** The first of these times that is there, or the start of 1970. */
+  /** Returns the first of these columns that has a time, or the epoch. */
   Instant time(String column, String... others) {
     Instant time = time(column);
     for (int i = 0; time == null && i < others.length; i++) {
@@ -157,7 +161,7 @@ final class OldRow {
     return time == null ? Instant.EPOCH : time;
   }
 
-  /** A text, or an empty one. */
+  /** Like {@link #text}, but returns an empty string instead of null. */
   String name(String column) {
     return Objects.requireNonNullElse(text(column), "");
   }
@@ -179,12 +183,12 @@ final class OldRow {
     return storable.substring(0, splits ? Require.TEXT - 1 : Require.TEXT);
   }
 
-  /** An amount as the shop writes it. */
+  /** Formats an amount with the shop's decimal places. */
   String money(long amount) {
     return findings.money(amount);
   }
 
-  /** Says nothing about the money of this row: another answer decides it first. */
+  /** Suppresses findings about this row's money, because they depend on another open question. */
   void mute() {
     isMuted = true;
   }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jdbi.v3.core.mapper.RowMapper;
 import org.jdbi.v3.core.statement.StatementContext;
 
-/** Reads the columns that a result has, and last the owner and the parent of each row. */
+/** Maps a result row. Its last two columns are the ids of the row's owner and parent. */
 record OldRowMapper(
     Table<?> table, OldDatabase database, ZoneId zone, int decimals, Findings findings)
     implements RowMapper<Owned> {

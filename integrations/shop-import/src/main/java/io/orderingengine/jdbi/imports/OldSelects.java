@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the SELECTs of an existing shop's rows, all with the columns of the model. Ids that are
- * texts, such as UUIDs, become numbers in their order, and the texts external ids.
+ * Builds the SELECTs that read an existing shop's rows under the model's column names. Text ids,
+ * such as UUIDs, are numbered in sort order, and the original texts become external ids.
  */
 record OldSelects(OldDatabase database, Map<Table<?>, OldTable> tables) {
   /** The tables that ids refer to. */
@@ -24,7 +24,7 @@ record OldSelects(OldDatabase database, Map<Table<?>, OldTable> tables) {
           "product_detail_id", Table.PRODUCT_OPTIONS,
           "order_id", Table.ORDERS);
 
-  /** The first of the columns that cannot become a number, or null. */
+  /** Returns the first id column whose values cannot be converted to numbers, or null. */
   @Nullable String unnumbered(OldTable table) {
     return table.columns().entrySet().stream()
         .filter(each -> each.getKey().type() == Meaning.ID && !each.getValue().isNumber())
@@ -80,7 +80,7 @@ record OldSelects(OldDatabase database, Map<Table<?>, OldTable> tables) {
         .formatted(otherId, other.rows(), alias, id.sql());
   }
 
-  /** A UUID as Java writes it, even if it is kept in 16 bytes. */
+  /** Returns SQL for an id as text. A UUID gets Java's format, even if it is stored as 16 bytes. */
   private String text(ShopColumn id) {
     if (id.isText()) {
       return id.sql();
@@ -95,7 +95,10 @@ record OldSelects(OldDatabase database, Map<Table<?>, OldTable> tables) {
     return text;
   }
 
-  /** How orders that do not name the user's coupon find it, or null. */
+  /**
+   * Returns the column that links orders to issued coupons if orders have no {@code
+   * issued_coupon_id}, or null.
+   */
   private @Nullable String coupons(OldTable orders) {
     OldTable issued = tables.get(Table.ISSUED_COUPONS);
     if (issued == null || orders.has("issued_coupon_id")) {
@@ -110,7 +113,10 @@ record OldSelects(OldDatabase database, Map<Table<?>, OldTable> tables) {
     return orders != null && (orders.has("issued_coupon_id") || coupons(orders) != null);
   }
 
-  /** The user's coupon names its order, or the order what the coupon is for. */
+  /**
+   * Adds {@code issued_coupon_id} to the orders, joining on the issued coupon's order id, or else
+   * on the order's coupon id and user id.
+   */
   private String withCoupons(String orders, String by) {
     boolean isNamed = by.equals("order_id");
     return "SELECT o.*, c.issued AS issued_coupon_id FROM (%1$s) o LEFT JOIN (SELECT i.%2$s, MIN(i.id) AS issued FROM (%3$s) i GROUP BY i.%2$s) c ON %4$s"

@@ -16,12 +16,14 @@ record OldShop(
 
   private static final String USER = OWNER.formatted("t.user_id");
 
-  /** Takes the row that is an owner itself, which the shop may have deleted. */
+  /**
+   * Takes the owner's own row, such as a user's, or returns a placeholder if the shop deleted it.
+   */
   OldRow owner(long id, Table<?> table, RowCursor rows) {
     return rows.has(id) ? rows.take() : OldRow.missing(table, findings);
   }
 
-  /** The rows of a table, each an owner itself. */
+  /** Returns the rows of a table by id. Each row is its own owner. */
   RowCursor byId(Table<?> table) {
     return sorted(table, OWNER.formatted("t.id"), "0", "");
   }
@@ -31,8 +33,9 @@ record OldShop(
   }
 
   /**
-   * The number of users who have each coupon, then of those who have it a second time, and so on.
-   * The id is the first of theirs.
+   * Returns, for each coupon, a row with the number of users who hold it, then a row for those who
+   * hold it a second time, and so on. A row's id is the lowest id of the issued coupons that it
+   * counts.
    */
   RowCursor holders() {
     String issued = tables.select(Table.ISSUED_COUPONS);
@@ -127,7 +130,7 @@ record OldShop(
     }
   }
 
-  /** The connection may be gone already. */
+  /** Closes the handle after a failure. This may fail too, if the connection is already lost. */
   private static void close(Handle handle, RuntimeException cause) {
     try (handle) {
       handle.rollback();

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A table of an existing shop.
  *
- * @param source what the shop calls it, or null if the application has given a SELECT
+ * @param source the table's name in the shop, or null if the application has given a SELECT
  * @param rows a FROM clause with all its columns, as {@code q}
- * @param columns the columns of the model that it has
- * @param others those that the import does not know
+ * @param columns the model's columns that the table has, each with the shop's column
+ * @param others the columns that the import does not know
  */
 record OldTable(
     Table<?> table,
@@ -34,7 +34,7 @@ record OldTable(
     String rows,
     Map<KnownColumn, ShopColumn> columns,
     List<ShopColumn> others) {
-  /** Columns that tell nothing more if a table has them twice. */
+  /** Columns for which further candidates in the same table are dropped without a question. */
   private static final Set<String> INFORMATIVE =
       Set.of("created_at", "modified_at", "total_amount");
 
@@ -77,8 +77,9 @@ record OldTable(
   }
 
   /**
-   * Takes the columns that have a name of the model, and then those with another that fits. What a
-   * given SELECT makes something else of is there under the name that it should have.
+   * Matches columns by their name in the model first, then by their other known names. A column
+   * that a given SELECT uses in an expression or renames is not matched by another name, because
+   * the SELECT already provides it under the intended one.
    */
   private static OldTable of(
       Table<?> table, @Nullable String source, String from, List<ShopColumn> columns) {
@@ -106,7 +107,9 @@ record OldTable(
     return new OldTable(table, source, from, known, others);
   }
 
-  /** Without some columns, under the names that the shop or the model gives them. */
+  /**
+   * Returns this table without the given columns, named either as in the shop or as in the model.
+   */
   OldTable without(Set<String> ignored) {
     Map<KnownColumn, ShopColumn> known = new LinkedHashMap<>(columns);
     known
@@ -135,7 +138,7 @@ record OldTable(
         .map(found -> found.group(1).replaceAll("[\"`]", "").toLowerCase(Locale.ROOT));
   }
 
-  /** The first table that a given SELECT reads, or an empty text. */
+  /** Returns the first table that a given SELECT reads, or an empty string. */
   String mainSource() {
     String outer = rows.substring(rows.indexOf('\n'), rows.lastIndexOf('\n'));
     for (String inner = ""; !inner.equals(outer); ) {
@@ -145,7 +148,10 @@ record OldTable(
     return source == null ? sources(outer).findFirst().orElse("") : "";
   }
 
-  /** The table behind a given SELECT, with the amounts that are in neither, as its others. */
+  /**
+   * Returns the table behind a given SELECT. Its {@code others} are the amount columns that the
+   * SELECT neither mentions nor provides.
+   */
   OldTable leftOut(String name, OldDatabase database, Handle handle) {
     String all = "SELECT * FROM " + database.quote() + name + database.quote();
     OldTable whole = of(table, null, all, database, handle);
@@ -162,12 +168,12 @@ record OldTable(
     return new OldTable(table, null, whole.rows, whole.columns, amounts);
   }
 
-  /** How the table is called in messages. */
+  /** Returns the table's name for messages. */
   String title() {
     return source == null ? table.name() : source;
   }
 
-  /** Whether the table calls a column as the model does. */
+  /** Whether the table has a column under the same name as the model. */
   boolean says(KnownColumn known) {
     ShopColumn column = columns.get(known);
     return column != null && column.name().equals(known.name());
@@ -177,7 +183,7 @@ record OldTable(
     return shopColumn(column) != null;
   }
 
-  /** How to select the columns that it lacks, or null. */
+  /** Returns a hint on how to select the required columns that are missing, or null if none are. */
   @Nullable String missing() {
     String missing =
         KnownColumn.of(table).stream()
@@ -187,7 +193,7 @@ record OldTable(
     return missing.isEmpty() ? null : howToSelect(missing);
   }
 
-  /** The shop's column for one of the model, or null. */
+  /** Returns the shop's column that matches a column of the model, or null. */
   @Nullable ShopColumn shopColumn(String name) {
     return columns.entrySet().stream()
         .filter(known -> known.getKey().name().equals(name))
@@ -204,7 +210,7 @@ record OldTable(
         : "select(%s, \"SELECT t.*, %s FROM %s t\")".formatted(constant, columns, source);
   }
 
-  /** How programs call a table. */
+  /** Returns the name of the table's constant in {@link Table}. */
   static String constant(Table<?> table) {
     return Stream.of(Table.class.getFields())
         .filter(field -> isHolding(field, table))

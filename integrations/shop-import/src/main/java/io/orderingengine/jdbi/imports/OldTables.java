@@ -18,32 +18,32 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables of an existing shop: under their usual names, or in SELECTs.
+ * The tables of an existing shop, found by their usual names or given as SELECTs.
  *
  * @param names all tables of the database, by their names in the singular
- * @param leftOut for given SELECTs, the tables behind them, with amounts that they leave out
+ * @param leftOut the tables behind the given SELECTs, with the amount columns that the SELECTs omit
  */
 record OldTables(
     OldDatabase database,
     Map<Table<?>, OldTable> tables,
     Map<String, List<String>> names,
     List<OldTable> leftOut) {
-  /** Larger ones leave no room for new ids. */
+  /** The largest id allowed. Larger ids would leave no room for new ones. */
   private static final BigDecimal LARGEST_ID = BigDecimal.valueOf(Long.MAX_VALUE / 4);
 
   /**
    * The size of a table.
    *
-   * @param largestId of all ids in its rows
+   * @param largestId the largest value in any of its id columns
    */
   record Size(long rows, long largestId) {}
 
   /**
-   * Finds the tables that have no SELECT.
+   * Inspects the given SELECTs, and finds the other tables by name.
    *
-   * @param given SELECTs, empty for tables that the shop does not have
+   * @param given the SELECT for each table; an empty string if the shop does not have the table
    * @param ignored columns to leave behind
-   * @throws IllegalArgumentException if a table or column is missing, or a name is not clear
+   * @throws IllegalArgumentException if a table or column is missing, or a name is ambiguous
    */
   static OldTables of(
       Handle handle, Map<Table<?>, String> given, Map<Table<?>, Set<String>> ignored) {
@@ -208,7 +208,7 @@ record OldTables(
         .one();
   }
 
-  /** Columns that are copied, but that the model calls differently. */
+  /** Describes the copied columns that have a different name in the model. */
   List<String> renamed() {
     return tables.values().stream()
         .flatMap(table -> table.columns().entrySet().stream().map(each -> renamed(table, each)))

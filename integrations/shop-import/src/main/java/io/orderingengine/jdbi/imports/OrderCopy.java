@@ -24,10 +24,10 @@ final class OrderCopy {
   private final NewIds ids;
   private final Changes.Builder others = Changes.builder();
 
-  /** Where the money from outside is known, or null if there is none. */
+  /** The reference of the outside payment, or null if nothing was paid outside. */
   private final @Nullable String reference;
 
-  /** What has gone back, and the part of it that was for no units. */
+  /** The amount refunded. {@code otherRefunds} is the part that was not for returned units. */
   private final long refunded;
 
   private long otherRefunds;
@@ -90,7 +90,10 @@ final class OrderCopy {
     return known == null ? "payment " + paymentId() : known;
   }
 
-  /** Units that went back count as returned, and any other money as refunded without units. */
+  /**
+   * Adds the items with their returned units. The rest of the refund counts as a refund without
+   * units.
+   */
   private void addItems() {
     List<OrderItemRow> sold = order.itemRows();
     long[] returned =
@@ -143,7 +146,7 @@ final class OrderCopy {
         null);
   }
 
-  /** An amount that is stored only if there is one. */
+  /** Returns the amount if it is positive, otherwise null. */
   private static @Nullable Long positive(long amount) {
     return amount > 0 ? amount : null;
   }

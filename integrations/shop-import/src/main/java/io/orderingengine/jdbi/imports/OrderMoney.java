@@ -10,8 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From where an order was paid, and what has gone back. The balance knows its part; the payments
- * may repeat it, or add to it. What is left is what the engine could return.
+ * Works out where an order's money came from and how much was refunded. The balance entries give
+ * the part paid from the balance; payment rows may duplicate that part or add to it. The remainder
+ * is what the engine can still refund.
  */
 final class OrderMoney {
   private final OldRow order;
@@ -21,10 +22,10 @@ final class OrderMoney {
   private final long returned;
   private final List<OldRow> outside = new ArrayList<>();
 
-  /** Payments from outside, or the same as an entry of the balance. */
+  /** Payments that either came from outside or duplicate a balance entry. */
   private final List<OldRow> doubtful = new ArrayList<>();
 
-  /** What went back because it had come twice. */
+  /** The amount that was refunded because it had been paid twice. */
   private long settled;
 
   private long keptFromBalance;
@@ -57,7 +58,7 @@ final class OrderMoney {
     }
   }
 
-  /** Finds the entries of the balance that do not name their order. */
+  /** Finds this order's balance entries among those that name no order. */
   private void claimEntries(
       BalanceCopy balance, @Nullable OrderStatus said, Vocabulary.Reader words) {
     for (OldRow payment : payments.received()) {
@@ -81,7 +82,7 @@ final class OrderMoney {
     return payment.has("reference") ? Hint.REFERENCE : Hint.NONE;
   }
 
-  /** Whether a payment only repeats what the balance says. */
+  /** Whether a payment row only duplicates a payment from the balance. */
   private boolean repeatsBalance(OldRow payment, Vocabulary.Reader words) {
     Source source = words.meaning(payment, "method", Source.class);
     boolean isSame = source == null && used > 0 && payments.amount(payment) == used;
@@ -91,14 +92,14 @@ final class OrderMoney {
     return source == Source.BALANCE || (isSame && !payment.has("reference"));
   }
 
-  /** What came with payments that only repeat the balance, if that paid the whole order. */
+  /** Returns the sum of the payments that are duplicates if the balance paid the whole order. */
   long doubtful() {
     return doubtful.stream().mapToLong(payments::amount).sum();
   }
 
   /**
-   * Decides on these payments, and looks for what is missing in the balance. Whatever came twice
-   * and went back is settled.
+   * Uses the order's cost to resolve the doubtful payments, and looks for a balance entry that
+   * covers any shortfall. An overpayment that was refunded counts as settled.
    */
   void setCost(long cost, BalanceCopy balance) {
     if (cost == used) {
@@ -117,17 +118,20 @@ final class OrderMoney {
     balance.addPaid(new Refunded(order.id(), at, left, order.amount("refunded_amount")));
   }
 
-  /** What went back outside: a returned payment may only repeat what the balance says. */
+  /**
+   * Returns the amount refunded outside. A refunded payment row that only duplicates a refund to
+   * the balance does not count.
+   */
   private long backOutside() {
     return outside.isEmpty() && returned > 0 ? 0 : payments.refunded() - settled;
   }
 
-  /** What the order took from the balance. */
+  /** Returns the amount that the order took from the balance. */
   long fromBalance() {
     return used;
   }
 
-  /** What came beyond the cost, and did not go back. */
+  /** Returns the overpayment that was not refunded. */
   long tooMuch(long cost) {
     return Math.max(0, used + received() - settled - cost);
   }
@@ -137,24 +141,24 @@ final class OrderMoney {
     return outside;
   }
 
-  /** What came from outside, or -1 if the payments do not say it. */
+  /** Returns the amount received from outside, or -1 if a payment has no amount. */
   long received() {
     return outside.stream().allMatch(payment -> payment.has("amount"))
         ? outside.stream().mapToLong(payment -> payment.amount("amount")).sum()
         : -1;
   }
 
-  /** All money that came for a paid order, or -1 if nobody knows. */
+  /** Returns all money received for a paid order, or -1 if unknown. */
   long allReceived() {
     return isPaid && !payments.received().isEmpty() && received() >= 0 ? used + received() : -1;
   }
 
-  /** Keeps what has come so far for an order that is still to be paid. */
+  /** Settles an unpaid order, which keeps the amount paid from the balance so far. */
   void settleUnpaid() {
     keptFromBalance = used - returned;
   }
 
-  /** Asks if the money of a cancelled order is still there. */
+  /** Reports a question if a cancelled order's money does not seem to have been refunded. */
   void settleCancelled(long cost) {
     long in = outside.isEmpty() ? 0 : received() < 0 ? cost - used : received();
     long left = used - returned + Math.max(0, in - payments.refunded());
@@ -164,11 +168,11 @@ final class OrderMoney {
   }
 
   /**
-   * Finds out what has gone back of a paid order. Money goes back outside first. Two refunds of the
-   * same amount may be one that is written down twice.
+   * Works out how much of a paid order was refunded. Refunds count against the outside payment
+   * first. Two refunds of the same amount may be one refund that was recorded twice.
    *
-   * @param isReturned whether the shop says that something went back
-   * @param ofUnits what the units are worth that went back, as far as the shop names them
+   * @param isReturned whether the shop's status says that something was refunded
+   * @param ofUnits the value of the units that the shop records as returned
    */
   void settlePaid(long cost, boolean isReturned, long ofUnits) {
     long told = order.amount("refunded_amount");
@@ -194,12 +198,12 @@ final class OrderMoney {
     keptFromBalance = Math.max(0, Math.min(cost, used) - returned - others);
   }
 
-  /** What the shop still has of the money from the balance. */
+  /** Returns the amount from the balance that the shop still holds. */
   long keptFromBalance() {
     return keptFromBalance;
   }
 
-  /** What has gone back of a paid order. */
+  /** Returns the refunded amount of a paid order. */
   long refunded() {
     return refunded;
   }

@@ -14,17 +14,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Writes what was paid outside the engine, under each reference, and what went back there. So the
- * engine finds orders by their payments, and a provider that reports one again pays nothing.
+ * Writes the payments made outside the engine, by reference, and their refunds. The engine can then
+ * find an order by its payment, and does not count a payment twice if the provider reports it
+ * again.
  */
 final class OutsidePayments {
-  /** Leaves room for the id of an order. */
+  /** The maximum length kept of a shared reference, which leaves room to append an order id. */
   private static final int MAX_SHARED = 230;
 
   /** The references that several orders have, each with the first order that had it, or 0. */
   private final Map<String, Long> shared = new HashMap<>();
 
-  /** Several orders have this reference. The first one that is copied keeps it. */
+  /** Marks a reference as shared by several orders. The first order that is copied keeps it. */
   void share(String reference) {
     shared.put(reference, 0L);
   }
@@ -32,10 +33,10 @@ final class OutsidePayments {
   /**
    * Adds the payments of an order to its rows.
    *
-   * @param reference the first of them
-   * @param came what they have brought together
-   * @param back what of it has gone back
-   * @return whether the first one brought everything
+   * @param reference the reference of the first payment
+   * @param came the total received
+   * @param back the part of that total that was refunded
+   * @return whether the first payment covers the whole total
    */
   boolean add(
       OldOrder order,
@@ -62,10 +63,13 @@ final class OutsidePayments {
     return parts.size() == 1 && parts.get(0).reference.equals(reference);
   }
 
-  /** What came with a payment, and is still there or went back. */
+  /** The money of one payment, split into the part that was kept and the part that was refunded. */
   private record Part(String reference, long kept, long back) {}
 
-  /** Splits the money of an order. The first payment has what is not known of the others. */
+  /**
+   * Splits an order's money by payment. The first payment gets whatever the others do not account
+   * for.
+   */
   private static List<Part> parts(OldOrder order, String first, long kept, long back) {
     Map<String, Long> amounts = new LinkedHashMap<>();
     for (OldRow payment : order.money().outside()) {
@@ -89,7 +93,7 @@ final class OutsidePayments {
     return parts;
   }
 
-  /** The reference, or one that only this order has. */
+  /** Returns the reference, with the order's id appended if another order already has it. */
   private String own(OldOrder order, String reference) {
     long id = order.row().id();
     Long owner = shared.computeIfPresent(reference, (key, first) -> first == 0 ? id : first);

@@ -6,10 +6,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What can be wrong with a row of an existing shop. A question has to be answered before anything
- * is copied: in a way of its own, or by accepting what the import would do. That never pays out
- * money that did not come, and says what it means for the money in question, {@code {}}. Anything
- * else is a remark.
+ * The problems that a row of an existing shop can have. Each is either a question or just a remark.
+ * A question has to be answered before anything is copied, either with a specific setting or by
+ * accepting the import's default. A default never pays out money that was not received, and its
+ * text says what happens to the amount affected, for which {@code {}} is the placeholder.
  */
 enum Problem {
   UNKNOWN_WORD("%s is not known", "%2$s", null),
@@ -159,7 +159,7 @@ enum Problem {
   ITEM_EMPTY("quantity or price of the item is below zero, or it has no quantity", "left out"),
   PAYMENT_WITHOUT_ORDER("the payment belongs to no order", "left out");
 
-  /** Questions of earlier versions that have no doubt in them any more. */
+  /** Questions that are no longer asked, but that applications may still accept. */
   private static final Set<String> RETIRED = Set.of("SEVERAL_PAYMENTS");
 
   private final boolean isQuestion;
@@ -172,7 +172,7 @@ enum Problem {
     this(false, text, solution, null);
   }
 
-  /** A question with its answer, and with what the import does if the application accepts that. */
+  /** A question, with how to answer it and the default that the application can accept, if any. */
   Problem(String text, String answer, @Nullable String otherwise) {
     this(true, text, answer, otherwise);
   }
@@ -185,26 +185,26 @@ enum Problem {
   }
 
   /**
-   * A problem with what it is about.
+   * A problem, with its texts filled in for a specific subject.
    *
-   * @param name what the application accepts
+   * @param name the name that the application passes to {@link ShopImport#accept}
    */
   record Cause(Problem problem, String text, String answer, String name) {}
 
-  /** Fills in what the texts leave open. */
+  /** Fills in the placeholders of the texts. */
   Cause of(Object... subject) {
     return new Cause(this, text.formatted(subject), answer.formatted(subject), name());
   }
 
-  /** A question about one table or column, which has to be accepted for itself. */
+  /** Returns a question about one table or column, which has to be accepted separately. */
   Cause about(String subject) {
     Cause cause = of(subject);
     return new Cause(this, cause.text(), cause.answer(), name() + " " + subject);
   }
 
   /**
-   * Checks a name that the application accepts: of a reading, or of a problem that needs no answer
-   * of its own.
+   * Validates a name that the application accepts. It must name a reading, a remark, or a question
+   * that has a default.
    */
   static String accepted(String name) {
     List<String> possible =
@@ -223,7 +223,7 @@ enum Problem {
     return isQuestion;
   }
 
-  /** What the import does if the application accepts that, or null if it has to answer. */
+  /** Returns the default that the application can accept, or null if there is none. */
   @Nullable String otherwise() {
     return otherwise;
   }

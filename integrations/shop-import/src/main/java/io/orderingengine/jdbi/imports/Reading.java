@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * One way to count the amounts of a shop's orders, always the same for all of them:
+ * One interpretation of a shop's order amounts, applied to all of its orders:
  *
  * <pre>goods - discounts + taxes + fee = cost</pre>
  */
@@ -17,7 +17,7 @@ record Reading(Set<Habit> habits) {
   /** The name of the reading without any habit. */
   private static final String AS_NAMED = "AS_NAMED";
 
-  /** Of the habits in each of these, a shop has one at most. */
+  /** Sets of mutually exclusive habits. */
   private static final List<Set<Habit>> EITHER =
       List.of(
           EnumSet.of(Habit.PAYMENT_WITHOUT_POINTS, Habit.PAYMENTS_TELL_COST),
@@ -26,7 +26,7 @@ record Reading(Set<Habit> habits) {
           EnumSet.of(Habit.DISCOUNT_WITH_ITEMS, Habit.DISCOUNT_IN_PRICES),
           EnumSet.of(Habit.DISCOUNT_WITH_POINTS, Habit.DISCOUNT_IN_PRICES));
 
-  /** All of them, the plainest first. */
+  /** All possible readings, simplest first. */
   static final List<Reading> ALL = all();
 
   private static List<Reading> all() {
@@ -48,7 +48,7 @@ record Reading(Set<Habit> habits) {
     return habits.contains(habit);
   }
 
-  /** The same reading for orders in which only some habits make a difference. */
+  /** Returns this reading with only the habits that are relevant to an order. */
   Reading only(Set<Habit> relevant) {
     Set<Habit> left = EnumSet.noneOf(Habit.class);
     left.addAll(habits);
@@ -60,14 +60,14 @@ record Reading(Set<Habit> habits) {
     return habits.stream().filter(Habit::isRare).count();
   }
 
-  /** What the owner of a shop calls it, to choose it. */
+  /** Returns the name by which the shop's owner chooses this reading. */
   String name() {
     return habits.isEmpty()
         ? AS_NAMED
         : habits.stream().map(Habit::name).collect(Collectors.joining("+"));
   }
 
-  /** What it means, for the owner of a shop. */
+  /** Describes the reading for the shop's owner. */
   String text() {
     return habits.isEmpty()
         ? "every amount counts as it is named"
@@ -90,7 +90,7 @@ record Reading(Set<Habit> habits) {
     return sum;
   }
 
-  /** What is off the whole order, beside the discounts of its items. */
+  /** Returns the order-level discount, excluding the item discounts. */
   long discount(OldAmounts order) {
     long contained =
         (has(Habit.DISCOUNT_WITH_ITEMS) ? discounts(order) : 0)
@@ -112,7 +112,10 @@ record Reading(Set<Habit> habits) {
     return has(Habit.FEE_NOT_PAID) ? 0 : order.fee();
   }
 
-  /** What the order has to have cost by its items. Their discounts may be missing in its own. */
+  /**
+   * Returns the cost calculated from the items, taxes and fee. The item discounts count even if the
+   * order's discount should include them but does not.
+   */
   long sum(OldAmounts order) {
     long taxes = tax(order);
     for (OldItem item : order.items()) {
@@ -121,13 +124,16 @@ record Reading(Set<Habit> habits) {
     return order.goods() - discounts(order) - Math.max(0, discount(order)) + taxes + fee(order);
   }
 
-  /** All money that came for it, or -1 if nobody knows. */
+  /** Returns all money received for the order, or -1 if unknown. */
   long received(OldAmounts order) {
     boolean isTwice = order.doubtful() > 0 && sum(order) == order.points();
     return order.received() - (isTwice ? order.doubtful() : 0);
   }
 
-  /** What the order did cost. Who pays all with points may have them as the payment, too. */
+  /**
+   * Returns the order's actual cost. If points paid the whole order, the shop may have stored them
+   * as the payment amount too.
+   */
   long cost(OldAmounts order) {
     if (has(Habit.PAYMENTS_TELL_COST)) {
       return sum(order);

@@ -6,20 +6,21 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Finds out which units went back to a shop together with money. Otherwise, the engine would take
- * them back a second time, and sell more than there are.
+ * Works out which units were returned with a refund. Otherwise the engine would restock them a
+ * second time, and oversell.
  */
 final class ReturnedUnits {
   private ReturnedUnits() {}
 
-  /** What these units of the items bring back. */
+  /** Returns the refund value of these units of the items. */
   static long value(List<OrderItemRow> items, long[] units) {
     return IntStream.range(0, units.length).mapToLong(i -> items.get(i).refundFor(units[i])).sum();
   }
 
   /**
-   * Returns the units of each item: those that the shop names, all if the money is enough for them,
-   * or the only ones that cost as much. Money for other reasons brings back none.
+   * Returns the returned units of each item. These are the units that the shop records; or else all
+   * units, if the refund covers them; or else the units of one item, if no other item matches the
+   * refund exactly. Any other refund returns no units.
    */
   static long[] of(List<OrderItemRow> items, long[] named, long refund) {
     long[] none = new long[named.length];
@@ -41,7 +42,7 @@ final class ReturnedUnits {
     return fitting.size() == 1 ? fitting.get(0) : none;
   }
 
-  /** About as many units of one item as the money is for. */
+  /** Returns the number of units of one item whose value is closest to the refund. */
   private static long[] only(int index, OrderItemRow item, long refund, int items) {
     long[] units = new long[items];
     double each = (double) item.refundFor(item.quantity()) / item.quantity();

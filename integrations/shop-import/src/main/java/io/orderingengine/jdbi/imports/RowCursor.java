@@ -8,12 +8,12 @@ import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a query, in the order of their owners and parents, such as users and their orders. A
- * caller that reads several of these side by side sees all that belongs together, and holds only
- * one row of each.
+ * A cursor over rows that are sorted by owner and parent, such as by user and order. By reading
+ * several cursors in step, a caller sees related rows together while each cursor holds only one
+ * row.
  */
 final class RowCursor implements AutoCloseable {
-  /** After the last row. */
+  /** The owner that a cursor reports after its last row. */
   static final long END = Long.MAX_VALUE;
 
   private final @Nullable Iterator<Owned> rows;
@@ -22,7 +22,7 @@ final class RowCursor implements AutoCloseable {
   private @Nullable Owned next;
 
   /**
-   * A row with those that it belongs to.
+   * A row with the ids of the rows that it belongs to.
    *
    * @param owner the id of a user or product, or 0
    * @param parent the id of an order, or 0
@@ -54,7 +54,7 @@ final class RowCursor implements AutoCloseable {
     }
   }
 
-  /** The next owner of any rows, or {@link #END}. */
+  /** Returns the lowest next owner among these cursors, or {@link #END}. */
   static long first(RowCursor... all) {
     return Arrays.stream(all).mapToLong(RowCursor::owner).min().orElse(END);
   }
@@ -88,7 +88,7 @@ final class RowCursor implements AutoCloseable {
     return found;
   }
 
-  /** Takes all rows of a parent. Those before them belong to nobody. */
+  /** Takes all rows of a parent. Rows that sort before them are reported as orphans. */
   List<OldRow> of(long owner, long parent, Problem orphaned) {
     List<OldRow> found = new ArrayList<>();
     while (next != null

@@ -22,12 +22,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the copied rows to a store, in batches: one on a thread of its own, while the next is
- * read. Rows that an interrupted copy has written are left as they are: each row has the same id
- * and content whenever it is copied.
+ * Writes the copied rows to a store in batches. A separate thread writes one batch while the next
+ * is read. Rows that an interrupted copy has already written are skipped, which works because each
+ * unit's main row gets the same id and content in every run.
  */
 final class RowWriter implements AutoCloseable {
-  /** The rows of a commit. More of them are hardly faster, and would not fit into a packet. */
+  /**
+   * The number of rows per commit. Larger batches are hardly faster, and would not fit into a
+   * packet.
+   */
   private static final int BATCH = 5_000;
 
   private static final Duration LONGEST_COMMIT = Duration.ofMinutes(5);
@@ -42,8 +45,8 @@ final class RowWriter implements AutoCloseable {
   /**
    * Rows that are written together.
    *
-   * @param row tells whether they have been written
-   * @param others their inserts
+   * @param row the main row, whose presence shows that the unit has been written
+   * @param others the inserts of the other rows
    */
   private record Unit<R extends Row>(Table<R> table, R row, Changes others) {
     LongStream ids(Table<? extends Row> of) {
@@ -80,7 +83,7 @@ final class RowWriter implements AutoCloseable {
     }
   }
 
-  /** Begins to write what was added, once all before it is written. */
+  /** Waits for the previous batch, then starts writing the current one. */
   private void flush() {
     await();
     if (batch.isEmpty()) {
@@ -128,7 +131,7 @@ final class RowWriter implements AutoCloseable {
     }
   }
 
-  /** After a failure, the rows that are being written must not meet those of another copy. */
+  /** Waits for the running commit, so that after a failure it cannot overlap with the next copy. */
   @Override
   public void close() {
     thread.shutdown();
@@ -151,7 +154,10 @@ final class RowWriter implements AutoCloseable {
     }
   }
 
-  /** The rows that must be the same if they are there: the first of each unit, and money. */
+  /**
+   * Returns the keys of the rows that must match if they already exist: each unit's main row, and
+   * its balance and payment rows.
+   */
   private static RowKeys keys(List<Unit<?>> units) {
     RowKeys.Builder keys = RowKeys.builder();
     for (Table<? extends Row> table : Table.WITH_ID) {

@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A column as an existing shop has it.
+ * A column of an existing shop.
  *
  * @param name in lower case, with underscores between its words
- * @param sql its value, in a SELECT from {@code q}
+ * @param sql the SQL expression for its value, in a SELECT from {@code q}
  * @param type one of {@link Types}
  * @param typeName what the database calls the type, in lower case
  */
@@ -42,8 +42,9 @@ record ShopColumn(String name, String sql, int type, String typeName) {
           Types.NCLOB);
 
   /**
-   * MariaDB and MySQL keep a TIMESTAMP in UTC, and give it in the zone of the session, where an
-   * hour of the year is there twice. As a number, it is exact.
+   * Describes a result column. A MariaDB or MySQL TIMESTAMP is read as a Unix time, because these
+   * databases store it in UTC but return it in the session's zone, where one hour a year is
+   * ambiguous.
    */
   static ShopColumn of(ResultSetMetaData data, int index, OldDatabase database)
       throws SQLException {
@@ -66,7 +67,10 @@ record ShopColumn(String name, String sql, int type, String typeName) {
     return NUMBERS.contains(type);
   }
 
-  /** Whether it has binary fractions, which mean the shortest decimal that they print as. */
+  /**
+   * Whether the type is floating-point. Such a value is read as the shortest decimal that it prints
+   * as.
+   */
   boolean isFloating() {
     return type == Types.REAL || type == Types.FLOAT || type == Types.DOUBLE;
   }
@@ -91,15 +95,15 @@ record ShopColumn(String name, String sql, int type, String typeName) {
         || typeName.contains("offset");
   }
 
-  /** Whether it has a name that shops give a column of the model, and values of its type. */
+  /** Whether this column has one of a known column's other names, and a compatible type. */
   boolean fits(KnownColumn known) {
     return known.isCalled(KnownColumn.plain(name)) && fits(known.type());
   }
 
   /**
-   * Whether such values are usual for a column of the model.
+   * Whether this column's values are plausible for a model column of the given type.
    *
-   * @param value one of them
+   * @param value a sample value
    */
   boolean isLike(Meaning wanted, String value) {
     return switch (wanted) {
@@ -120,14 +124,14 @@ record ShopColumn(String name, String sql, int type, String typeName) {
     };
   }
 
-  /** Whether a text of SQL names it. */
+  /** Whether the SQL text mentions this column. */
   boolean isIn(String text) {
     return isIn(name, text);
   }
 
   /**
-   * Whether a SELECT makes something else of it, such as {@code nick AS name}. It may list the
-   * column besides.
+   * Whether a SELECT renames this column or uses it in an expression, such as {@code nick AS name}.
+   * The SELECT may also list the column unchanged.
    */
   boolean isUsedIn(String select) {
     String listed =
@@ -136,7 +140,7 @@ record ShopColumn(String name, String sql, int type, String typeName) {
     return isIn(others) && !isAliasIn(others);
   }
 
-  /** Whether a SELECT gives the name to something. */
+  /** Whether a SELECT uses this column's name as an alias. */
   boolean isAliasIn(String select) {
     return find("\\bas\\s+[\"`]?", name, select);
   }
@@ -150,7 +154,7 @@ record ShopColumn(String name, String sql, int type, String typeName) {
     return Pattern.compile(word).matcher(text).find();
   }
 
-  /** Finds a name also if the shop writes it without underscores. */
+  /** Returns a regex that matches the name with or without its underscores. */
   private static String pattern(String name) {
     return Stream.of(name.split("_", -1)).map(Pattern::quote).collect(Collectors.joining("_?"));
   }

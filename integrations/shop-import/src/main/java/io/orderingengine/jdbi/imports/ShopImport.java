@@ -41,7 +41,10 @@ public final class ShopImport {
     this.settings = settings;
   }
 
-  /** Returns the import of the shop in a database, with whole amounts, and times in our zone. */
+  /**
+   * Returns an import of the shop in a database. By default, amounts have no decimals, and times
+   * are in the JVM's time zone.
+   */
   public static ShopImport from(DataSource oldDatabase) {
     return new ShopImport(new ImportSettings(Require.present("oldDatabase", oldDatabase)));
   }
@@ -53,8 +56,8 @@ public final class ShopImport {
   }
 
   /**
-   * Says where the rows of a table are, if not in a table of this name. The columns need the names
-   * of the model, such as {@code SELECT no AS id, nick AS name FROM member}.
+   * Sets the SELECT that supplies a table's rows, if they are not in a table of that name. The
+   * columns must have the model's names, such as {@code SELECT no AS id, nick AS name FROM member}.
    */
   public ShopImport select(Table<?> table, String select) {
     Require.present("table", table);
@@ -62,7 +65,7 @@ public final class ShopImport {
     return with(next -> next.selects.put(table, select));
   }
 
-  /** Leaves columns behind that the import asks about, such as {@code "memo"}. */
+  /** Ignores columns that the import asks about, such as {@code "memo"}. */
   public ShopImport ignore(Table<?> table, String... columns) {
     Require.present("table", table);
     return with(
@@ -75,16 +78,17 @@ public final class ShopImport {
   }
 
   /**
-   * Accepts what the import does by itself about some of its questions, or one of the answers that
-   * it offers. The report says it for each, with the name to give here.
+   * Accepts the import's default for these questions, or one of the answers that it offers. For
+   * each question, the report describes the default and gives the name to pass here.
    *
-   * @throws IllegalArgumentException if the import has no such question, or needs an answer to it
+   * @throws IllegalArgumentException if the import has no such question, or the question has no
+   *     default
    */
   public ShopImport accept(String... questions) {
     return with(next -> Stream.of(questions).map(Problem::accepted).forEach(next.accepted::add));
   }
 
-  /** Copies nothing but these tables, such as the users of a shop that keeps its old orders. */
+  /** Copies only these tables, such as just the users if the old orders stay in the old shop. */
   public ShopImport only(Table<?>... tables) {
     Set<Table<?>> wanted = Set.of(tables);
     return without(
@@ -106,12 +110,15 @@ public final class ShopImport {
     return with(word, status);
   }
 
-  /** Says which statuses of orders mean that they were paid and shipped: they are only returned. */
+  /**
+   * Says which order statuses mean paid and shipped. Such orders can be returned, but not
+   * cancelled.
+   */
   public ShopImport shipped(String... words) {
     return with(next -> next.vocabulary = next.vocabulary.shipped(words));
   }
 
-  /** Says which methods of payments take the money from the balance; all others do not. */
+  /** Says which payment methods take the money from the balance; all others do not. */
   public ShopImport fromBalance(String... methods) {
     return with(
         next -> {
@@ -157,13 +164,13 @@ public final class ShopImport {
     return with(next -> next.zone = zone);
   }
 
-  /** Sets what gets every finding; the report keeps the first 1,000 of each kind. */
+  /** Sets a callback that receives every finding; the report keeps the first 1,000 of each kind. */
   public ShopImport onFinding(Consumer<ImportFinding> reader) {
     Require.present("reader", reader);
     return with(next -> next.reader = reader);
   }
 
-  /** Sets what gets the completed fraction of a check or a copy, from 0 to 1. */
+  /** Sets a callback that receives the progress of a check or a copy, from 0 to 1. */
   public ShopImport onProgress(DoubleConsumer progress) {
     Require.present("progress", progress);
     return with(next -> next.progress = progress);

@@ -14,19 +14,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a first look at all orders tells: how the shop counts, and which refunds name no order. All
- * orders are counted in the same way after that, so a coincidence in one of them misleads nobody.
+ * The results of a first pass over all orders: how the shop calculates its amounts, and which
+ * orders the refunds without an order id belong to. All orders are then read in the same way, so a
+ * coincidence in one order cannot mislead the import.
  */
 final class Survey {
   /** The largest difference that comes from rounding a tax. */
   private static final long ROUNDING = 1;
 
-  /** How the readings fare with orders in which the same habits make a difference. */
+  /** The votes for each reading, grouped by the habits that are relevant to the orders. */
   private final Map<Set<Habit>, Map<Reading, Votes>> votes = new HashMap<>();
 
   private final boolean hasPayments;
 
-  /** The orders of refunds in the balance that name none, by the ids of these entries. */
+  /** The order matched to each refund entry that names no order, by entry id. */
   private final Map<Long, Refunded> refunded = new HashMap<>();
 
   private long orders;
@@ -37,7 +38,7 @@ final class Survey {
   private List<Reading> rivals = List.of();
 
   /**
-   * @param hasPayments whether the shop has a table of them
+   * @param hasPayments whether the shop has a payments table
    */
   Survey(boolean hasPayments) {
     this.hasPayments = hasPayments;
@@ -48,10 +49,10 @@ final class Survey {
   }
 
   /**
-   * What speaks for a reading.
+   * The evidence for a reading.
    *
-   * @param explained the orders that add up
-   * @param paid those of them whose payments say the same
+   * @param explained the number of orders whose amounts add up under it
+   * @param paid the number of those orders whose payments do not contradict the cost
    */
   private record Votes(long explained, long paid) {
     static final Votes NONE = new Votes(0, 0);
@@ -91,7 +92,7 @@ final class Survey {
     return new Votes(1, isPaid ? 1 : 0);
   }
 
-  /** Whether a tax is a whole percentage of an amount, but for its rounding. */
+  /** Whether a tax is a whole percentage of an amount, allowing for rounding. */
   private static boolean isRate(long tax, long amount) {
     long percent = amount <= 0 ? 0 : Math.round(100.0 * tax / amount);
     return Math.abs(amount * percent / 100.0 - tax) <= ROUNDING;
@@ -100,14 +101,15 @@ final class Survey {
   /**
    * An order that a refund can belong to.
    *
-   * @param left what can have gone back
-   * @param told what the shop says that went back, without where
+   * @param left the largest amount that can still be matched to a refund
+   * @param told the refunded amount on the order's row, which does not say where the money went
    */
   record Refunded(long order, Instant at, long left, long told) {}
 
   /**
-   * Finds the order of a refund: one that says so, or costs as much, or the last one before it.
-   * Only the first look does, so that the check can ask about all that is copied.
+   * Matches a refund to an earlier order. Prefers an order that records this refund amount, then
+   * one with exactly this amount left, then the latest. Only the first pass matches, so that the
+   * check can ask about every match that the copy will use.
    */
   void match(BalanceHistoryRow refund, List<Refunded> orders) {
     if (isDecided) {
@@ -128,15 +130,15 @@ final class Survey {
             });
   }
 
-  /** The order of a refund that names none, or null. */
+  /** Returns the order matched to a refund that names none, or null. */
   @Nullable Refunded orderOf(OldRow refund) {
     return refunded.get(refund.id());
   }
 
   /**
-   * Chooses the reading that explains most orders, and the plainest of several.
+   * Chooses the reading that explains the most orders, and the simplest one in a tie.
    *
-   * @param told names that the owner has accepted, perhaps that of a reading
+   * @param told the names that the owner has accepted; a reading among them overrides the choice
    */
   void decide(Set<String> told) {
     Reading own =
@@ -168,9 +170,11 @@ final class Survey {
   }
 
   /**
-   * Counts an order as all others. The first look only learns from it.
+   * Calculates an order's bill under the chosen reading. The first pass collects votes and reports
+   * nothing.
    *
-   * @param isOver whether nothing depends on it any more
+   * @param isOver whether the amounts no longer matter, because the order is cancelled or has no
+   *     items
    */
   OldBill bill(OldRow order, OldAmounts amounts, boolean isOver) {
     if (!isDecided && !isOver && !order.isMuted()) {
@@ -190,7 +194,7 @@ final class Survey {
       compare(bill, order, amounts);
       return bill;
     }
-    // A coupon may have taken off something else at that time.
+    // The coupon may have given a different discount when the order was placed.
     boolean isOfCoupon = order.id("issued_coupon_id") > 0 && !amounts.hasDiscount();
     OldAmounts known = isOfCoupon ? amounts.withoutCoupon() : amounts;
     long sum = chosen.sum(known);
@@ -204,7 +208,7 @@ final class Survey {
     return bill(known, chosen);
   }
 
-  /** Counts an order that cost something else than its amounts say. */
+  /** Calculates the bill of an order whose payment differs from what its amounts say. */
   OldBill bill(OldAmounts amounts, long payment) {
     return OldBill.of(amounts, chosen, taxesWithFee > taxesOfGoods, payment);
   }
@@ -213,7 +217,7 @@ final class Survey {
     return OldBill.of(amounts, reading, taxesWithFee > taxesOfGoods, reading.cost(amounts));
   }
 
-  /** Asks if another reading explains all orders as well, and this one differently. */
+  /** Reports a question if an equally good reading gives a different bill for this order. */
   private void compare(OldBill bill, OldRow order, OldAmounts amounts) {
     rivals.stream()
         .filter(rival -> rival.explains(amounts) && !bill(amounts, rival).isSameMoney(bill))
@@ -231,7 +235,9 @@ final class Survey {
     return "accept(\"" + reading.name() + "\") if " + reading.text();
   }
 
-  /** How the shop counts, or an empty text if it has no orders. */
+  /**
+   * Describes the chosen reading for the report, or returns an empty string if there are no orders.
+   */
   String assumption() {
     return orders == 0
         ? ""

@@ -18,18 +18,18 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks about columns that the import does not know, and that may say something about money, a
- * deletion, an end, a refund or a shipment. Most names and languages are unknown to us, so a column
- * has to be harmless by its name, or by what it has: nothing, the same in each row, or a sum of
- * what is copied.
+ * Asks about unknown columns that may affect money, a deletion, an expiry, a refund or a shipment.
+ * The import recognizes few names and languages, so it asks about a column unless its name or its
+ * content shows that it is harmless: it is empty, has the same value in every row, or equals a sum
+ * of copied amounts.
  */
 record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
   private static final Pattern NO = Pattern.compile("(?i)[\\s\\x00]*|0|b'0'|f|false|n|no|none");
 
-  /** What the names of the model mean, for those who have to choose one. */
+  /** Descriptions of the model's columns, shown to users who have to choose one. */
   private static final Map<String, List<String>> MEANINGS = WordList.read("meanings.txt");
 
-  /** A row that shows what a column has. */
+  /** A sample value of a column, with the id of its row. */
   private record Example(long id, String value) {}
 
   void ask() {
@@ -81,7 +81,7 @@ record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
         .formatted(OldTable.constant(table.table()), names("\"%s\"", columns));
   }
 
-  /** The names that the model has for such columns, but for those that the table has itself. */
+  /** Lists the model's columns that these could be, except those the table already has by name. */
   private static String possible(OldTable table, Map<ShopColumn, Example> columns) {
     return KnownColumn.of(table.table()).stream()
         .filter(known -> !table.says(known) && MEANINGS.containsKey(known.name()))
@@ -94,7 +94,7 @@ record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
   }
 
   /**
-   * @param present what the import takes for the column now, which a new one would replace
+   * @param present the shop's column that currently fills this role and would be replaced, or null
    */
   private static String offer(KnownColumn known, @Nullable ShopColumn present) {
     String meaning = String.join(" ", Objects.requireNonNull(MEANINGS.get(known.name())));
@@ -102,7 +102,10 @@ record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
     return known.name() + " (" + meaning + sum + ")";
   }
 
-  /** Looks for a value that tells something: a doubtful name makes the same one in all rows do. */
+  /**
+   * Looks for a value that is worth asking about. If the column's name is doubtful, even a value
+   * that is the same in all rows counts.
+   */
   private Optional<Example> example(OldTable table, ShopColumn column) {
     ColumnWords words = ColumnWords.of(table.table(), column);
     if (words == ColumnWords.HARMLESS) {
@@ -137,7 +140,10 @@ record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
         .findFirst();
   }
 
-  /** Whether a number is the same as what is copied, in all of several rows. */
+  /**
+   * Whether a numeric column equals a copied amount, or the price of the goods, in every row. The
+   * table must have several rows.
+   */
   private boolean isSum(OldTable table, ShopColumn column) {
     OldTable items = tables.tables().get(Table.ORDER_ITEMS);
     boolean hasGoods =
@@ -158,7 +164,7 @@ record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
             sum -> first(read, column, column.sql() + " <> COALESCE(" + sum + ", 0)").isEmpty());
   }
 
-  /** The orders with what their goods cost. */
+  /** Returns the orders with an extra column for the price of their goods. */
   private static OldTable withGoods(OldTable orders, OldTable items) {
     String rows =
         " FROM (SELECT q.*, g.goods AS import_goods%s LEFT JOIN (SELECT %s AS of_order, SUM(%s) AS goods%s GROUP BY %2$s) g ON g.of_order = %s) q"
@@ -190,7 +196,7 @@ record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
     return column.isFlag() ? column.sql() : "NULLIF(CAST(" + column.sql() + " AS CHAR(250)), '')";
   }
 
-  /** Whether several rows have the same text or flag. */
+  /** Whether the table has several rows, and all have the same text or flag in this column. */
   private boolean isSame(OldTable table, ShopColumn column) {
     String kinds =
         "SELECT COUNT(DISTINCT %1$s) + CASE WHEN COUNT(%1$s) < COUNT(*) THEN 1 ELSE 0 END%2$s"
@@ -198,7 +204,9 @@ record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
     return hasSeveralRows(table) && handle.createQuery(kinds).mapTo(int.class).one() < 2;
   }
 
-  /** Another table, which is not one of the engine. */
+  /**
+   * Asks about an unread table that may record what happened to orders. Skips the engine's tables.
+   */
   private void askTable(String name, String table) {
     boolean isRead =
         tables.tables().values().stream().anyMatch(old -> ShopColumn.isIn(table, old.rows()))
@@ -214,7 +222,7 @@ record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
     }
   }
 
-  /** Whether a table can say something about single orders, and is no list of reasons. */
+  /** Whether a table has a column that refers to orders, unlike a lookup table of reasons. */
   private boolean namesOrders(String table) {
     return handle
         .queryMetadata(data -> data.getColumns(null, null, table, null))

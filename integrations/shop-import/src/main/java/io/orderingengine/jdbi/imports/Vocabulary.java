@@ -18,25 +18,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the words in the status columns of an existing shop mean, in upper or lower case. Only words
- * that can hardly mean anything else are known; the application explains the others.
+ * The meanings of the values in an existing shop's status columns, ignoring case. Only unambiguous
+ * words are built in; the application explains the others.
  */
 record Vocabulary(Map<Word, Enum<?>> meanings, Set<Word> explained) {
-  /** A word in upper case, and what it tells. */
+  /** A word in upper case, and the enum type of its meaning. */
   record Word(Class<?> type, String text) {
     static Word of(Class<?> type, String text) {
       return new Word(type, text.strip().toUpperCase(Locale.ROOT));
     }
   }
 
-  /** What a status of an order can tell besides. */
+  /** What an order status can also say about shipping. */
   private enum Delivery {
     SHIPPED,
-    /** Done with, which means shipped if there is a time of it, and otherwise perhaps only paid. */
+    /**
+     * Completed. This means shipped if the order has a shipping time; otherwise it may only be
+     * paid.
+     */
     DONE
   }
 
-  /** How a payment ended, with its money back or without any. */
+  /** Marks a payment as cancelled, which can mean either refunded or never made. */
   private enum Ending {
     CANCELLED
   }
@@ -47,7 +50,7 @@ record Vocabulary(Map<Word, Enum<?>> meanings, Set<Word> explained) {
     CLOSED
   }
 
-  /** What the number of a coupon is. */
+  /** Whether a coupon's discount is an amount or a percentage. */
   enum Discount {
     AMOUNT,
     PERCENT
@@ -59,7 +62,7 @@ record Vocabulary(Map<Word, Enum<?>> meanings, Set<Word> explained) {
     OUTSIDE
   }
 
-  /** What has become of a user. */
+  /** Whether a user has left the shop. */
   enum Membership {
     ENDED
   }
@@ -99,7 +102,7 @@ record Vocabulary(Map<Word, Enum<?>> meanings, Set<Word> explained) {
     words.put(Word.of(meaning.getDeclaringClass(), word), meaning);
   }
 
-  /** The words that hardly mean anything else. */
+  /** Returns the built-in vocabulary of unambiguous words. */
   static Vocabulary usual() {
     return USUAL;
   }
@@ -112,21 +115,21 @@ record Vocabulary(Map<Word, Enum<?>> meanings, Set<Word> explained) {
     return new Vocabulary(Map.copyOf(more), explained);
   }
 
-  /** A word that the application explains, and that should occur. */
+  /** Adds a word that the application explains. The report lists it if no row has it. */
   Vocabulary explained(Enum<?> meaning, String word) {
     Set<Word> more = new HashSet<>(explained);
     more.add(Word.of(meaning.getDeclaringClass(), word));
     return new Vocabulary(with(meaning, word).meanings(), Set.copyOf(more));
   }
 
-  /** These words say that an order was paid and shipped. */
+  /** Adds words that mean that an order was paid and shipped. */
   Vocabulary shipped(String... words) {
     return with(OrderStatus.PAID, words).with(Delivery.SHIPPED, words);
   }
 
   /** Reads words, and remembers how it understood them. */
   static final class Reader {
-    /** A column of free text is no status, and its words need not all be remembered. */
+    /** Limits memory use when a status column turns out to hold free text. */
     private static final int KEPT = 200;
 
     private final Vocabulary vocabulary;
@@ -138,7 +141,7 @@ record Vocabulary(Map<Word, Enum<?>> meanings, Set<Word> explained) {
       unused = new HashSet<>(vocabulary.explained());
     }
 
-    /** The meaning of a word, or null if there is none, or it is not known. */
+    /** Returns the meaning of a column's value, or null if the value is missing or unknown. */
     <E extends Enum<E>> @Nullable E read(OldRow row, String column, Class<E> type) {
       String text = row.text(column);
       E meaning = meaning(row, column, type);
@@ -180,7 +183,7 @@ record Vocabulary(Map<Word, Enum<?>> meanings, Set<Word> explained) {
               .formatted(OldTable.constant(row.table()), column);
     }
 
-    /** The same without remembering it. */
+    /** Like {@link #read}, but does not count the word or report an unknown one. */
     <E extends Enum<E>> @Nullable E meaning(OldRow row, String column, Class<E> type) {
       String text = row.text(column);
       if (text == null) {
@@ -193,7 +196,10 @@ record Vocabulary(Map<Word, Enum<?>> meanings, Set<Word> explained) {
           : known;
     }
 
-    /** Whether the application has explained words of a kind, and so those that matter. */
+    /**
+     * Whether the application has explained any word of this type. If so, it is assumed to have
+     * explained all that matter.
+     */
     boolean knowsAll(Class<?> type) {
       return vocabulary.explained().stream().anyMatch(word -> word.type() == type);
     }
@@ -213,7 +219,9 @@ record Vocabulary(Map<Word, Enum<?>> meanings, Set<Word> explained) {
       return meaning(payment, "status", Ending.class) != null;
     }
 
-    /** Whether a product can be bought, or a coupon issued. A flag says it, or a status. */
+    /**
+     * Whether a product can be bought, or a coupon issued, according to its flags or its status.
+     */
     boolean isForSale(OldRow row) {
       if (row.isDeleted() || row.has("for_sale")) {
         return !row.isDeleted() && row.is("for_sale", true);

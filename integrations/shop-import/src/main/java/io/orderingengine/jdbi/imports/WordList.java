@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The words that this import knows, in files beside it: in each line a name, and what belongs to
- * it. An indented line continues the one before, and a # begins a comment.
+ * Reads the word lists in this package's resources. Each line has a name, followed by its words. An
+ * indented line continues the previous one, and a line that starts with # is a comment.
  */
 final class WordList {
   private WordList() {}

@@ -19,10 +19,10 @@ final class WrittenTime {
   private static final String DATE = "(19|20)\\d\\d(0[1-9]|1[0-2])(0[1-9]|[12]\\d|3[01])";
   private static final String TIME = "([01]\\d|2[0-3])[0-5]\\d";
 
-  /** Seconds have as many digits since 1973. */
+  /** Epoch seconds have had at least this many digits since 1973. */
   private static final int FEWEST_SECONDS = 9;
 
-  /** Seconds have fewer digits than this until the year 5138, and milliseconds have more. */
+  /** Epoch seconds have at most this many digits until the year 5138; milliseconds have more. */
   private static final int MAX_SECONDS = 11;
 
   private static final int MAX_MILLIS = 14;
@@ -30,7 +30,7 @@ final class WrittenTime {
   private WrittenTime() {}
 
   /**
-   * @throws RuntimeException if it is no time
+   * @throws RuntimeException if the text is not a time
    */
   static @Nullable Instant read(@Nullable String written, ZoneId zone) {
     if (written == null || written.isBlank() || written.strip().matches("[0.:\\- ]*")) {
