@@ -25,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,7 @@ final class ConnectionReserve {
   private static final Map<Object, WeakReference<ConnectionReserve>> BY_POOL = new WeakHashMap<>();
 
   private final DataSource pool;
-  private final HostPool host;
+  private final BooleanSupplier isPoolClosed;
   private final int size;
 
   private final Executor borrowers = Executors.newCachedThreadPool(threads());
@@ -83,7 +84,7 @@ final class ConnectionReserve {
 
   private ConnectionReserve(DataSource pool, HostPool host) {
     this.pool = pool;
-    this.host = host;
+    isPoolClosed = host.isClosed();
     size = host.size();
   }
 
@@ -203,7 +204,7 @@ final class ConnectionReserve {
   /** Makes a change, and does what follows from it. */
   private void change(Runnable change) {
     List<Loan> ended = new ArrayList<>(0);
-    boolean isClosed = host.isClosed();
+    boolean isClosed = isPoolClosed.getAsBoolean();
     lock.lock();
     try {
       change.run();

@@ -2,6 +2,8 @@ package io.orderingengine.jdbi.pool;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -46,9 +48,10 @@ public record HostPool(Object identity, int size, boolean mayBeEmpty) {
     return new HostPool(dataSource, 0, false);
   }
 
-  /** Whether the host has closed it, as far as that can be known. */
-  boolean isClosed() {
-    return Objects.equals(OptionalTypes.get(identity, "isClosed"), true);
+  /** Returns a cheap test of whether the host has closed it, as far as that can be known. */
+  BooleanSupplier isClosed() {
+    Supplier<@Nullable Object> isClosed = OptionalTypes.getter(identity, "isClosed");
+    return () -> Objects.equals(isClosed.get(), true);
   }
 
   private static int size(Object pool) {

@@ -1,10 +1,12 @@
 package io.orderingengine.jdbi.pool;
 
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ final class OptionalTypes {
     return Stream.of(
             dataSource.getClass().getClassLoader(), Thread.currentThread().getContextClassLoader())
         .filter(Objects::nonNull)
+        .distinct()
         .flatMap(loader -> load(loader, type).stream())
         .flatMap(found -> unwrap(dataSource, found).stream())
         .findFirst();
@@ -49,18 +52,23 @@ final class OptionalTypes {
   static @Nullable Object get(Object from, String... getters) {
     Object value = from;
     for (String getter : getters) {
-      value = value == null ? null : call(getter, value);
+      value = value == null ? null : getter(value, getter).get();
     }
     return value;
   }
 
-  private static @Nullable Object call(String getter, Object on) {
-    return types(on.getClass())
-        .filter(type -> Modifier.isPublic(type.getModifiers()))
-        .map(type -> call(getter, on, type))
-        .filter(Objects::nonNull)
-        .findFirst()
-        .orElse(null);
+  /**
+   * Finds a getter once, for calls that are frequent. They return null if there is no such getter.
+   */
+  static Supplier<@Nullable Object> getter(Object of, String name) {
+    Method found =
+        types(of.getClass())
+            .filter(type -> Modifier.isPublic(type.getModifiers()))
+            .flatMap(type -> method(type, name).stream())
+            .filter(method -> call(method, of) != null)
+            .findFirst()
+            .orElse(null);
+    return () -> found == null ? null : call(found, of);
   }
 
   /** A class and all that it extends: a class may be private, and have its getters from others. */
@@ -71,9 +79,17 @@ final class OptionalTypes {
             .flatMap(OptionalTypes::types));
   }
 
-  private static @Nullable Object call(String getter, Object on, Class<?> type) {
+  private static Optional<Method> method(Class<?> type, String name) {
     try {
-      return type.getMethod(getter).invoke(on);
+      return Optional.of(type.getMethod(name));
+    } catch (NoSuchMethodException | RuntimeException notKnown) {
+      return Optional.empty();
+    }
+  }
+
+  private static @Nullable Object call(Method getter, Object on) {
+    try {
+      return getter.invoke(on);
     } catch (ReflectiveOperationException | RuntimeException notKnown) {
       return null;
     }
