@@ -237,7 +237,7 @@ record TableCatalog(SortedMap<String, String> entries) {
 
     private void foreignKeys(String table) {
       handle
-          .queryMetadata(data -> data.getImportedKeys(catalog, schema, table))
+          .queryMetadata(data -> database.foreignKeys(data.getConnection(), catalog, schema, table))
           .map(
               (row, context) ->
                   entries.put(

@@ -1,6 +1,7 @@
 package io.orderingengine.jdbi.database;
 
 import io.orderingengine.jdbi.sql.ArrayEncoding;
+import io.orderingengine.jdbi.sql.IdRange;
 import io.orderingengine.jdbi.sql.SqlColumn;
 import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.jdbi.sql.SqlStatement.EachRow;
@@ -51,6 +52,12 @@ public interface Database {
    * whoever owns it.
    */
   String checks();
+
+  /** Returns a table's foreign keys, as {@link java.sql.DatabaseMetaData#getImportedKeys} does. */
+  default ResultSet foreignKeys(Connection connection, String catalog, String schema, String table)
+      throws SQLException {
+    return connection.getMetaData().getImportedKeys(catalog, schema, table);
+  }
 
   /** Returns the statements that lock out other processes while the tables are created. */
   default List<Simple> lockSchema(Prefix prefix) {
@@ -140,6 +147,14 @@ public interface Database {
   default List<SqlStatement> restart(String table, long number) {
     return List.of(new Simple("ALTER TABLE " + table + " ALTER COLUMN id RESTART WITH " + number));
   }
+
+  /**
+   * Returns a query for the value of an expression. If the database or the store caches statements,
+   * its text is the same for all ranges.
+   *
+   * @param expression has {@code %1$s} and {@code %2$s} for the ends of the range
+   */
+  Select<?> select(String expression, IdRange range, EachRow value);
 
   /** Returns an INSERT of one row per item. */
   String insert(String table, List<? extends SqlColumn<?>> columns);

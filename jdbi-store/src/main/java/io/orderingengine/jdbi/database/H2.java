@@ -1,6 +1,7 @@
 package io.orderingengine.jdbi.database;
 
 import io.orderingengine.jdbi.sql.ArrayEncoding;
+import io.orderingengine.jdbi.sql.IdRange;
 import io.orderingengine.jdbi.sql.SqlColumn;
 import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.jdbi.sql.SqlStatement.Batch;
@@ -85,6 +86,12 @@ public final class H2 implements Database {
         + " JOIN INFORMATION_SCHEMA.TABLE_CONSTRAINTS AS T"
         + " ON T.CONSTRAINT_SCHEMA = C.CONSTRAINT_SCHEMA AND T.CONSTRAINT_NAME = C.CONSTRAINT_NAME"
         + " WHERE C.CONSTRAINT_SCHEMA = ?";
+  }
+
+  @Override
+  public Select<?> select(String expression, IdRange range, EachRow value) {
+    String sql = "SELECT " + expression.formatted("?1", "?2");
+    return new Select<>(sql, IdRange.COLUMNS, List.of(range), value);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.orderingengine.jdbi.database;
 
 import io.orderingengine.jdbi.sql.ByteEncoding;
+import io.orderingengine.jdbi.sql.IdRange;
 import io.orderingengine.jdbi.sql.JsonEncoding;
 import io.orderingengine.jdbi.sql.LiteralEncoding;
 import io.orderingengine.jdbi.sql.SqlColumn;
@@ -128,6 +129,12 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
         new Simple("INSERT INTO " + table + " (id) VALUES (DEFAULT)"),
         Select.of("SELECT LAST_INSERT_ID()", number),
         new Simple("SET last_insert_id = @ordering_id, @ordering_id = NULL"));
+  }
+
+  /** Writes the numbers into the text: only constants are sure to be looked up in an index. */
+  @Override
+  public Select<?> select(String expression, IdRange range, EachRow value) {
+    return Select.of("SELECT " + expression.formatted(range.first(), range.last()), value);
   }
 
   @Override

@@ -6,6 +6,8 @@ import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import io.orderingengine.jdbi.sql.SqlStatement.Update;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -20,6 +22,11 @@ import org.jdbi.v3.core.Handle;
  * failed half-way.
  */
 public final class MariaDb extends InnoDb {
+  private static final String FOREIGN_KEYS =
+      "SELECT COLUMN_NAME AS FKCOLUMN_NAME, REFERENCED_TABLE_NAME AS PKTABLE_NAME,"
+          + " REFERENCED_COLUMN_NAME AS PKCOLUMN_NAME FROM INFORMATION_SCHEMA.KEY_COLUMN_USAGE"
+          + " WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ? AND REFERENCED_TABLE_NAME IS NOT NULL";
+
   private static final int OLDEST_MAJOR = 10;
   private static final int OLDEST_MINOR = 11;
 
@@ -123,6 +130,22 @@ public final class MariaDb extends InnoDb {
         + " FROM INFORMATION_SCHEMA.CHECK_CONSTRAINTS WHERE CONSTRAINT_SCHEMA = ?";
   }
 
+  /** The driver's own query opens every table on the server, which can take seconds. */
+  @Override
+  public ResultSet foreignKeys(Connection connection, String catalog, String schema, String table)
+      throws SQLException {
+    PreparedStatement query = connection.prepareStatement(FOREIGN_KEYS);
+    try {
+      query.closeOnCompletion();
+      query.setString(1, schema);
+      query.setString(2, table);
+      return query.executeQuery();
+    } catch (SQLException | RuntimeException e) {
+      query.close();
+      throw e;
+    }
+  }
+
   @Override
   public void send(
       Connection connection, Timeouts timeouts, List<? extends SqlStatement> statements)
@@ -168,7 +191,7 @@ public final class MariaDb extends InnoDb {
 
   private static String guard(SqlStatement each) {
     return each instanceof Update<?> update
-        ? ";\nIF ROW_COUNT() <> %d THEN SIGNAL SQLSTATE '%s' SET MESSAGE_TEXT = 'a row has changed since it was read'; END IF"
+        ? ";\nIF ROW_COUNT() <> %s THEN SIGNAL SQLSTATE '%s' SET MESSAGE_TEXT = 'a row has changed since it was read'; END IF"
             .formatted(update.items().size(), SqlErrorKind.GUARD)
         : "";
   }

@@ -1,8 +1,10 @@
 package io.orderingengine.jdbi.database;
 
 import io.orderingengine.jdbi.sql.ArrayEncoding;
+import io.orderingengine.jdbi.sql.IdRange;
 import io.orderingengine.jdbi.sql.SqlColumn;
 import io.orderingengine.jdbi.sql.SqlStatement;
+import io.orderingengine.jdbi.sql.SqlStatement.EachRow;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import java.sql.Connection;
@@ -157,13 +159,23 @@ public final class PostgreSql implements Database {
   public List<SqlStatement> skip(String table, long number) {
     return List.of(
         new Simple(
-            "SELECT COUNT(nextval(s)) FROM (SELECT CAST(pg_get_serial_sequence('%s', 'id') AS regclass) AS s) AS q, generate_series(1, %d - COALESCE(pg_sequence_last_value(s), 0))"
+            "SELECT COUNT(nextval(s)) FROM (SELECT CAST(pg_get_serial_sequence('%s', 'id') AS regclass) AS s) AS q, generate_series(1, %s - COALESCE(pg_sequence_last_value(s), 0))"
                 .formatted(table, number)));
   }
 
   @Override
   public String matches(String column) {
     return column + " ~ " + text();
+  }
+
+  @Override
+  public Select<?> select(String expression, IdRange range, EachRow value) {
+    String sql =
+        "SELECT "
+            + expression.formatted(IdRange.COLUMNS.stream().map(this::item).toArray())
+            + " FROM "
+            + ArrayEncoding.table(IdRange.COLUMNS);
+    return new Select<>(sql, IdRange.COLUMNS, List.of(range), value);
   }
 
   @Override

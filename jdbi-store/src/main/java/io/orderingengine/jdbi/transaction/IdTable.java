@@ -2,6 +2,8 @@ package io.orderingengine.jdbi.transaction;
 
 import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.database.StoreTables;
+import io.orderingengine.jdbi.sql.IdRange;
+import io.orderingengine.jdbi.sql.SqlStatement.EachRow;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.StoreGuardException;
@@ -10,6 +12,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,23 +36,25 @@ public final class IdTable {
   private final Database database;
   private final String table;
 
-  /** The largest id that is in use, between two others. */
+  /** An expression for the largest id that is in use in a range, or 0. */
   private final String largest;
 
   public IdTable(Transactions transactions, StoreTables tables) {
     this.transactions = transactions;
     database = tables.database();
     table = tables.name("id_block");
-    String used =
+    largest =
         Stream.concat(
                 Table.WITH_ID.stream().filter(each -> each != Table.BALANCES).map(Table::name),
                 Stream.of("commit_marker"))
             .map(
                 name ->
-                    "SELECT MAX(id) AS n FROM %s WHERE id BETWEEN %%1$d AND %%2$d"
-                        .formatted(tables.name(name)))
-            .collect(Collectors.joining(" UNION ALL "));
-    largest = "SELECT MAX(n) FROM (" + used + ") AS used WHERE TRUE" + database.fresh();
+                    "(SELECT COALESCE(MAX(id), 0) FROM "
+                        + tables.name(name)
+                        + " WHERE id BETWEEN %1$s AND %2$s"
+                        + database.fresh()
+                        + ")")
+            .collect(Collectors.joining(", ", "GREATEST(", ")"));
   }
 
   /** Returns the first id of a new block of {@link OrderingStore#MAX_IDS} ids. */
@@ -81,16 +86,16 @@ public final class IdTable {
   }
 
   private long largest(long from, long until) {
-    return number(largest.formatted(from, until));
+    return number(row -> database.select(largest, new IdRange(from, until), row));
   }
 
   private long blocks() {
-    return number("SELECT COALESCE(MAX(id), 0) FROM " + table);
+    return number(row -> Select.of("SELECT COALESCE(MAX(id), 0) FROM " + table, row));
   }
 
-  private long number(String sql) {
+  private long number(Function<EachRow, Select<?>> query) {
     var number = new AtomicLong();
-    transactions.run(List.of(Select.of(sql, row -> number.set(row.getLong(1)))));
+    transactions.run(List.of(query.apply(row -> number.set(row.getLong(1)))));
     return number.get();
   }
 
