@@ -52,8 +52,8 @@ public final class MySql extends InnoDb {
   /** Sets the timeouts, and saves the session's own in variables. */
   private static final String SET =
       "SET @ordering_lock = @@innodb_lock_wait_timeout, @ordering_table = @@lock_wait_timeout,"
-          + " @ordering_read = @@max_execution_time, innodb_lock_wait_timeout = %1$d,"
-          + " lock_wait_timeout = %1$d, max_execution_time = %2$d";
+          + " @ordering_read = @@max_execution_time, innodb_lock_wait_timeout = %1$s,"
+          + " lock_wait_timeout = %1$s, max_execution_time = %2$s";
 
   private static final String SET_BACK =
       "SET innodb_lock_wait_timeout = @ordering_lock, lock_wait_timeout = @ordering_table,"
@@ -61,7 +61,7 @@ public final class MySql extends InnoDb {
           + " @ordering_read = NULL";
 
   /** Fails if the previous update did not match all its rows. */
-  private static final String GUARD = "SELECT IF(ROW_COUNT() = %d, 1, (SELECT 1 UNION SELECT 2))";
+  private static final String GUARD = "SELECT IF(ROW_COUNT() = %s, 1, (SELECT 1 UNION SELECT 2))";
 
   /**
    * Reads all rows at once, whatever the URL says: errors in rows fetched later would go unnoticed.

@@ -82,7 +82,7 @@ record PostgreSqlStep(List<SqlStatement> parts) {
     }
     String writes =
         IntStream.range(0, parts.size())
-            .mapToObj(i -> "w%d AS (%s RETURNING 1)".formatted(i, write(parts.get(i))))
+            .mapToObj(i -> "w%s AS (%s RETURNING 1)".formatted(i, write(parts.get(i))))
             .collect(Collectors.joining(", "));
     String count =
         IntStream.range(0, parts.size())

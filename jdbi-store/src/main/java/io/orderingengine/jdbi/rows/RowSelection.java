@@ -34,7 +34,7 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
           .filter(type -> EventSubject.kind(type) != 0)
           .map(
               type ->
-                  "WHEN '%s' THEN -MOD(t.subject_id, %d) * %d - %d"
+                  "WHEN '%s' THEN -MOD(t.subject_id, %s) * %s - %s"
                       .formatted(
                           type, EventSubject.IDS, EventSubject.KINDS, EventSubject.kind(type)))
           .collect(Collectors.joining(" ", "CASE t.type ", " ELSE t.subject_id END"));

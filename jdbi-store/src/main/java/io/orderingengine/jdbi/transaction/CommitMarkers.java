@@ -217,7 +217,7 @@ final class CommitMarkers {
     sessions.commit(
         List.of(
             new Simple(
-                "UPDATE %s SET transaction_number = %d WHERE id = %d AND transaction_number < %d"
+                "UPDATE %s SET transaction_number = %s WHERE id = %s AND transaction_number < %s"
                     .formatted(table, committed + 1, marker.id, committed)),
             Select.of(
                 "SELECT transaction_number FROM " + table + " WHERE id = " + marker.id,
