@@ -85,8 +85,9 @@ final class LatestOrders {
     }
     Duration span =
         all.isEmpty() ? LONGEST : Duration.between(all.get(all.size() - 1).createdAt(), now);
-    long seconds =
-        Math.min(LONGEST.toSeconds(), Math.max(SHORTEST.toSeconds(), span.toSeconds() / 4));
+    // In a rush, all orders that were read may be younger than the shortest time.
+    long least = all.size() < READ ? SHORTEST.toSeconds() : 1;
+    long seconds = Math.min(LONGEST.toSeconds(), Math.max(least, span.toSeconds() / 4));
     Instant start = now.minusSeconds(seconds);
     List<Order> recent = all.stream().filter(each -> each.createdAt().isAfter(start)).toList();
     List<Order> earlier = all.subList(recent.size(), all.size());

@@ -123,7 +123,7 @@ final class OrderFilter {
     long end = System.nanoTime() + longest.toNanos();
     List<Order> found = new ArrayList<>();
     NewestOrders orders =
-        options.isEmpty()
+        options.isEmpty() && context.number("product") <= 0
             ? NewestOrders.in(statuses(), engine, last)
             : NewestOrders.of(options, engine, last);
     while (orders.hasNext()) {

@@ -133,6 +133,24 @@ final class ActionsTest {
   }
 
   @Test
+  void aRushOfHundredsOfOrdersAMinuteIsNoticed() throws Exception {
+    ProductOptionId cup = shop.mug(10);
+    for (int i = 0; i < 400; i++) {
+      shop.pass(Duration.ofMillis(100));
+      order(Checkout.by(ada).item(i < 320 ? cup : mug, 1));
+    }
+    deliverAll();
+    assertThat(shop.text("")).contains("Mug is in 80 of the last 90 orders");
+  }
+
+  @Test
+  void anUnknownProductHasNoOrders() throws Exception {
+    order(Checkout.by(ada).item(mug, 1));
+    assertThat(shop.text("orders")).contains("3,800");
+    assertThat(shop.text("orders?product=987654321")).doesNotContain("3,800");
+  }
+
+  @Test
   void anOrderIsShippedBeforeItIsPaidAndComesBack() throws Exception {
     Order order = placed();
     assertThat(shop.text("orders?status=ship")).doesNotContain("3,800");
