@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Configures an {@link OrderingEngine}. Only the store is required. Not thread-safe. */
+/**
+ * Configures an {@link OrderingEngine}. Only the store is required. All engines on the same tables
+ * should agree on {@link #events}, {@link #repayments} and {@link #bestSellers}. Not thread-safe.
+ */
 public final class OrderingEngineBuilder {
   private @Nullable OrderingStore store;
   @Nullable Grouping grouping;
@@ -81,9 +84,8 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Sets whether changes write events for {@link OrderingEngine#events}. Off by default. Use the
-   * same setting in all engines on the same tables. Events stay in the store until they are
-   * delivered.
+   * Sets whether changes write events for {@link OrderingEngine#events}. Off by default. Events
+   * stay in the store until they are delivered.
    */
   public OrderingEngineBuilder events(boolean written) {
     events = written;
@@ -95,7 +97,7 @@ public final class OrderingEngineBuilder {
    * {@link OrderingEngine#repayments}; by default it does not. From then on, each refund and
    * cancellation of an order that was paid outside the engine, and all money that an order does not
    * need, leaves a repayment that is due. What was refunded before counts as returned by the
-   * application. Use the same setting in all processes.
+   * application.
    */
   public OrderingEngineBuilder repayments(boolean repayments) {
     this.repayments = repayments;
@@ -105,7 +107,7 @@ public final class OrderingEngineBuilder {
   /**
    * Sets whether refunds of new orders that were paid both from the balance and outside the engine
    * go back to both in proportion. By default they go back outside first, until all that came from
-   * there is returned. An order keeps what it was placed with.
+   * there is returned. Each order keeps the setting with which it was placed.
    */
   public OrderingEngineBuilder sharedRefunds(boolean shared) {
     sharesRefunds = shared;
@@ -114,9 +116,8 @@ public final class OrderingEngineBuilder {
 
   /**
    * Sets whether the engine counts sold units for {@link
-   * io.orderingengine.catalog.Catalog#bestSellers}. Off by default. Use the same setting in all
-   * engines on the same tables. Call {@code bestSellers} at least once an hour, because it also
-   * compacts the counts.
+   * io.orderingengine.catalog.Catalog#bestSellers}. Off by default. Call {@code bestSellers} at
+   * least once an hour, because it also compacts the counts.
    */
   public OrderingEngineBuilder bestSellers(boolean counted) {
     bestSellers = counted;

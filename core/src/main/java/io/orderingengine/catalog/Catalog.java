@@ -88,8 +88,9 @@ public interface Catalog {
   Outcome<ProductOption> adjustStock(ProductOptionId id, long units, String key);
 
   /**
-   * Sets the stock to the units that were counted. What is ordered at the same time is taken off
-   * afterwards, and two that count at once do not both add what was missing.
+   * Sets the stock to the units that were counted. Orders that are placed at the same time are
+   * subtracted from the new stock. If two callers set the same count at once, the difference is
+   * added only once.
    *
    * <p>Units of orders that still wait to be shipped are already sold: do not count them. If the
    * count took a while, {@linkplain #adjustStock adjust} the stock by the difference to what it was
@@ -113,8 +114,8 @@ public interface Catalog {
   Catalog withReason(String reason);
 
   /**
-   * One page of what has changed a stock: orders, what came back from them, and changes by hand.
-   * Empty for an unknown option.
+   * One page of the history of a stock: orders, returns, and changes by hand. Empty for an unknown
+   * option.
    */
   Page<StockEntry> stockHistory(ProductOptionId id, PageRequest request);
 

@@ -56,8 +56,8 @@ public enum EventType {
   /** A coupon was stopped: it has ended. */
   COUPON_STOPPED,
   /**
-   * Money came for an order, or went back, and the order stays as it is otherwise; the amount is
-   * what it lacks now.
+   * Money arrived for an order or went back, and its status did not change; the amount is what is
+   * still to be paid.
    */
   ORDER_MONEY_CHANGED,
   /** An order was accepted unpaid: it can be shipped. The amount is its payment amount. */

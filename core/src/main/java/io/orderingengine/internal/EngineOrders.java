@@ -265,7 +265,7 @@ public final class EngineOrders extends OrderAccess implements Orders {
         queries -> expiring(orders.stream().map(order -> order.readAgain(queries)).toList()));
   }
 
-  /** Orders that are over, but those that are broken. */
+  /** Returns expired orders, except those that cannot be cancelled. */
   private List<KnownOrder> over(int most, Set<Long> broken, StoreQueries queries) {
     return queries.expiredOrders(gateway.now(), most + broken.size()).stream()
         .filter(order -> !broken.contains(order.order().id()))

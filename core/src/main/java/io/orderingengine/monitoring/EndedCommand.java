@@ -29,7 +29,7 @@ public record EndedCommand(
     int attempts,
     @Nullable UserId userId,
     @Nullable OrderId orderId) {
-  /** A command of nobody. */
+  /** A command without a user or an order. */
   public EndedCommand(
       String kind,
       @Nullable Rejection rejection,

@@ -68,7 +68,7 @@ public record Order(
     }
   }
 
-  /** An order that lacks no money unless it is unpaid. */
+  /** An order whose {@code toPay} follows from its status: zero unless it is unpaid. */
   @SuppressWarnings("NullAway") // the last amount follows from the others
   public Order(
       OrderId id,

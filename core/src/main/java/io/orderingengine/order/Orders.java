@@ -86,8 +86,8 @@ public interface Orders {
    * Sets which part of a placed order its user's balance pays, such as points that are chosen on
    * the payment page. It takes the place of the part that the balance has paid so far, so repeating
    * the call changes nothing, and zero gives all back. {@link Order#toPay} is the rest; once there
-   * is none, the order is paid. A card may still pay what was left before, so report each payment
-   * with its amount.
+   * is none, the order is paid. A card payment for the earlier rest may still be under way, so
+   * report each payment with its amount.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotPayable}, {@link InsufficientBalance}, {@link AmountOutOfRange}.
@@ -122,11 +122,12 @@ public interface Orders {
   Outcome<Order> confirmPayment(OrderId orderId, String reference, Money amount);
 
   /**
-   * Records all money that has come for an order from outside the engine, whatever its amount and
-   * whenever it comes. Too little: the order waits for the rest, until it expires. Enough: it is
-   * paid. What is too much, too late or comes a second time is one of the {@link Repayments} at
-   * once. So the outcome is accepted also if the money must go back, and a transaction around the
-   * call can be committed. Repeating it, or reporting less than before, changes nothing.
+   * Records a payment from outside the engine, whatever its amount and however late it arrives. If
+   * it is too little, the order waits for the rest until it expires; if it is enough, the order is
+   * paid. Money that is too much, too late or a second payment becomes one of the {@link
+   * Repayments} at once. So the outcome is accepted also if the money must go back, and a
+   * transaction around the call can be committed. Repeating it, or reporting less than before,
+   * changes nothing.
    *
    * <p>Rejections: {@link OrderNotFound}; {@link KeyReused}, if the reference was used for another
    * order.

@@ -3,8 +3,8 @@ package io.orderingengine.order;
 import io.orderingengine.value.Rejection;
 
 /**
- * No payment was reported under this reference. Let the payment provider repeat its message,
- * because it may come before that of the payment.
+ * No payment was reported under this reference. Have the payment provider repeat its message: the
+ * report of a refund can arrive before the report of its payment.
  *
  * @param reference the reference
  */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param doneAt when it was reported that it was returned, or null while it is due
  * @param key the idempotency key for the payment provider: 36 characters that no other shop has. It
  *     is the same each time that this repayment is tried
- * @param failedAt since when it does not count, because the money came back or went another way, or
+ * @param failedAt when it failed or was withdrawn because the money went back in another way, or
  *     null
  */
 public record Repayment(

@@ -11,6 +11,6 @@ public enum RepaymentReason {
   CANCELLATION,
   /** More was paid than was due, or too late, or a second time. */
   UNUSABLE_PAYMENT,
-  /** Nobody owed it: it went back outside the engine by hand, in a dispute, or the like. */
+  /** The money went back although it was not due: by hand, in a dispute, or the like. */
   RETURNED_ELSEWHERE
 }

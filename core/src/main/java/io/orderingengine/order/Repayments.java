@@ -61,8 +61,8 @@ public interface Repayments {
 
   /**
    * Records that money came back to the shop after all: a refund has failed, or a dispute was won.
-   * If the customer must still get it, it is due again, as a new repayment. Repeating it changes
-   * nothing, and a late report that it was {@link #returned} does not either.
+   * If the customer must still get it, it is due again, as a new repayment. Repeating the call
+   * changes nothing. Nor does a late call of {@link #returned} for the same movement.
    *
    * <p>Rejections: {@link PaymentNotFound}.
    *

@@ -41,7 +41,8 @@ public record ReturnedItem(ProductOptionId optionId, long quantity, boolean rest
    * Keeps a part of the money, such as for the return label, restocking or wear. A later {@link
    * Orders#refund} can give it back, and so does a cancellation.
    *
-   * @param amount zero or more, for all of these units together; of less money, all is kept
+   * @param amount zero or more, for all of these units together; if they are worth less, the shop
+   *     keeps all of their money
    */
   public ReturnedItem keep(Money amount) {
     return new ReturnedItem(optionId, quantity, restocked, Require.present("amount", amount));

@@ -22,13 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param balanceAmount the part of the payment that was taken from the balance when it was placed,
  *     or null; see {@link #fromBalance}
  * @param otherRefunds the money that was refunded without units, or null
- * @param moneyVersion always the version again
- * @param outsideAmount what it has of the money that was paid outside the engine; or null if that
- *     is just what its status says, and all of it came with one payment
+ * @param moneyVersion retired: always equal to {@code version}
+ * @param outsideAmount the money from outside the engine that it holds; null if that follows from
+ *     its status and came in one payment
  * @param isShared whether refunds go back to where the money came from in proportion
  * @param acceptedAt when it was accepted unpaid, or null
  * @param keptAmount what the shop has kept of the money of returned units, or null
- * @param chosenBalanceAmount what was chosen later in place of {@code balanceAmount}, or null
+ * @param chosenBalanceAmount the part from the balance that was chosen later, in place of {@code
+ *     balanceAmount}, or null
  */
 public record OrderRow(
     long id,

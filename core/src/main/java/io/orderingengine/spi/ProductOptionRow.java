@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param onLimitedSale always false: {@code onSale} says it, with and without a limit
  * @param onSharedSale always false
  * @param limitOptionId the option that stands for all that share the limit, or null
- * @param countedAt when the stock was last set to what was counted, or null. Two that count at once
- *     do not both add what was missing
+ * @param countedAt when the stock was last set to what was counted, or null. It guards a count, so
+ *     that two at once do not both add the difference
  */
 public record ProductOptionRow(
     long id,
@@ -154,7 +154,7 @@ public record ProductOptionRow(
     return with(optionValue, price, Math.addExact(stock, units), itemName, countedAt, at);
   }
 
-  /** The row whose stock was counted now, and later than before. */
+  /** The row with a new time of its count, which is always later than the one before. */
   public ProductOptionRow counted(Instant at) {
     Instant last = countedAt == null ? Instant.MIN : countedAt;
     Instant next = at.isAfter(last) ? at : last.plus(1, ChronoUnit.MICROS);

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param idempotencyKey under which the application sends it; null for rows from before version 5
  *     of the tables
  * @param movement what the provider calls it, if it has reported it; otherwise null
- * @param failedAt since when it does not count, because the money came back, or went another way;
- *     or null. Then it is not due either, so that {@code doneAt} is set too
+ * @param failedAt when it failed or was withdrawn, or null. Such a row is not due, so {@code
+ *     doneAt} is set too
  * @param claimedUntil until when one sender has it reserved, or null
  */
 public record RepaymentRow(
@@ -109,7 +109,7 @@ public record RepaymentRow(
     return with(doneAt == null ? at : doneAt, movement, failedAt, claimedUntil, at);
   }
 
-  /** The row, which does not count from now on. */
+  /** The row, failed or withdrawn now. */
   public RepaymentRow failed(Instant at) {
     return with(doneAt == null ? at : doneAt, movement, at, claimedUntil, at);
   }

@@ -57,7 +57,7 @@ public interface Users {
   List<User> search(String text);
 
   /**
-   * As many users as wanted, instead of 20.
+   * The same search with another limit than 20 users.
    *
    * @param limit 1 to 1,000
    */

@@ -72,7 +72,7 @@ final class AuditRules {
     }
   }
 
-  /** What came back from orders counts with them. */
+  /** Units that came back from an order are counted with that order. */
   void adjustment(StockAdjustmentRow row) {
     stock.expected(row.productDetailId(), row.orderId() == null ? row.units() : 0);
   }

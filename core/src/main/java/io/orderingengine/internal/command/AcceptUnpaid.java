@@ -13,9 +13,9 @@ import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
 
-/** Lets an order be shipped before it is paid. From then on it has no end. */
+/** Lets an order be shipped before it is paid. From then on it does not expire. */
 public record AcceptUnpaid(OrderRows known) implements OrderCommand {
-  /** The kind. */
+  /** The kind of command, as listeners see it. */
   public static final String KIND = "accept unpaid";
 
   @Override

@@ -13,12 +13,13 @@ import java.util.Objects;
 /**
  * An order as it was read for a command, so that the command can name its rows.
  *
- * @param payments those from outside the engine, if the order alone does not tell what they have
- * @param repayments what went back of them, or must go back
+ * @param payments its payments from outside the engine; may be empty if the order's row says all
+ *     about them
+ * @param repayments the repayments of these payments, done or due
  */
 public record KnownOrder(
     OrderRows rows, List<OutsidePaymentRow> payments, List<RepaymentRow> repayments) {
-  /** Reads the payments of an order only if they say more than the order itself. */
+  /** Reads an order's payments and repayments only if its row does not say all about them. */
   public static KnownOrder of(OrderRows rows, StoreQueries queries) {
     return rows.order().outsideAmount() == null
         ? new KnownOrder(rows, List.of(), List.of())
@@ -37,8 +38,9 @@ public record KnownOrder(
   }
 
   /**
-   * Whether the payments and repayments are still as they were read. Whatever changes them gives
-   * the order a new version, except money that is owed back at once: only its payment shows that.
+   * Whether the payments and repayments are still as they were read. Every change to them gives the
+   * order a new version. The exception is money that is due back as soon as it arrives, which
+   * changes only the payment's row.
    */
   boolean isCurrent(Rows present) {
     OrderRow order = Command.here(Table.ORDERS, rows.order().id(), present);

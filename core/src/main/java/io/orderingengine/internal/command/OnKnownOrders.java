@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Decides a command only if its orders still have the payments and repayments that were looked up.
  *
- * @param again looks them up anew otherwise
+ * @param again repeats the lookup if they have changed
  */
 public record OnKnownOrders<T>(List<KnownOrder> orders, Command<T> command, Lookup<T> again)
     implements Command<T> {

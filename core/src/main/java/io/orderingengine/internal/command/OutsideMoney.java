@@ -15,16 +15,16 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an order has of the money that was paid for it outside the engine: what has come with its
- * payments, less what went back or must go back. An unpaid order keeps what has come, up to its
- * price; a paid one its price less the refunds; any other nothing. Whatever it has beyond that is
- * owed in the same commit. Used for one decision, on one thread.
+ * The money from outside the engine that an order holds: the sum of its payments, less its
+ * repayments. An unpaid order may hold up to its price, a paid one its price less the refunds, and
+ * a cancelled one nothing. Any excess becomes a repayment in the same commit. Used for one
+ * decision, on one thread.
  */
 public final class OutsideMoney {
-  /** What the order has with each payment. */
+  /** The amount that the order holds of each payment, by its reference. */
   private final Map<String, Long> parts = new LinkedHashMap<>();
 
-  /** The same of payments that pay nothing. */
+  /** The same for refused payments, which do not count towards the order. */
   private final Map<String, Long> refused = new LinkedHashMap<>();
 
   private OutsideMoney() {}
@@ -63,14 +63,14 @@ public final class OutsideMoney {
     }
   }
 
-  /** What an order has. */
+  /** Returns the amount that an order holds. */
   public static long amount(OrderRows rows) {
     Long amount = rows.order().outsideAmount();
     boolean isUnpaid = rows.order().status() == OrderStatus.PLACED;
     return amount != null ? amount : isUnpaid ? 0 : most(rows);
   }
 
-  /** The most that an order may keep. */
+  /** Returns the most that an order may hold. */
   static long most(OrderRows rows) {
     return switch (rows.order().status()) {
       case PLACED -> FromRows.toPay(rows.order());
@@ -79,7 +79,7 @@ public final class OutsideMoney {
     };
   }
 
-  /** What an order lacks. */
+  /** Returns the amount that is still to be paid outside the engine. */
   static long missing(OrderRows rows) {
     boolean isComplete =
         rows.order().outsideAmount() == null && rows.order().status() != OrderStatus.PLACED;
@@ -90,18 +90,18 @@ public final class OutsideMoney {
     return parts.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** More money comes with a payment, or less if it is negative. */
+  /** Adds to the amount that is held of a payment; a negative amount subtracts. */
   void add(String reference, long amount) {
     parts.merge(reference, amount, Long::sum);
   }
 
   /**
-   * Owes what the order has beyond what it may keep. The money goes back with the payment that has
-   * most, never more than it has.
+   * Inserts repayments for the money that the order may not hold. They are taken from the largest
+   * payment first, and never exceed what is left of a payment.
    *
    * @param after the order after the change
-   * @param preferred the payment with which it goes back first, or null
-   * @return the order, which says what it has
+   * @param preferred the payment to use before the largest, or null
+   * @return the order's row, with the amount that it holds now
    */
   OrderRow settle(
       OrderRows after,
@@ -142,12 +142,14 @@ public final class OutsideMoney {
     return parts.getOrDefault(reference, 0L);
   }
 
-  /** The payment with which the order has most. */
+  /** Returns the reference of the payment of which most is left. */
   String largest() {
     return parts.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow().getKey();
   }
 
-  /** Whether the order's status and its one payment tell it all. */
+  /**
+   * Whether the amount follows from the order's status and its one payment, and need not be stored.
+   */
   private boolean isPlain(OrderRows after, long most) {
     String reference = after.payment().reference();
     return (after.order().status() == OrderStatus.PAID && reference != null)

@@ -55,17 +55,17 @@ abstract class PaymentCommand implements OrderCommand {
   /**
    * Decides what to do with the money.
    *
-   * @param payment what has come under the reference so far, or null
+   * @param payment the row of the reference, or null if it is new
    */
   abstract Decision<Order> decide(
       OrderRows present, @Nullable OutsidePaymentRow payment, Instant now, Ids ids);
 
-  /** Nothing has come that was not known. */
+  /** Accepts a repeated report, and changes nothing. */
   final Decision<Order> nothingNew() {
     return Decision.read(this, known().order().id(), Changes.none());
   }
 
-  /** Gives the money to the order, and owes what it may not keep. */
+  /** Credits the money to the order. Any excess becomes a repayment. */
   final Decision<Order> receive(
       long more, OrderRows present, @Nullable OutsidePaymentRow payment, Instant now, Ids ids) {
     OrderRow row = present.order();
@@ -95,7 +95,7 @@ abstract class PaymentCommand implements OrderCommand {
     return Decision.accept(FromRows.order(result), row.id(), changes.build());
   }
 
-  /** Owes all of the money. */
+  /** Records the money as refused, with a repayment for all of it. */
   final Changes refuse(
       long more, OrderRows present, @Nullable OutsidePaymentRow payment, Instant now, Ids ids) {
     OrderRow row = present.order();
@@ -109,7 +109,7 @@ abstract class PaymentCommand implements OrderCommand {
         .build();
   }
 
-  /** Remembers how much has come. */
+  /** Adds the money to the row of its reference. */
   private Changes.Builder record(
       long more,
       boolean isRefused,

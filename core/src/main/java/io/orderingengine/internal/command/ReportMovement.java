@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records that money of a payment went back outside the engine, or that this has failed. The
- * provider names each movement, may report it again, and may report the failure first.
+ * provider gives each movement an id. It may report a movement twice, or its failure first.
  *
  * @param order with all its payments
  * @param reference the payment
- * @param movement the provider's name
- * @param hasFailed whether the money came back
+ * @param movement the provider's id of the refund or dispute
+ * @param hasFailed whether the money came back to the shop
  */
 public record ReportMovement(
     KnownOrder order, String reference, String movement, long amount, boolean hasFailed)
@@ -41,7 +41,7 @@ public record ReportMovement(
     return kind(hasFailed);
   }
 
-  /** The kind. */
+  /** Returns the kind of command, as listeners see it. */
   public static String kind(boolean hasFailed) {
     return hasFailed ? "repayment failed" : "returned";
   }
@@ -92,7 +92,7 @@ public record ReportMovement(
         .orElseThrow();
   }
 
-  /** What the provider has reported under this name. */
+  /** Returns the repayment that was already reported under this movement's id, if any. */
   private @Nullable RepaymentRow named(List<RepaymentRow> repayments) {
     return repayments.stream()
         .filter(each -> each.reference().equals(reference) && movement.equals(each.movement()))
@@ -101,8 +101,8 @@ public record ReportMovement(
   }
 
   /**
-   * The repayment of this amount that the provider has not named yet: it is that one. What the
-   * application has returned comes before what is due, of which it sends the oldest first.
+   * Matches the movement to a repayment of the same amount that has no provider's id yet. It
+   * prefers one that the application has sent, and then the oldest, which is sent first.
    */
   private @Nullable RepaymentRow unnamed(List<RepaymentRow> repayments) {
     return repayments.stream()
@@ -114,7 +114,7 @@ public record ReportMovement(
         .orElse(null);
   }
 
-  /** Money that went back without the engine, such as by hand or in a dispute. */
+  /** Creates a row for money that went back without the engine, such as by hand or in a dispute. */
   private RepaymentRow added(Instant now, Ids ids) {
     long id = known().order().id();
     String reason = RepaymentReason.RETURNED_ELSEWHERE.name();
@@ -122,8 +122,8 @@ public record ReportMovement(
   }
 
   /**
-   * Withdraws what can no longer be sent, because the payment does not have it any more. The newest
-   * goes first: the oldest may be on its way.
+   * Withdraws due repayments that the rest of the payment no longer covers. It begins with the
+   * newest, because the oldest may be on its way.
    */
   private void withdraw(List<RepaymentRow> repayments, Instant now, Changes.Builder changes) {
     long left = payment().received();
@@ -145,7 +145,7 @@ public record ReportMovement(
     }
   }
 
-  /** Why money is owed again. */
+  /** Returns the reason for any repayment that becomes due through this movement. */
   private static RepaymentReason reason(@Nullable RepaymentRow own, OrderRow order) {
     if (own != null && !own.reason().equals(RepaymentReason.RETURNED_ELSEWHERE.name())) {
       return RepaymentReason.valueOf(own.reason());

@@ -6,9 +6,9 @@ import io.orderingengine.spi.OutsidePaymentRow;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Gives an order all money that has come for it, whatever its amount and whenever it comes. */
+/** Credits a payment to its order, whatever its amount and however late it arrives. */
 public final class ReportPayment extends PaymentCommand {
-  /** The kind. */
+  /** The kind of command, as listeners see it. */
   public static final String KIND = "report payment";
 
   private final long amount;

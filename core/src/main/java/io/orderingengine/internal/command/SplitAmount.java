@@ -8,9 +8,9 @@ import io.orderingengine.spi.OrderRows;
 import java.math.BigInteger;
 
 /**
- * Money of an order, split by where it was paid. What goes back goes outside the engine first and
- * then to the balance, or to both in proportion. This is one running total, so refunds of any kind
- * and in any order add up to what was paid.
+ * Money of an order, split by where it was paid. Refunds return the outside part first and then the
+ * balance's part, or both in proportion. This is one running total, so refunds of any kind and in
+ * any order add up to what was paid.
  *
  * @param outside the part that was paid outside the engine
  * @param balance the part that was paid from the balance
@@ -37,8 +37,8 @@ public record SplitAmount(long outside, long balance) {
   }
 
   /**
-   * What refunds have returned: of units, at most the payment with those without units, and less
-   * what the shop has kept.
+   * Returns the sum of all refunds, with and without units. It is capped at the payment, and then
+   * reduced by the amount that the shop has kept.
    */
   static long refunded(OrderRows rows) {
     Long kept = rows.order().keptAmount();
@@ -47,7 +47,10 @@ public record SplitAmount(long outside, long balance) {
     return others + Math.min(payment - others, ofUnits(rows)) - (kept == null ? 0 : kept);
   }
 
-  /** What refunds have returned beyond the worth of the units, or less if it is negative. */
+  /**
+   * Returns the refunds less the worth of the returned units: negative if the shop has kept more
+   * than it has refunded without units.
+   */
   static long withoutUnits(OrderRows rows) {
     Long others = rows.order().otherRefunds();
     return rows.order().keptAmount() != null

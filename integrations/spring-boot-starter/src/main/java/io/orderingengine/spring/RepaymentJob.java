@@ -28,7 +28,10 @@ final class RepaymentJob implements Runnable {
   private static final Duration FIRST_PAUSE = Duration.ofMinutes(1);
   private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
 
-  /** Also after a failure: the provider may still be working on a request that has timed out. */
+  /**
+   * How long a claim lasts. It outlasts a failure, because the provider may still be working on a
+   * request that has timed out.
+   */
   private static final Duration CLAIM = Duration.ofMinutes(10);
 
   private final Repayments repayments;
@@ -58,7 +61,7 @@ final class RepaymentJob implements Runnable {
   /**
    * A job.
    *
-   * @param isStopped whether to begin no more
+   * @param isStopped whether the application is shutting down, so that no attempt may begin
    */
   RepaymentJob(
       Repayments repayments, RepaymentHandler handler, Clock clock, BooleanSupplier isStopped) {
@@ -79,7 +82,7 @@ final class RepaymentJob implements Runnable {
     wanted.add(repayment);
   }
 
-  /** An operator can want a run beside the usual ones; the one under way is enough for both. */
+  /** Does nothing if a run is under way, which can happen when an operator starts one. */
   @Override
   public void run() {
     if (running.compareAndSet(false, true)) {

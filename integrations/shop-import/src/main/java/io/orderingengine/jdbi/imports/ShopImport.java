@@ -190,8 +190,9 @@ public final class ShopImport {
    *
    * @param store an empty store, or one with an interrupted copy of the same shop
    * @throws IllegalArgumentException if a table or a column is missing
-   * @throws IllegalStateException if there is something to decide first, or the store has other
-   *     rows; nothing was written then
+   * @throws IllegalStateException if there is something to decide first, and nothing was written;
+   *     or if the store has a different row with an id of the old shop, and the rows before that
+   *     one were copied
    */
   public ImportReport copyTo(OrderingStore store) {
     return run().copyTo(Require.present("store", store));
