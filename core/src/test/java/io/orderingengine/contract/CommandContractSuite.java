@@ -134,6 +134,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class Repayments extends RepaymentsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class MoneyFromOutside extends MoneyFromOutsideContract {
     @Override
     protected StoreFixture newFixture() {
