@@ -52,15 +52,18 @@
     <!-- Tests with this tag, and the programs in src/it, run only with mvn verify -P everything. -->
     <tests.left-out>everything</tests.left-out>
     <invoker.skip>true</invoker.skip>
-    <!-- The JVMs that share the test classes of a module. They live so briefly that optimized code does not pay. -->
+    <!-- How many JVMs share the test classes of a module, and how many tests each runs at once. -->
     <tests.jvms>1</tests.jvms>
+    <tests.threads>4</tests.threads>
     <!-- Whether the module has no tests with the tag 'alone', which run in a JVM of their own after the others. -->
     <tests.none-alone>true</tests.none-alone>
     <!-- After this time a test counts as hanging and is named. One that cannot be interrupted ends with its JVM, after
          some seconds more. No test comes near it, even on a busy machine. -->
     <tests.limit>20 m</tests.limit>
     <surefire.timeout>5400</surefire.timeout>
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+    <!-- Tests run so much different code that the optimizing compiler costs more than it saves. Huge pages, which only
+         Linux has, save a tenth in a virtual machine. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</argLine>
 
     <!-- Source files whose public types need no Javadoc: those that are exported to nobody. -->
     <javadoc.optional />
@@ -400,11 +403,11 @@
             <properties>
               <configurationParameters>
                 junit.jupiter.execution.timeout.testable.method.default = ${tests.limit}
-                # Only for test classes that ask for it, because they mostly wait
+                # Only for the modules and classes that ask for it
                 junit.jupiter.execution.parallel.enabled = true
                 junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
                 junit.jupiter.execution.parallel.config.strategy = fixed
-                junit.jupiter.execution.parallel.config.fixed.parallelism = 8
+                junit.jupiter.execution.parallel.config.fixed.parallelism = ${tests.threads}
               </configurationParameters>
             </properties>
           </configuration>
@@ -550,13 +553,50 @@
   </build>
 
   <profiles>
-    <!-- What every build but a demo's checks. Naming any other profile of this pom turns it off: the demo then
-         downloads a third as much, and no warning of a newer JDK can fail it. -->
+    <!-- Naming any other profile of this pom turns this one off: a demo neither downloads nor builds these modules. -->
     <profile>
-      <id>checks</id>
+      <id>all-modules</id>
       <activation>
         <activeByDefault>true</activeByDefault>
       </activation>
+      <modules>
+        <module>integrations/console</module>
+        <module>integrations/spring-boot-starter</module>
+        <module>examples/spring-boot-shop</module>
+        <module>benchmarks</module>
+        <module>benchmarks/soak</module>
+      </modules>
+    </profile>
+
+    <!-- mvn verify -P everything: the tests that take long, and the programs in src/it. -->
+    <profile>
+      <id>everything</id>
+      <modules>
+        <module>integrations/console</module>
+        <module>integrations/spring-boot-starter</module>
+        <module>examples/spring-boot-shop</module>
+        <module>benchmarks</module>
+        <module>benchmarks/soak</module>
+      </modules>
+      <properties>
+        <tests.left-out />
+        <!-- Many of them wait for time-outs. -->
+        <tests.threads>6</tests.threads>
+        <invoker.skip>false</invoker.skip>
+      </properties>
+    </profile>
+
+    <!-- mvn verify -P checks: the linters, for contributors and CI. They take longer than compiling, and work only with
+         the JDKs that they know, so a user's build does without them. -->
+    <profile>
+      <id>checks</id>
+      <modules>
+        <module>integrations/console</module>
+        <module>integrations/spring-boot-starter</module>
+        <module>examples/spring-boot-shop</module>
+        <module>benchmarks</module>
+        <module>benchmarks/soak</module>
+      </modules>
       <build>
         <plugins>
           <plugin>
@@ -686,38 +726,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-
-    <!-- Turned off in the same way: a demo neither downloads nor builds what it does not need. -->
-    <profile>
-      <id>all-modules</id>
-      <activation>
-        <activeByDefault>true</activeByDefault>
-      </activation>
-      <modules>
-        <module>integrations/console</module>
-        <module>integrations/spring-boot-starter</module>
-        <module>examples/spring-boot-shop</module>
-        <module>benchmarks</module>
-        <module>benchmarks/soak</module>
-      </modules>
-    </profile>
-
-    <!-- mvn -DskipTests install: being activated, this turns the checks above off. -->
-    <profile>
-      <id>build-only</id>
-      <activation>
-        <property>
-          <name>skipTests</name>
-        </property>
-      </activation>
-      <modules>
-        <module>integrations/console</module>
-        <module>integrations/spring-boot-starter</module>
-        <module>examples/spring-boot-shop</module>
-        <module>benchmarks</module>
-        <module>benchmarks/soak</module>
-      </modules>
     </profile>
 
     <!-- mvn -q -P shop: the run itself stands under the same id in examples/spring-boot-shop/pom.xml. -->

@@ -102,15 +102,6 @@
     </dependency>
   </dependencies>
 
-  <profiles>
-    <profile>
-      <id>everything</id>
-      <properties>
-        <tests.left-out />
-      </properties>
-    </profile>
-  </profiles>
-
   <build>
     <plugins>
       <plugin>

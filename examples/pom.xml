@@ -114,13 +114,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>everything</id>
-      <properties>
-        <invoker.skip>false</invoker.skip>
-      </properties>
-    </profile>
-
     <!-- The other half of each stands in the root pom. -->
     <profile>
       <id>flash-sale</id>

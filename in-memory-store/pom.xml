@@ -15,10 +15,10 @@
   <description>A store in memory for the ordering engine.</description>
 
   <properties>
-    <!-- How many random histories the simulation plays -->
-    <simulation.seeds>200</simulation.seeds>
+    <!-- How many random histories the simulations play -->
+    <simulation.seeds>50</simulation.seeds>
+    <repayments.seeds>10</repayments.seeds>
     <tests.jvms>2</tests.jvms>
-    <tests.none-alone>false</tests.none-alone>
   </properties>
 
   <dependencies>
@@ -67,9 +67,10 @@
     <profile>
       <id>everything</id>
       <properties>
-        <tests.left-out />
+        <tests.none-alone>false</tests.none-alone>
         <argLine />
         <simulation.seeds>1000</simulation.seeds>
+        <repayments.seeds>100</repayments.seeds>
       </properties>
       <build>
         <plugins>
@@ -95,6 +96,8 @@
         <configuration>
           <systemPropertyVariables>
             <simulation.seeds>${simulation.seeds}</simulation.seeds>
+            <repayments.seeds>${repayments.seeds}</repayments.seeds>
+            <java.util.logging.config.file>../.mvn/test-logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -16,9 +16,6 @@
 
   <properties>
     <javadoc.optional>**/database/**,**/rows/**,**/sql/**,**/transaction/**</javadoc.optional>
-    <!-- Each has database servers of its own. -->
-    <tests.jvms>4</tests.jvms>
-    <tests.none-alone>false</tests.none-alone>
     <postgresql.platform>linux-amd64</postgresql.platform>
     <mariadb.platform>linux64</mariadb.platform>
     <!-- Those on which tests run that are the same on each -->
@@ -183,7 +180,6 @@
     <profile>
       <id>everything</id>
       <properties>
-        <tests.left-out />
         <tests.databases>H2,POSTGRESQL,MARIADB,MYSQL,MYSQL_ONE_BY_ONE</tests.databases>
       </properties>
       <build>
@@ -357,6 +353,7 @@
         <configuration>
           <systemPropertyVariables>
             <tests.databases>${tests.databases}</tests.databases>
+            <java.util.logging.config.file>../.mvn/test-logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>
         </configuration>
       </plugin>

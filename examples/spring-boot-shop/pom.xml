@@ -88,13 +88,6 @@
   </dependencies>
 
   <profiles>
-    <profile>
-      <id>everything</id>
-      <properties>
-        <tests.left-out />
-      </properties>
-    </profile>
-
     <!-- mvn -q -P shop: the other half stands in the root pom. -->
     <profile>
       <id>shop</id>

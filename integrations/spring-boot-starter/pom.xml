@@ -166,16 +166,6 @@
     </dependency>
   </dependencies>
 
-  <profiles>
-    <profile>
-      <id>everything</id>
-      <properties>
-        <invoker.skip>false</invoker.skip>
-        <tests.left-out />
-      </properties>
-    </profile>
-  </profiles>
-
   <build>
     <plugins>
       <plugin>
@@ -231,6 +221,7 @@
               <scope>test</scope>
               <properties>
                 <excludedGroups>${tests.left-out}</excludedGroups>
+                <argLine>${argLine}</argLine>
                 <mysql.url>${mysql.url}</mysql.url>
               </properties>
             </configuration>

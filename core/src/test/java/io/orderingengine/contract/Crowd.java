@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -12,13 +14,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 
 /** Many callers that start at the same moment. */
 public final class Crowd {
   private static final int PATIENCE_SECONDS = 120;
-  private static final AtomicInteger CALLING = new AtomicInteger();
+
+  /** The threads that wait for a crowd. */
+  private static final Set<Thread> WAITING = ConcurrentHashMap.newKeySet();
 
   private Crowd() {}
 
@@ -26,7 +29,7 @@ public final class Crowd {
   public static <R> List<R> of(int callers, IntFunction<R> call) {
     ExecutorService threads =
         Executors.newFixedThreadPool(callers, work -> new Thread(work, "caller"));
-    CALLING.incrementAndGet();
+    WAITING.add(Thread.currentThread());
     try {
       var ready = new CountDownLatch(callers);
       var start = new CountDownLatch(1);
@@ -40,14 +43,14 @@ public final class Crowd {
     } catch (InterruptedException e) {
       throw new IllegalStateException("interrupted", e);
     } finally {
-      CALLING.decrementAndGet();
+      WAITING.remove(Thread.currentThread());
       threads.shutdownNow();
     }
   }
 
-  /** Whether there is a crowd at this moment. */
-  static boolean isCalling() {
-    return CALLING.get() > 0;
+  /** Whether the test on this thread has a crowd at this moment. */
+  static boolean isCallingFor(Thread test) {
+    return WAITING.contains(test);
   }
 
   private static <R> Callable<R> waiting(

@@ -24,6 +24,7 @@ abstract class PlantedStore extends ForwardingStore {
   /** A few commands. */
   private static final int FEW_ROWS = 64;
 
+  private final Thread test = Thread.currentThread();
   private final Exchanger<Object> meeting = new Exchanger<>();
   private volatile boolean met;
 
@@ -43,7 +44,7 @@ abstract class PlantedStore extends ForwardingStore {
 
   /** Waits until another commit for a crowd has come this far, or a moment if none comes. */
   final void meet() {
-    if (!Crowd.isCalling()) {
+    if (!Crowd.isCallingFor(test)) {
       return;
     }
     try {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The bytes that the Javadoc of {@link InMemoryStore} names. Takes a second: it fills the heap. */
 @Tag("alone")
+@Tag("everything")
 class FootprintTest {
   private static final int ORDERS = 20_000;
 

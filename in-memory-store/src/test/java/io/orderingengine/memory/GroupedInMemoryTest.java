@@ -4,12 +4,15 @@ import io.orderingengine.contract.StoreContractSuite;
 import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.spi.Grouping;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * The store contract on the in-memory store with grouped commands. {@code mvn verify} leaves it
  * out: it runs the contract with groups on each database, and without them in memory.
  */
 @Tag("everything")
+@Execution(ExecutionMode.CONCURRENT)
 class GroupedInMemoryTest extends StoreContractSuite {
   @Override
   protected StoreFixture newFixture() {

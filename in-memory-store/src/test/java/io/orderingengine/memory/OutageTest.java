@@ -33,9 +33,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The database is away for longer than a query waits for it. */
+@Tag("everything")
 class OutageTest {
   private static final Duration OUTAGE = Duration.ofMillis(2_100);
   private static final Duration UNPAID_FOR = Duration.ofMinutes(30);

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * requests do on Spring Boot with its default settings. A stall would last for the pool's timeout.
  */
 @Timeout(value = CallersWithConnectionsTest.POOL_TIMEOUT, threadMode = ThreadMode.SEPARATE_THREAD)
+@Tag("everything")
 class CallersWithConnectionsTest {
   static final int POOL_TIMEOUT = 30;
   private static final int CALLERS = 40;

@@ -23,9 +23,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many callers buy the same mug over connections that lose commits or their responses. */
+@Tag("everything")
 class CutCommitsRaceTest {
   private static final int CALLERS = 16;
   private static final int ORDERS = 12;

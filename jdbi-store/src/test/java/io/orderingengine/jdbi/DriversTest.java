@@ -16,6 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +28,7 @@ import org.springframework.jdbc.datasource.SimpleDriverDataSource;
  * same day in a shop must look the same.
  */
 @Tag("everything")
+@Execution(ExecutionMode.CONCURRENT)
 class DriversTest {
   private static final List<String> BOOTS = List.of("3.4", "3.5", "4");
 

@@ -126,12 +126,7 @@ enum EachDatabase {
 
   /** Returns an unused table prefix. */
   String newPrefix() {
-    return switch (this) {
-      case H2 -> Prefix.DEFAULT.value();
-      case POSTGRESQL -> PostgreSqlServer.NEWEST.newPrefix();
-      case MARIADB -> MariaDbServer.NEWEST.newPrefix();
-      case MYSQL, MYSQL_ONE_BY_ONE -> MySqlServer.newPrefix();
-    };
+    return this == H2 ? Prefix.DEFAULT.value() : TestDatabase.newPrefix();
   }
 
   private static final class OnPostgreSql {
@@ -150,8 +145,7 @@ enum EachDatabase {
   private record MySql(String url, DataSource dataSource, TestDatabase.Supply databases) {
     static MySql at(String url) {
       DataSource dataSource = MySqlServer.dataSource(url);
-      return new MySql(
-          url, dataSource, new TestDatabase.Supply(dataSource, MySqlServer.newPrefix()));
+      return new MySql(url, dataSource, new TestDatabase.Supply(dataSource));
     }
   }
 

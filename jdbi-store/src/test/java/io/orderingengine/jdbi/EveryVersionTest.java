@@ -33,33 +33,32 @@ class EveryVersionTest {
 
   @Test
   void postgreSql15() throws SQLException {
-    assertMadeByOlder(PostgreSqlServer.V15);
+    assertMade(PostgreSqlServer.V15.newDatabase(), "15.");
   }
 
   @Test
   void postgreSql16() throws SQLException {
-    assertMadeByOlder(PostgreSqlServer.V16);
+    assertMade(PostgreSqlServer.V16.newDatabase(), "16.");
   }
 
   @Test
   void postgreSql17() throws SQLException {
-    assertMadeByOlder(PostgreSqlServer.V17);
+    assertMade(PostgreSqlServer.V17.newDatabase(), "17.");
   }
 
   @Test
   void postgreSql18() throws SQLException {
-    assertMade(PostgreSqlServer.NEWEST.dataSource(), "18.");
+    assertMade(PostgreSqlServer.NEWEST.newDatabase(), "18.");
   }
 
   @Test
   void mariaDb1011() throws SQLException {
-    assertMade(MariaDbServer.V10_11.dataSource(), "10.11.");
-    MariaDbServer.V10_11.stop();
+    assertMade(MariaDbServer.V10_11.newDatabase(), "10.11.");
   }
 
   @Test
   void mariaDb114() throws SQLException {
-    assertMade(MariaDbServer.NEWEST.dataSource(), "11.4.");
+    assertMade(MariaDbServer.NEWEST.newDatabase(), "11.4.");
   }
 
   /** Whichever is given. */
@@ -67,12 +66,6 @@ class EveryVersionTest {
   @OnMySql
   void mySql() throws SQLException {
     assertMade(MySqlServer.newDatabase(), "");
-  }
-
-  /** The newest servers are left to the other tests. */
-  private static void assertMadeByOlder(PostgreSqlServer server) throws SQLException {
-    assertMade(server.dataSource(), server.version() + ".");
-    server.stop();
   }
 
   private static void assertMade(DataSource dataSource, String version) throws SQLException {

@@ -29,8 +29,10 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
 
 /** A shop on the same model moves with one call. */
+@Tag("everything")
 class ExistingShopTest {
   /** Ada has paid an order with a coupon and cancelled another; Bob has not paid his. */
   static final String TABLES =

@@ -22,10 +22,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** A database that is down, and rows of the engine that were deleted. */
+@Tag("everything")
 class GoneDatabaseTest {
   private static final Duration PATIENCE = Duration.ofMillis(500);
 

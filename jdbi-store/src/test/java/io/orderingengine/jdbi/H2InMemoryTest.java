@@ -2,12 +2,15 @@ package io.orderingengine.jdbi;
 
 import io.orderingengine.contract.StoreContractSuite;
 import io.orderingengine.contract.StoreFixture;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The store contract on H2 in memory. */
+/** The store contract on H2 in memory. {@link H2FileTest} has H2's default lock timeout. */
+@Execution(ExecutionMode.CONCURRENT)
 class H2InMemoryTest extends StoreContractSuite {
   @Override
   protected StoreFixture newFixture() {
-    return H2Databases.IN_MEMORY.take();
+    return H2Databases.TUNED.take();
   }
 
   @Override

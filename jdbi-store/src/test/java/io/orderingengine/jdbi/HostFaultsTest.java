@@ -37,6 +37,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -52,6 +53,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * Errors in a host's transaction have a specific exception, and never let half of the transaction
  * be committed unnoticed.
  */
+@Tag("everything")
 class HostFaultsTest {
   /** The host's own connection, and those that the engine keeps. */
   private static final int IN_USE = 3;
@@ -426,13 +428,15 @@ class HostFaultsTest {
   }
 
   private boolean someoneWrites(EachDatabase kind) {
+    String ours = " LIKE '%" + database.prefix() + "%'";
     String writing =
         switch (kind) {
           case H2 -> "INFORMATION_SCHEMA.SESSIONS WHERE EXECUTING_STATEMENT LIKE 'INSERT %'";
-          case POSTGRESQL -> "pg_stat_activity WHERE wait_event_type = 'Lock'";
+          case POSTGRESQL -> "pg_stat_activity WHERE wait_event_type = 'Lock' AND query" + ours;
           case MARIADB, MYSQL, MYSQL_ONE_BY_ONE ->
               "INFORMATION_SCHEMA.PROCESSLIST WHERE ID <> CONNECTION_ID() AND INFO LIKE '%INSERT"
-                  + " %'";
+                  + " %' AND INFO"
+                  + ours;
         };
     return !SchemaSuite.query(database.unpooled(), "SELECT 1 FROM " + writing).isEmpty();
   }

@@ -45,6 +45,7 @@ import org.postgresql.ds.PGSimpleDataSource;
  * Every statement of the store uses indexes, however large its tables were when it was planned.
  * Takes some seconds to fill the tables.
  */
+@Tag("everything")
 class IndexesTest {
   private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
   private static final int ROWS = 20_000;
@@ -363,7 +364,6 @@ class IndexesTest {
 
   /** The worst case: tables that the planner knows to be almost empty, and plans that are kept. */
   @Test
-  @Tag("everything")
   void onPostgreSqlWithPlansMadeBeforeTheTablesGrew() throws SQLException {
     PGSimpleDataSource dataSource = PostgreSqlServer.NEWEST.dataSource();
     dataSource.setPrepareThreshold(1);

@@ -17,10 +17,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Interrupting a caller does not cancel its command, and does not affect other callers. */
+@Tag("everything")
 class InterruptTest {
   private static final int CALLERS = 4;
   private static final int ORDERS = 100;

@@ -21,8 +21,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 
 /** Orders are parts of the JTA transactions of a host whose pool takes part in them. */
+@Tag("everything")
 class JtaHostTest {
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private AgroalDataSource pool;

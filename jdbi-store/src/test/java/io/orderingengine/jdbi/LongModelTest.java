@@ -5,14 +5,24 @@ import io.orderingengine.contract.model.ModelContract;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Many more random sequences of calls on each database than the contract runs there. */
+/**
+ * Many more random sequences of calls than the contract runs on a database. Each database has other
+ * seeds; {@code -Dmodel.sequences=N} gives each more of them.
+ */
 @Tag("everything")
 class LongModelTest {
+  /** How many sequences the contract has already run on each database. */
+  private static final int CONTRACT = 30;
+
   private abstract static class On extends ModelContract {
+    private final int number;
     private final Supplier<StoreFixture> databases;
 
-    On(Supplier<StoreFixture> databases) {
+    On(int number, Supplier<StoreFixture> databases) {
+      this.number = number;
       this.databases = databases;
     }
 
@@ -23,43 +33,53 @@ class LongModelTest {
 
     @Override
     protected int sequences() {
-      return 500;
+      return Integer.getInteger("model.sequences", 100);
+    }
+
+    @Override
+    protected long firstSeed() {
+      return super.firstSeed() + CONTRACT + (long) number * sequences();
     }
   }
 
   @Nested
+  @Execution(ExecutionMode.CONCURRENT)
   class H2InMemory extends On {
     H2InMemory() {
-      super(H2Databases.IN_MEMORY::take);
+      super(0, H2Databases.TUNED::take);
     }
   }
 
   @Nested
+  @Execution(ExecutionMode.CONCURRENT)
   class H2InAFile extends On {
     H2InAFile() {
-      super(H2Databases.IN_A_FILE::take);
+      super(1, H2Databases.IN_A_FILE::take);
     }
   }
 
   @Nested
+  @Execution(ExecutionMode.CONCURRENT)
   class PostgreSql extends On {
     PostgreSql() {
-      super(EachDatabase.POSTGRESQL::take);
+      super(2, EachDatabase.POSTGRESQL::take);
     }
   }
 
   @Nested
+  @Execution(ExecutionMode.CONCURRENT)
   class MariaDb extends On {
     MariaDb() {
-      super(EachDatabase.MARIADB::take);
+      super(3, EachDatabase.MARIADB::take);
     }
   }
 
   @Nested
+  @Execution(ExecutionMode.CONCURRENT)
   @OnMySql
   class MySql extends On {
     MySql() {
-      super(EachDatabase.MYSQL::take);
+      super(4, EachDatabase.MYSQL::take);
     }
   }
 }

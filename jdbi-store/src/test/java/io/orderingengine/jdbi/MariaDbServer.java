@@ -49,7 +49,7 @@ final class MariaDbServer {
   }
 
   private final String version;
-  private final AtomicInteger prefixes = new AtomicInteger();
+  private final AtomicInteger databases = new AtomicInteger();
   private DB server;
   private Path home;
   private IllegalStateException failure;
@@ -97,12 +97,7 @@ final class MariaDbServer {
 
   /** Fresh tables. */
   TestDatabase.Supply supply() {
-    return new TestDatabase.Supply(dataSource(), newPrefix());
-  }
-
-  /** Returns an unused table prefix. */
-  String newPrefix() {
-    return "t" + prefixes.incrementAndGet() + "_";
+    return new TestDatabase.Supply(dataSource());
   }
 
   int port() {
@@ -120,7 +115,7 @@ final class MariaDbServer {
 
   /** Returns the URL of a new database. */
   String newUrl() {
-    String name = "d" + prefixes.incrementAndGet();
+    String name = "d" + databases.incrementAndGet();
     SchemaSuite.execute(dataSource(), "CREATE DATABASE " + name);
     return url(name);
   }
@@ -194,8 +189,11 @@ final class MariaDbServer {
             .addArg("--socket=")
             .addArg("--skip-ssl")
             .addArg("--skip-log-bin")
-            .addArg("--max-connections=500")
-            .addArg("--innodb-buffer-pool-size=128M")
+            .addArg("--max-connections=1000")
+            .addArg("--innodb-buffer-pool-size=256M")
+            .addArg("--innodb-doublewrite=0")
+            .addArg("--innodb-file-per-table=0")
+            .addArg("--debug-no-sync")
             .addArg("--innodb-flush-log-at-trx-commit=" + NO_FLUSH_AT_COMMIT);
     if (System.getProperty("user.name").equals("root")) {
       configuration.addArg("--user=root");
@@ -249,10 +247,7 @@ final class MariaDbServer {
     }
   }
 
-  /**
-   * Stops the server to free memory. The next test that needs it starts a new one, with new tables.
-   */
-  synchronized void stop() {
+  private synchronized void stop() {
     try {
       if (server != null) {
         server.stop();

@@ -6,7 +6,6 @@ class MySqlOneByOneTest extends OlderDatabaseSuite {
   MySqlOneByOneTest() {
     super(
         new TestDatabase.Supply(
-            MySqlServer.dataSource(MySqlServer.oneByOne(MySqlServer.newUrl())),
-            MySqlServer.newPrefix()));
+            MySqlServer.dataSource(MySqlServer.oneByOne(MySqlServer.newUrl()))));
   }
 }

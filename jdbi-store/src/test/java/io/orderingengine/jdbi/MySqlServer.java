@@ -38,14 +38,9 @@ final class MySqlServer {
     }
   }
 
-  /** For tables that nobody else has. */
-  static String newPrefix() {
-    return "t" + NAMES.incrementAndGet() + "_";
-  }
-
   /** Fresh tables. */
   static TestDatabase.Supply supply() {
-    return new TestDatabase.Supply(newDatabase(), newPrefix());
+    return new TestDatabase.Supply(newDatabase());
   }
 
   /** An empty database that nobody else has. */

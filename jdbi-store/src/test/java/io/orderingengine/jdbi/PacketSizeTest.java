@@ -21,13 +21,14 @@ import java.time.Instant;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Many large orders expire in one statement, whose text must fit into one packet on MariaDB and
  * MySQL. Takes some seconds to create the orders; the packets are small, so that fewer are needed.
  */
 @Tag("everything")
-@Tag("alone")
+@Isolated("it changes a setting of the server")
 class PacketSizeTest {
   private static final int PACKET = 256 * 1024;
   private static final int ORDERS = 400;

@@ -1,8 +1,8 @@
 package io.orderingengine.jdbi;
 
 /** The store contract on PostgreSQL 16. */
-class PostgreSql16Test extends OlderPostgreSqlSuite {
+class PostgreSql16Test extends OlderDatabaseSuite {
   PostgreSql16Test() {
-    super(PostgreSqlServer.V16);
+    super(PostgreSqlServer.V16.supply());
   }
 }

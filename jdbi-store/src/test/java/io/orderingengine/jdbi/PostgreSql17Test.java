@@ -1,8 +1,8 @@
 package io.orderingengine.jdbi;
 
 /** The store contract on PostgreSQL 17. */
-class PostgreSql17Test extends OlderPostgreSqlSuite {
+class PostgreSql17Test extends OlderDatabaseSuite {
   PostgreSql17Test() {
-    super(PostgreSqlServer.V17);
+    super(PostgreSqlServer.V17.supply());
   }
 }

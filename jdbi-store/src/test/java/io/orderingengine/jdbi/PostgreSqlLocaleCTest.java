@@ -12,8 +12,7 @@ class PostgreSqlLocaleCTest extends UsersContract {
   private static final TestDatabase.Supply DATABASES =
       new TestDatabase.Supply(
           EachDatabase.at(
-              PostgreSqlServer.NEWEST.newUrl("ENCODING 'UTF8' LOCALE 'C' TEMPLATE template0")),
-          "c_");
+              PostgreSqlServer.NEWEST.newUrl("ENCODING 'UTF8' LOCALE 'C' TEMPLATE template0")));
 
   @Override
   protected StoreFixture newFixture() {

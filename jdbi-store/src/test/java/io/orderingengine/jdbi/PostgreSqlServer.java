@@ -33,7 +33,7 @@ final class PostgreSqlServer {
   private final int version;
   private final PgBinaryResolver binaries;
   private final String synchronousCommit;
-  private final AtomicInteger prefixes = new AtomicInteger();
+  private final AtomicInteger databases = new AtomicInteger();
   private EmbeddedPostgres server;
   private IllegalStateException failure;
 
@@ -66,18 +66,9 @@ final class PostgreSqlServer {
     return jar;
   }
 
-  int version() {
-    return version;
-  }
-
   /** Fresh tables. */
   TestDatabase.Supply supply() {
-    return new TestDatabase.Supply(dataSource(), newPrefix());
-  }
-
-  /** Returns an unused table prefix. */
-  String newPrefix() {
-    return "t" + prefixes.incrementAndGet() + "_";
+    return new TestDatabase.Supply(dataSource());
   }
 
   int port() {
@@ -102,7 +93,7 @@ final class PostgreSqlServer {
 
   /** Returns the URL of a new database with these options. */
   String newUrl(String options) {
-    String name = "d" + prefixes.incrementAndGet();
+    String name = "d" + databases.incrementAndGet();
     SchemaSuite.execute(dataSource(), "CREATE DATABASE " + name + " " + options);
     return started().getJdbcUrl("postgres", name);
   }
@@ -131,7 +122,7 @@ final class PostgreSqlServer {
         .setErrorRedirector(toLog)
         .setPort(port)
         .setPGStartupWait(Duration.ofMinutes(1))
-        .setServerConfig("max_connections", "500")
+        .setServerConfig("max_connections", "1000")
         .setServerConfig("synchronous_commit", synchronousCommit)
         .start();
   }
@@ -156,7 +147,7 @@ final class PostgreSqlServer {
     }
   }
 
-  /** Stops the server to free memory. The next test that needs it starts it again. */
+  /** Stops the server. The next test that needs it starts it again. */
   synchronized void stop() {
     if (server != null) {
       try {

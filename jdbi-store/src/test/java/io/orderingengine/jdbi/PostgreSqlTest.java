@@ -2,8 +2,11 @@ package io.orderingengine.jdbi;
 
 import io.orderingengine.contract.StoreContractSuite;
 import io.orderingengine.contract.StoreFixture;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The store contract on PostgreSQL. */
+@Execution(ExecutionMode.CONCURRENT)
 class PostgreSqlTest extends StoreContractSuite {
   private static final TestDatabase.Supply DATABASES = PostgreSqlServer.NEWEST.supply();
 

@@ -9,9 +9,11 @@ import java.time.Duration;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A server that has become read-only, as after a failover. */
-@Tag("alone")
+@Isolated("it changes a setting of the server")
+@Tag("everything")
 class ReadOnlyServerTest {
   /** The store does not have to check whether such a server has committed. */
   @Test

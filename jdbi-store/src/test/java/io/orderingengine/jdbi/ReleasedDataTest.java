@@ -27,12 +27,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 
 /**
  * The shops that earlier versions have stored open in this one, whole, and sell on. Each dump was
  * written by the version that its folder names, with {@code -Ddata.store=VERSION}; it never
  * changes.
  */
+@Tag("everything")
 class ReleasedDataTest {
   private static final Path RELEASED = Path.of("src", "test", "resources", "released");
 

@@ -113,12 +113,14 @@ class ServerSettingsTest {
     Schema.in(database).tablePrefix(prefix).createIfMissing();
     List<String> warnings = new ArrayList<>();
     Logger logger = Logger.getLogger("io.orderingengine.jdbi");
-    Level before = logger.getLevel();
+    Thread test = Thread.currentThread();
     var handler =
         new Handler() {
           @Override
           public void publish(LogRecord record) {
-            warnings.add(String.valueOf(record.getParameters()[0]));
+            if (Thread.currentThread() == test && record.getLevel().equals(Level.WARNING)) {
+              warnings.add(String.valueOf(record.getParameters()[0]));
+            }
           }
 
           @Override
@@ -128,11 +130,9 @@ class ServerSettingsTest {
           public void close() {}
         };
     logger.addHandler(handler);
-    logger.setLevel(Level.WARNING);
     try {
       JdbiStore.of(database).tablePrefix(prefix).build().close();
     } finally {
-      logger.setLevel(before);
       logger.removeHandler(handler);
     }
     return warnings;
@@ -141,7 +141,7 @@ class ServerSettingsTest {
   @Test
   void aServerThatAnswersBeforeItHasWrittenIsWarnedOf() throws SQLException {
     DataSource hasty = PostgreSqlServer.NEWEST.dataSource();
-    assertThat(warnings(hasty, PostgreSqlServer.NEWEST.newPrefix()))
+    assertThat(warnings(hasty, TestDatabase.newPrefix()))
         .hasSize(1)
         .allMatch(warning -> warning.contains("synchronous_commit to on"));
     assertThat(warnings(MariaDbServer.NEWEST.newDatabase(), "ordering_"))

@@ -90,7 +90,7 @@ class SettingsAsFoundTest {
   @MethodSource("found")
   void onPostgreSql(boolean autoCommit, int isolation) throws SQLException {
     DataSource database = PostgreSqlServer.NEWEST.dataSource();
-    String prefix = PostgreSqlServer.NEWEST.newPrefix();
+    String prefix = TestDatabase.newPrefix();
     try (Connection connection = database.getConnection();
         Statement statement = connection.createStatement()) {
       for (String setting :

@@ -15,9 +15,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import javax.sql.DataSource;
 
 /**
@@ -28,14 +27,8 @@ final class TestDatabase implements StoreFixture {
   /** Of hosts' transactions, on a busy machine. */
   static final Duration LOCK_TIMEOUT = Duration.ofSeconds(20);
 
-  /** The test servers trade durability for speed, and the store would log a warning each time. */
-  private static final Logger STORE = Logger.getLogger("io.orderingengine.jdbi");
-
-  static {
-    STORE.setLevel(Level.OFF);
-  }
-
   private static final int CONNECTIONS = 140;
+  private static final AtomicInteger PREFIXES = new AtomicInteger(1_000);
 
   private final HikariDataSource pool;
   private final String prefix;
@@ -53,10 +46,12 @@ final class TestDatabase implements StoreFixture {
     private final Queue<TestDatabase> made = new ConcurrentLinkedQueue<>();
     private final Supplier<TestDatabase> another;
 
-    Supply(DataSource dataSource, String prefix) {
-      another = () -> create(dataSource, prefix, free);
+    /** In one database, where each has a prefix of its own. */
+    Supply(DataSource dataSource) {
+      another = () -> create(dataSource, newPrefix(), free);
     }
 
+    /** Each in a new database. */
     Supply(Supplier<DataSource> dataSources) {
       another = () -> create(dataSources.get(), Prefix.DEFAULT.value(), free);
     }
@@ -86,11 +81,17 @@ final class TestDatabase implements StoreFixture {
     return new TestDatabase(pool, prefix, home);
   }
 
+  /** Returns a table prefix that no other test has, and that is no part of another one. */
+  static String newPrefix() {
+    return "t" + PREFIXES.incrementAndGet() + "_";
+  }
+
   static HikariDataSource pool(DataSource dataSource) {
     var config = new HikariConfig();
     config.setDataSource(dataSource);
     config.setMaximumPoolSize(CONNECTIONS);
     config.setMinimumIdle(1);
+    config.setIdleTimeout(Duration.ofSeconds(20).toMillis()); // other tests share the server
     return new HikariDataSource(config);
   }
 

@@ -2,10 +2,12 @@ package io.orderingengine.jdbi;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Commits on H2 with an unknown outcome, including on connections that survive. */
+@Tag("everything")
 class UnknownCommitOnH2Test extends UnknownCommitSuite {
   UnknownCommitOnH2Test() {
     super(H2Databases.inMemory(), 57_014);

@@ -33,7 +33,7 @@ final class WiredShop implements AutoCloseable {
   WiredShop(PostgreSqlServer server, Duration patience, UnaryOperator<JdbiStoreBuilder> settings) {
     this.server = server;
     this.settings = settings;
-    prefix = server.newPrefix();
+    prefix = TestDatabase.newPrefix();
     Schema.in(server.dataSource()).tablePrefix(prefix).createIfMissing();
     wire = new PostgreSqlWire(server.port());
     pool = pool(patience);

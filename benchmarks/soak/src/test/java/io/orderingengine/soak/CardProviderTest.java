@@ -9,9 +9,11 @@ import io.orderingengine.order.Checkout;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Money that did not go back, or twice, is found. */
+@Tag("everything")
 class CardProviderTest {
   private final HikariDataSource pool = Shop.pool("jdbc:h2:mem:cards;DB_CLOSE_DELAY=-1");
   private final Shop shop = Shop.open(pool);

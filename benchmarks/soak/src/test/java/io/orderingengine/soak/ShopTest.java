@@ -8,9 +8,11 @@ import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.spi.OrderingStore;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each kind of loss is found. */
+@Tag("everything")
 class ShopTest {
   private final HikariDataSource pool = Shop.pool("jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1");
   private final Shop shop = Shop.open(pool);

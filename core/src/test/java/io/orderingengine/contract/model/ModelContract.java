@@ -9,10 +9,9 @@ import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -34,25 +33,28 @@ public abstract class ModelContract {
     return 2_000;
   }
 
+  /** The seed of the first sequence. */
+  protected long firstSeed() {
+    return Long.getLong("model.from", 1);
+  }
+
   @Test
   void theEngineMatchesTheModel() {
-    Map<String, Integer> answers = new TreeMap<>();
+    Set<String> answers = new TreeSet<>();
     var comparison =
-        new Comparison(
-            this::newFixture, Model::new, answer -> answers.merge(kind(answer), 1, Integer::sum));
+        new Comparison(this::newFixture, Model::new, answer -> answers.add(kind(answer)));
     Long one = Long.getLong("model.seed");
     if (one != null) {
       assertEqual(one, comparison);
       return;
     }
-    long from = Long.getLong("model.from", 1);
+    long from = firstSeed();
     long end = from + sequences();
     LongStream.range(from, end).forEach(seed -> assertEqual(seed, comparison));
     LongStream.range(end, end + RARE_SEQUENCES)
-        .filter(seed -> meetsMore(seed, answers.keySet()))
+        .filter(seed -> meetsMore(seed, answers))
         .forEach(seed -> assertEqual(seed, comparison));
-    System.out.println("model: agreed on " + answers);
-    assertThat(answers.keySet()).as("answers that were met").containsAll(ANSWERS);
+    assertThat(answers).as("answers that were met").containsAll(ANSWERS);
   }
 
   /** Whether a sequence brings what few sequences do not; the model alone tells, and quickly. */
@@ -138,7 +140,7 @@ public abstract class ModelContract {
     Function<List<Call>, Optional<String>> difference =
         calls -> comparison.differenceInGroups(calls, rows -> rows);
     Long one = Long.getLong("model.seed");
-    long from = one == null ? Long.getLong("model.from", 1) : one;
+    long from = one == null ? firstSeed() : one;
     long end = from + (one == null ? Math.max(20, sequences() / 100) : 1);
     LongStream.range(from, end).forEach(seed -> assertEqual(seed, difference));
   }
@@ -146,7 +148,7 @@ public abstract class ModelContract {
   @Test
   void theAuditReportsNothing() {
     var comparison = new Comparison(this::newFixture, Model::new, answer -> {});
-    long from = Long.getLong("model.from", 1);
+    long from = firstSeed();
     LongStream.range(from, from + Math.max(20, sequences() / 20))
         .forEach(
             seed ->

@@ -11,6 +11,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.util.OptionalLong;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,7 @@ final class FlashSaleTest {
 
   /** Takes ten seconds: the time in which the bare updates are measured. */
   @Test
+  @Tag("everything")
   void onADatabaseASaleIsComparedWithBareUpdatesAndLeavesNoTables() throws Exception {
     String url = "jdbc:h2:mem:sale;DB_CLOSE_DELAY=-1";
 

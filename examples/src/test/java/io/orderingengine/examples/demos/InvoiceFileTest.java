@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +159,7 @@ final class InvoiceFileTest {
 
   /** Any bytes are read, or refused with a reason. */
   @Test
+  @Tag("everything")
   void damagedFilesAreReadOrRefused() throws Exception {
     var random = new Random(7);
     int read = 0;

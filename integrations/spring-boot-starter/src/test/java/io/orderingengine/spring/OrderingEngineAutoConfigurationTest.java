@@ -34,6 +34,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
@@ -205,6 +206,7 @@ final class OrderingEngineAutoConfigurationTest {
   }
 
   @Test
+  @Tag("everything")
   void aSilentDatabaseDelaysNoMonitoring() {
     var end = new CountDownLatch(1);
     withoutDatabase

@@ -7,6 +7,7 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.examples.shop.ShopController.ShopWindow;
 import java.net.InetAddress;
 import org.apache.coyote.AbstractProtocol;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.tomcat.TomcatWebServer;
@@ -14,6 +15,7 @@ import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** The shop as a whole. */
+@Tag("everything")
 final class OpenShopTest {
   private static ConfigurableApplicationContext open(String database) {
     return SpringApplication.run(

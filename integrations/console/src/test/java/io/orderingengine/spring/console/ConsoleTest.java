@@ -23,6 +23,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
@@ -217,6 +218,7 @@ class ConsoleTest {
   }
 
   @Test
+  @Tag("everything")
   void aDatabaseThatIsDownIsNamed() throws Exception {
     store.isDown = true;
     assertThat(page("/find?q=1")).contains("The database has not responded");

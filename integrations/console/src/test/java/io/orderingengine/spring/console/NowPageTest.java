@@ -17,6 +17,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an operator sees first. */
@@ -118,6 +119,7 @@ final class NowPageTest {
   }
 
   @Test
+  @Tag("everything")
   void withoutADatabaseTheChartsStay() throws Exception {
     console.engine.orders().checkout(cart("M", 1)).orElseThrow();
     console.pass(RecentActivity.INTERVAL);

@@ -19,10 +19,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An open page that can no longer be updated, in Chromium if the machine has it. */
+@Tag("everything")
 final class OutdatedPageTest {
   private static final String STOPPED = "This page has stopped updating. It shows the state at";
   private static final String SIGNED_OUT = "Your login has ended";
