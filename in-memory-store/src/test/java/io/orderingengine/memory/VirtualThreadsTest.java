@@ -62,9 +62,11 @@ class VirtualThreadsTest {
       UserId ada = engine.users().register(rich).orElseThrow().id();
       NewProduct mug = NewProduct.of("Acme", "Mug").option("red", Money.of(1), CALLERS / 2);
       ProductOptionId red = engine.catalog().add(mug).orElseThrow().options().get(0).id();
-      // what is used for the first time pins whoever comes meanwhile
-      assertThat(engine.orders().checkout(Checkout.by(ada).item(red, CALLERS)).isAccepted())
-          .isFalse();
+      // Loading a class pins other threads, and the engine uses some only during a recording.
+      Checkout tooMany = Checkout.by(ada).item(red, CALLERS);
+      pinnedDuring(
+          folder.resolve("warm-up.jfr"),
+          () -> assertThat(checkOut(engine, tooMany)).noneMatch(Outcome::isAccepted));
       int before = store.commits();
       List<Outcome<Order>> told = new ArrayList<>();
       List<RecordedEvent> pinned =
