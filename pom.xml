@@ -62,7 +62,7 @@
     <tests.limit>20 m</tests.limit>
     <surefire.timeout>5400</surefire.timeout>
     <!-- Tests run so much different code that the optimizing compiler costs more than it saves. Huge pages, which only
-         Linux has, save a tenth in a virtual machine. -->
+         Linux has, save some percent in a virtual machine. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</argLine>
 
     <!-- Source files whose public types need no Javadoc: those that are exported to nobody. -->

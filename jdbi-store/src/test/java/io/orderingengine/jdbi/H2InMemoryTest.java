@@ -5,7 +5,7 @@ import io.orderingengine.contract.StoreFixture;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The store contract on H2 in memory. {@link H2FileTest} has H2's default lock timeout. */
+/** The store contract on H2 in memory, with the lock timeout that the documents recommend. */
 @Execution(ExecutionMode.CONCURRENT)
 class H2InMemoryTest extends StoreContractSuite {
   @Override

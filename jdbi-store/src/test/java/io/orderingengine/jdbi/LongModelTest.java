@@ -5,6 +5,8 @@ import io.orderingengine.contract.model.ModelContract;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Many more random sequences of calls on each database than the contract runs there. */
 @Tag("everything")
@@ -28,6 +30,7 @@ class LongModelTest {
   }
 
   @Nested
+  @Execution(ExecutionMode.CONCURRENT)
   class H2InMemory extends On {
     H2InMemory() {
       super(H2Databases.IN_MEMORY::take);
@@ -35,6 +38,7 @@ class LongModelTest {
   }
 
   @Nested
+  @Execution(ExecutionMode.CONCURRENT)
   class H2InAFile extends On {
     H2InAFile() {
       super(H2Databases.IN_A_FILE::take);
@@ -42,6 +46,7 @@ class LongModelTest {
   }
 
   @Nested
+  @Execution(ExecutionMode.CONCURRENT)
   class PostgreSql extends On {
     PostgreSql() {
       super(EachDatabase.POSTGRESQL::take);
@@ -49,6 +54,7 @@ class LongModelTest {
   }
 
   @Nested
+  @Execution(ExecutionMode.CONCURRENT)
   class MariaDb extends On {
     MariaDb() {
       super(EachDatabase.MARIADB::take);
@@ -56,6 +62,7 @@ class LongModelTest {
   }
 
   @Nested
+  @Execution(ExecutionMode.CONCURRENT)
   @OnMySql
   class MySql extends On {
     MySql() {

@@ -33,11 +33,6 @@ public abstract class ModelContract {
     return 2_000;
   }
 
-  /** The seed of the first sequence. */
-  protected long firstSeed() {
-    return Long.getLong("model.from", 1);
-  }
-
   @Test
   void theEngineMatchesTheModel() {
     Set<String> answers = new TreeSet<>();
@@ -48,7 +43,7 @@ public abstract class ModelContract {
       assertEqual(one, comparison);
       return;
     }
-    long from = firstSeed();
+    long from = Long.getLong("model.from", 1);
     long end = from + sequences();
     LongStream.range(from, end).forEach(seed -> assertEqual(seed, comparison));
     LongStream.range(end, end + RARE_SEQUENCES)
@@ -140,7 +135,7 @@ public abstract class ModelContract {
     Function<List<Call>, Optional<String>> difference =
         calls -> comparison.differenceInGroups(calls, rows -> rows);
     Long one = Long.getLong("model.seed");
-    long from = one == null ? firstSeed() : one;
+    long from = one == null ? Long.getLong("model.from", 1) : one;
     long end = from + (one == null ? Math.max(20, sequences() / 100) : 1);
     LongStream.range(from, end).forEach(seed -> assertEqual(seed, difference));
   }
@@ -148,7 +143,7 @@ public abstract class ModelContract {
   @Test
   void theAuditReportsNothing() {
     var comparison = new Comparison(this::newFixture, Model::new, answer -> {});
-    long from = firstSeed();
+    long from = Long.getLong("model.from", 1);
     LongStream.range(from, from + Math.max(20, sequences() / 20))
         .forEach(
             seed ->
