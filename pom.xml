@@ -77,6 +77,8 @@
     <mysql.version>9.7.0</mysql.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <datasource-proxy.version>1.11.0</datasource-proxy.version>
+    <druid.version>1.2.28</druid.version>
+    <tomcat-jdbc.version>11.0.29</tomcat-jdbc.version>
     <slf4j.version>2.0.17</slf4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <progressbar.version>0.10.2</progressbar.version>

@@ -44,6 +44,7 @@ public final class JdbiStoreBuilder {
   private SqlLogger logger = SqlLogger.NOP_SQL_LOGGER;
   private @Nullable Dialect dialect;
   private Prefix prefix = Prefix.DEFAULT;
+  private boolean reserveConnections = true;
   private @Nullable Duration lockTimeout;
   private Duration answerTimeout = Duration.ofSeconds(30);
   private Duration outcomeTimeout = Duration.ofSeconds(30);
@@ -113,6 +114,16 @@ public final class JdbiStoreBuilder {
   }
 
   /**
+   * Sets whether the store keeps connections of the pool for itself, by default true. See {@link
+   * JdbiStore} for what the reserve prevents. Without it, each call borrows a connection and returns
+   * it at once.
+   */
+  public JdbiStoreBuilder reserveConnections(boolean reserve) {
+    reserveConnections = reserve;
+    return this;
+  }
+
+  /**
    * Sets how long one attempt waits for a row that another transaction has locked. MariaDB and
    * MySQL round up to whole seconds.
    *
@@ -169,7 +180,7 @@ public final class JdbiStoreBuilder {
     }
     Timeouts timeouts = timeouts(OWN_LOCK);
     HostPool pool = HostPool.of(dataSource);
-    var connections = new StoreConnections(dataSource, pool);
+    var connections = new StoreConnections(dataSource, pool, reserveConnections);
     var own = new OwnTransactions(connections, logger, tables, timeouts);
     HostTransactions joined = host == null ? null : joined(host, own, tables);
     return new JdbiStore(own, tables, pool.size(), joined, connections::close);

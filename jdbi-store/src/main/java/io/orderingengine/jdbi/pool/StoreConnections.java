@@ -15,9 +15,9 @@ public final class StoreConnections implements AutoCloseable {
   private final @Nullable ConnectionReserve reserve;
 
   /** Connects a store that is open from now on. */
-  public StoreConnections(DataSource dataSource, HostPool pool) {
+  public StoreConnections(DataSource dataSource, HostPool pool, boolean reserved) {
     this.dataSource = dataSource;
-    reserve = ConnectionReserve.of(dataSource, pool);
+    reserve = reserved ? ConnectionReserve.of(dataSource, pool) : null;
     if (reserve != null) {
       reserve.enter(this);
     }
