@@ -49,8 +49,9 @@
     <!-- Where the project is on the web: .ci/bundle sets it. -->
     <address />
 
-    <!-- Tests with this tag, and the programs in src/it, run only with mvn verify -P everything. -->
-    <tests.left-out>everything</tests.left-out>
+    <!-- Tests with the tag 'everything', and the programs in src/it, run only with mvn verify -P everything. Tests with
+         the tag 'soak' repeat others in a variant, and run only in .ci/soak. -->
+    <tests.left-out>everything,soak</tests.left-out>
     <invoker.skip>true</invoker.skip>
     <!-- How many JVMs share the test classes of a module, and how many tests each runs at once. -->
     <tests.jvms>1</tests.jvms>
@@ -581,7 +582,7 @@
         <module>benchmarks/soak</module>
       </modules>
       <properties>
-        <tests.left-out />
+        <tests.left-out>soak</tests.left-out>
         <!-- Many of them wait for time-outs. -->
         <tests.threads>6</tests.threads>
         <invoker.skip>false</invoker.skip>

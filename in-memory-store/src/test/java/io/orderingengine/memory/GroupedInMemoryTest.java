@@ -7,11 +7,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * The store contract on the in-memory store with grouped commands. {@code mvn verify} leaves it
- * out: it runs the contract with groups on each database, and without them in memory.
- */
-@Tag("everything")
+/** The store contract on the in-memory store with group commit. */
+@Tag("soak")
 @Execution(ExecutionMode.CONCURRENT)
 class GroupedInMemoryTest extends StoreContractSuite {
   @Override

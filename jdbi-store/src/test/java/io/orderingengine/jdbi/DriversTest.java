@@ -27,7 +27,7 @@ import org.springframework.jdbc.datasource.SimpleDriverDataSource;
  * The drivers that Spring Boot brings, with each setting that changes what they send or read: the
  * same day in a shop must look the same.
  */
-@Tag("everything")
+@Tag("soak")
 @Execution(ExecutionMode.CONCURRENT)
 class DriversTest {
   private static final List<String> BOOTS = List.of("3.4", "3.5", "4");

@@ -32,16 +32,19 @@ class EveryVersionTest {
   }
 
   @Test
+  @Tag("soak")
   void postgreSql15() throws SQLException {
     assertMade(PostgreSqlServer.V15.newDatabase(), "15.");
   }
 
   @Test
+  @Tag("soak")
   void postgreSql16() throws SQLException {
     assertMade(PostgreSqlServer.V16.newDatabase(), "16.");
   }
 
   @Test
+  @Tag("soak")
   void postgreSql17() throws SQLException {
     assertMade(PostgreSqlServer.V17.newDatabase(), "17.");
   }
@@ -52,6 +55,7 @@ class EveryVersionTest {
   }
 
   @Test
+  @Tag("soak")
   void mariaDb1011() throws SQLException {
     assertMade(MariaDbServer.V10_11.newDatabase(), "10.11.");
   }

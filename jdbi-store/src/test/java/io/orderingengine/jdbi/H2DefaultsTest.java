@@ -4,7 +4,7 @@ import io.orderingengine.contract.StoreFixture;
 import org.junit.jupiter.api.Tag;
 
 /** The store contract on H2 in memory with its default settings, as Spring Boot opens it. */
-@Tag("everything")
+@Tag("soak")
 class H2DefaultsTest extends H2InMemoryTest {
   @Override
   protected StoreFixture newFixture() {

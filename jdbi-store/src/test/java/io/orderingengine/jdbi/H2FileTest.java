@@ -5,7 +5,7 @@ import io.orderingengine.contract.StoreFixture;
 import org.junit.jupiter.api.Tag;
 
 /** The store contract on H2 in a file. */
-@Tag("everything")
+@Tag("soak")
 class H2FileTest extends StoreContractSuite {
   @Override
   protected StoreFixture newFixture() {

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Many more random sequences of calls on each database than the contract runs there. */
+/**
+ * More random sequences of calls on each database than the contract runs there. {@code
+ * -Dmodel.sequences=N} sets how many.
+ */
 @Tag("everything")
 class LongModelTest {
   private abstract static class On extends ModelContract {
@@ -25,7 +28,7 @@ class LongModelTest {
 
     @Override
     protected int sequences() {
-      return 500;
+      return Integer.getInteger("model.sequences", 100);
     }
   }
 

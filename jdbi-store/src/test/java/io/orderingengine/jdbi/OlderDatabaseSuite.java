@@ -12,7 +12,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
  * repetitions than on the newest version. Groups are tested only there, because they use the same
  * SQL as single commands.
  */
-@Tag("everything")
+@Tag("soak")
 @TestInstance(Lifecycle.PER_CLASS)
 abstract class OlderDatabaseSuite extends CommandContractSuite {
   private final TestDatabase.Supply databases;
