@@ -23,6 +23,7 @@ import io.orderingengine.internal.execution.DirectExecution;
 import io.orderingengine.internal.execution.Execution;
 import io.orderingengine.internal.execution.GroupedExecution;
 import io.orderingengine.internal.execution.IdBlocks;
+import io.orderingengine.internal.execution.JoinedExecution;
 import io.orderingengine.internal.execution.Lifecycle;
 import io.orderingengine.internal.execution.Listeners;
 import io.orderingengine.internal.execution.ReliableExecutor;
@@ -102,7 +103,7 @@ final class ShopEngine implements OrderingEngine {
     return new CommandGateway(
         context,
         own,
-        joined -> new DirectExecution(joined, inTransactions, executor, lifecycle),
+        joined -> new JoinedExecution(joined, inTransactions, executor, lifecycle),
         executor,
         lifecycle,
         listeners,

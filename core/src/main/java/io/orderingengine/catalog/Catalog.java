@@ -38,8 +38,6 @@ public interface Catalog {
    * <p>Rejections: {@link ProductNotFound}.
    *
    * @param name 1 to 255 characters
-   * @throws UnsupportedOperationException in a transaction of the application, which may not see
-   *     all options
    */
   Outcome<Product> rename(ProductId id, String name);
 

@@ -82,15 +82,13 @@ public interface Coupons {
    *   <li>Orders that have used one keep their discount.
    * </ul>
    *
-   * <p>The call looks at all issued coupons of the shop, so it takes a while if there are millions.
-   * If it fails, the coupon may have the new end already, but not all that were issued: call it
-   * again.
+   * <p>The call updates each issued coupon of this coupon, so it takes a while if there are very
+   * many. In a transaction of the application, they stay locked until it ends. If the call fails,
+   * the coupon may have the new end already, but not all that were issued: call it again.
    *
    * <p>Rejections: {@link CouponNotFound}.
    *
    * @param usableUntil the new end. One that has passed {@linkplain #stop stops} the coupon now.
-   * @throws UnsupportedOperationException in a transaction of the application, which may not see
-   *     all issued coupons
    */
   Outcome<Coupon> changeEnd(CouponId id, Instant usableUntil);
 
@@ -101,9 +99,6 @@ public interface Coupons {
    * long)}.
    *
    * <p>Rejections: {@link CouponNotFound}.
-   *
-   * @throws UnsupportedOperationException in a transaction of the application, which may not see
-   *     all issued coupons
    */
   Outcome<Coupon> stop(CouponId id);
 

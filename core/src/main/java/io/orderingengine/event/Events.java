@@ -49,7 +49,6 @@ public interface Events {
    * Does nothing while a handler is processing the first of them.
    *
    * @return false if they have been delivered in the meantime
-   * @throws UnsupportedOperationException if the calling thread has a transaction open
    */
   boolean retry(DelayedEvents events);
 
@@ -57,7 +56,6 @@ public interface Events {
    * {@linkplain #retry Retries} all delayed events now.
    *
    * @return of how many subjects, such as orders
-   * @throws UnsupportedOperationException if the calling thread has a transaction open
    */
   int retryAll();
 }

@@ -163,6 +163,15 @@ public final class CommandGateway {
     return lifecycle.during(() -> execution().read(query, deadline));
   }
 
+  /**
+   * Reads for a command that must find all rows, also those that are newer than the snapshot of the
+   * application's transaction. The command must already have updated their parent row: where the
+   * store cannot show newer rows, that update has then failed.
+   */
+  <R> R readLatest(Function<StoreQueries, R> query, Deadline deadline) {
+    return lifecycle.during(() -> execution().readLatest(query, deadline));
+  }
+
   /** Finds a row and converts it, if it exists. */
   <R, T> Optional<T> find(RowQuery<R> query, Function<? super R, ? extends T> view) {
     return find(query, Deadline.ofQuery(timeout)).map(view);

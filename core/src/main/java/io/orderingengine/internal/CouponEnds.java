@@ -10,6 +10,7 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.value.Outcome;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +24,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Until all have followed, the coupon remembers the earliest end that they may still have. So if
  * the process dies, or others change the end meanwhile, the next change or a repeated call finds
  * all of them.
+ *
+ * <p>In the application's transaction, all steps commit together. The first one locks the coupon,
+ * so no other is issued until then. Copying the end is what lets checkouts leave the coupon's row
+ * unlocked: a checkout guards only its own issued coupon.
  */
 final class CouponEnds {
-  /** How many issued coupons are looked at together. */
+  /** How many issued coupons are changed together. */
   private static final int CHUNK = 1_000;
 
   private final CommandGateway gateway;
@@ -41,32 +46,27 @@ final class CouponEnds {
    */
   Outcome<Coupon> change(CouponId id, @Nullable Instant end) {
     Outcome<Coupon> changed = gateway.run(new ChangeCouponEnd(id, end));
-    gateway
-        .find(queries -> queries.find(Table.COUPONS, id.value()), gateway.deadline())
-        .filter(row -> row.earlierEnd() != null)
-        .ifPresent(this::changeIssued);
+    if (changed.isAccepted()) {
+      changeIssued(
+          gateway.readLatest(
+              queries -> Objects.requireNonNull(queries.find(Table.COUPONS, id.value())),
+              gateway.deadline()));
+    }
     return changed;
   }
 
-  /**
-   * Looks at all issued coupons, because they cannot be found by their coupon on every database.
-   */
   private void changeIssued(CouponRow coupon) {
-    long last = 0;
-    boolean isOver = false;
-    while (!isOver) {
-      long after = last;
-      List<IssuedCouponRow> chunk =
-          gateway.read(
-              queries -> queries.chunk(Table.ISSUED_COUPONS, after, CHUNK), gateway.deadline());
+    IssuedCouponRow last = null;
+    boolean isDone = coupon.earlierEnd() == null;
+    while (!isDone) {
+      IssuedCouponRow after = last;
       List<IssuedCouponRow> issued =
-          chunk.stream().filter(row -> row.couponId() == coupon.id()).toList();
-      boolean areLast = chunk.size() < CHUNK;
-      boolean isCurrent =
-          (issued.isEmpty() && !areLast)
-              || gateway.run(new ChangeExpiry(coupon, issued, areLast)).orElseThrow();
-      isOver = areLast || !isCurrent;
-      last = areLast ? last : chunk.get(CHUNK - 1).id();
+          gateway.readLatest(
+              queries -> queries.issuedCouponsOf(coupon.id(), after, CHUNK), gateway.deadline());
+      boolean areLast = issued.size() < CHUNK;
+      boolean isCurrent = gateway.run(new ChangeExpiry(coupon, issued, areLast)).orElseThrow();
+      isDone = areLast || !isCurrent;
+      last = areLast ? null : issued.get(CHUNK - 1);
     }
   }
 }

@@ -39,6 +39,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,28 +93,25 @@ public final class EngineCatalog implements Catalog {
     return renaming(id, null, Require.text("brand", brand, Require.TEXT));
   }
 
-  private Outcome<Product> renaming(ProductId id, @Nullable String name, @Nullable String brand) {
-    Require.present("id", id);
-    return gateway.outside("a change of a product's name", () -> renameAll(id, name, brand));
-  }
-
   /**
    * Runs again if an option was added in the meantime, which may have the old name. Those added
    * later have the new one.
    */
-  private Outcome<Product> renameAll(ProductId id, @Nullable String name, @Nullable String brand) {
+  private Outcome<Product> renaming(ProductId id, @Nullable String name, @Nullable String brand) {
+    Require.present("id", id);
     Deadline deadline = gateway.deadline();
-    for (boolean isLast = false; ; isLast = true) {
-      ProductRows known =
-          gateway.find(queries -> queries.product(id.value()), deadline).orElse(null);
-      if (known == null) {
-        return Outcome.rejected(new ProductNotFound(id));
-      }
-      Outcome<Product> renamed = gateway.run(new RenameProduct(known, name, brand), deadline);
-      if (isLast || renamed.orElseThrow().options().size() == known.options().size()) {
-        return renamed;
-      }
+    Function<StoreQueries, Optional<ProductRows>> product =
+        queries -> Optional.ofNullable(queries.product(id.value()));
+    ProductRows known = gateway.read(product, deadline).orElse(null);
+    if (known == null) {
+      return Outcome.rejected(new ProductNotFound(id));
     }
+    Outcome<Product> renamed = gateway.run(new RenameProduct(known, name, brand), deadline);
+    if (renamed.orElseThrow().options().size() == known.options().size()) {
+      return renamed;
+    }
+    ProductRows complete = gateway.readLatest(product, deadline).orElseThrow();
+    return gateway.run(new RenameProduct(complete, name, brand), deadline);
   }
 
   @Override

@@ -100,15 +100,13 @@ public final class EngineCoupons implements Coupons {
 
   @Override
   public Outcome<Coupon> stop(CouponId id) {
-    Require.present("id", id);
-    return gateway.outside("the stop of a coupon", () -> ends.change(id, null));
+    return ends.change(Require.present("id", id), null);
   }
 
   @Override
   public Outcome<Coupon> changeEnd(CouponId id, Instant usableUntil) {
     Require.present("id", id);
-    Instant end = Require.time("usableUntil", usableUntil);
-    return gateway.outside("a change of a coupon's end", () -> ends.change(id, end));
+    return ends.change(id, Require.time("usableUntil", usableUntil));
   }
 
   @Override

@@ -108,18 +108,12 @@ public final class EngineEvents implements Events {
   @Override
   public boolean retry(DelayedEvents events) {
     Require.present("events", events);
-    return gateway.outside(
-        DELIVERY,
-        () -> gateway.run(new RetryEvents(events.subjectId(), events.eventId())).orElseThrow());
-  }
-
-  @Override
-  public int retryAll() {
-    return gateway.outside(DELIVERY, this::retryInChunks);
+    return gateway.run(new RetryEvents(events.subjectId(), events.eventId())).orElseThrow();
   }
 
   /** Ends with a chunk that is not full, because events may go on failing meanwhile. */
-  private int retryInChunks() {
+  @Override
+  public int retryAll() {
     List<EventDelayRow> chunk = chunkAfter(0);
     int retried = retry(chunk);
     while (chunk.size() == CHUNK) {

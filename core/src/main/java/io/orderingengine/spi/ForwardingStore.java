@@ -1,6 +1,8 @@
 package io.orderingengine.spi;
 
+import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +69,16 @@ public abstract class ForwardingStore implements OrderingStore {
   @Override
   public @Nullable OrderingStore joined() {
     return store.joined();
+  }
+
+  @Override
+  public @Nullable LockingReads lockingReads() {
+    return store.lockingReads();
+  }
+
+  @Override
+  public <R extends @Nullable Object> R waitingAtMost(Duration timeout, Supplier<R> calls) {
+    return store.waitingAtMost(timeout, calls);
   }
 
   @Override

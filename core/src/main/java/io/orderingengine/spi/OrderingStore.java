@@ -5,7 +5,9 @@ import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.exception.StoreUnavailableException;
+import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +96,24 @@ public interface OrderingStore extends AutoCloseable {
    */
   default @Nullable OrderingStore joined() {
     return null;
+  }
+
+  /**
+   * Returns the locking reads of a {@linkplain #joined joined} store whose transaction reads from a
+   * snapshot. Returns null if reads see the latest rows anyway, or if the database cannot show
+   * them. In the latter case, a failed guard must be reported as a {@link
+   * HostTransactionLostException}.
+   */
+  default @Nullable LockingReads lockingReads() {
+    return null;
+  }
+
+  /**
+   * Runs calls of a {@linkplain #joined joined} store, which together may wait for locked rows for
+   * about this long. The engine does not retry a {@link StoreTimeoutException} of a joined store.
+   */
+  default <R extends @Nullable Object> R waitingAtMost(Duration timeout, Supplier<R> calls) {
+    return calls.get();
   }
 
   /**

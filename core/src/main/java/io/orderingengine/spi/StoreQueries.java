@@ -64,6 +64,29 @@ public interface StoreQueries {
   List<IssuedCouponRow> issuedCoupons(
       long userId, IssuedCouponStatus status, Instant after, Instant until, Keyset keyset);
 
+  /**
+   * Returns the next issued coupons of one coupon, in a stable order that the store chooses. This
+   * default scans all issued coupons, one {@link #chunk} after another.
+   *
+   * @param after the last row of the previous call, or null to start
+   */
+  default List<IssuedCouponRow> issuedCouponsOf(
+      long couponId, @Nullable IssuedCouponRow after, int limit) {
+    List<IssuedCouponRow> found = new ArrayList<>();
+    List<IssuedCouponRow> chunk =
+        chunk(Table.ISSUED_COUPONS, after == null ? 0 : after.id(), limit);
+    while (true) {
+      chunk.stream()
+          .filter(row -> row.couponId() == couponId)
+          .limit(limit - found.size())
+          .forEach(found::add);
+      if (chunk.size() < limit || found.size() == limit) {
+        return found;
+      }
+      chunk = chunk(Table.ISSUED_COUPONS, chunk.get(limit - 1).id(), limit);
+    }
+  }
+
   /** The history of a user's balance. */
   List<BalanceHistoryRow> balanceHistory(long userId, Keyset keyset);
 

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +24,9 @@ class ForwardingStoreTest {
           Map.entry(Rows.class, recording(Rows.class, new ArrayList<>())),
           Map.entry(StoreQueries.class, recording(StoreQueries.class, new ArrayList<>())),
           Map.entry(OrderingStore.class, recording(OrderingStore.class, new ArrayList<>())),
+          Map.entry(LockingReads.class, recording(LockingReads.class, new ArrayList<>())),
+          Map.entry(Duration.class, Duration.ofSeconds(3)),
+          Map.entry(Supplier.class, (Supplier<String>) () -> "a result"),
           Map.entry(Grouping.class, Grouping.of(2, 3)),
           Map.entry(UniqueKey.class, Table.COMMAND_KEYS.key(1L, "order", "k")),
           Map.entry(Function.class, Function.identity()),

@@ -9,12 +9,15 @@ import io.orderingengine.jdbi.transaction.Transactions;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.Grouping;
+import io.orderingengine.spi.LockingReads;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.UniqueKey;
+import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +100,16 @@ public final class JdbiStore implements OrderingStore {
   @Override
   public @Nullable OrderingStore joined() {
     return host != null && host.isOpen() ? joined : null;
+  }
+
+  @Override
+  public @Nullable LockingReads lockingReads() {
+    return transactions.lockingReads();
+  }
+
+  @Override
+  public <R extends @Nullable Object> R waitingAtMost(Duration timeout, Supplier<R> calls) {
+    return transactions.waitingAtMost(timeout, calls);
   }
 
   @Override

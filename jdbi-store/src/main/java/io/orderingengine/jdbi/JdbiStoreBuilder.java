@@ -5,6 +5,7 @@ import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.database.Prefix;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.database.Timeouts;
+import io.orderingengine.jdbi.pool.AutoCommit;
 import io.orderingengine.jdbi.pool.HostPool;
 import io.orderingengine.jdbi.pool.JtaDataSources;
 import io.orderingengine.jdbi.pool.SpringDataSources;
@@ -15,6 +16,7 @@ import io.orderingengine.jdbi.transaction.OpenHandles;
 import io.orderingengine.jdbi.transaction.OwnTransactions;
 import java.time.Duration;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.statement.SqlLogger;
@@ -29,18 +31,11 @@ public final class JdbiStoreBuilder {
    */
   private static final Duration OWN_LOCK = Duration.ofMillis(250);
 
-  /**
-   * The lock timeout in the host's transactions, after which a command fails. It is below the
-   * second that PostgreSQL waits before it looks for deadlocks, which two commands in one
-   * transaction can cause.
-   */
-  private static final Duration JOINED_LOCK = Duration.ofMillis(750);
-
   private static final Duration LEAST = Duration.ofMillis(1);
   private static final Duration MOST = Duration.ofDays(1);
 
   private final DataSource dataSource;
-  private @Nullable HostConnection host;
+  private Supplier<@Nullable HostConnection> joining = () -> null;
   private SqlLogger logger = SqlLogger.NOP_SQL_LOGGER;
   private @Nullable Dialect dialect;
   private Prefix prefix = Prefix.DEFAULT;
@@ -67,7 +62,8 @@ public final class JdbiStoreBuilder {
    * @param host returns the connection of the open transaction, or null
    */
   public JdbiStoreBuilder joining(HostConnection host) {
-    this.host = Require.present("host", host);
+    Require.present("host", host);
+    joining = () -> host;
     return this;
   }
 
@@ -81,12 +77,19 @@ public final class JdbiStoreBuilder {
    */
   public JdbiStoreBuilder joining(Jdbi jdbi) {
     logger = Require.present("jdbi", jdbi).getConfig(SqlStatements.class).getSqlLogger();
-    return joining(OpenHandles.of(jdbi));
+    OpenHandles handles = OpenHandles.of(jdbi);
+    joining =
+        () -> {
+          AutoCommit.warnJdbiHost(dataSource);
+          return handles;
+        };
+    return this;
   }
 
   /**
    * Lets commands join the JTA transactions of Quarkus or a Jakarta EE server, in the same way. The
-   * {@link DataSource} must take part in them itself, as it does there by default.
+   * {@link DataSource} must take part in them itself, as it does there by default. If it does not,
+   * a call inside a transaction throws an {@link IllegalStateException}.
    *
    * <p>A command in a transaction that has timed out throws a {@link HostTransactionLostException}.
    * After a commit, in its callbacks, the engine commits on its own.
@@ -95,7 +98,9 @@ public final class JdbiStoreBuilder {
    *     registry::getTransactionStatus}, of the {@code TransactionSynchronizationRegistry}
    */
   public JdbiStoreBuilder joiningJta(IntSupplier status) {
-    return joining(new JtaConnections(dataSource, Require.present("status", status)));
+    Require.present("status", status);
+    joining = () -> new JtaConnections(dataSource, status);
+    return this;
   }
 
   /** Sets the kind of database. By default, the store detects it from the connection. */
@@ -115,8 +120,8 @@ public final class JdbiStoreBuilder {
 
   /**
    * Sets whether the store keeps connections of the pool for itself, by default true. See {@link
-   * JdbiStore} for what the reserve prevents. Without it, each call borrows a connection and returns
-   * it at once.
+   * JdbiStore} for what the reserve prevents. Without it, each call borrows a connection and
+   * returns it at once.
    */
   public JdbiStoreBuilder reserveConnections(boolean reserve) {
     reserveConnections = reserve;
@@ -132,7 +137,8 @@ public final class JdbiStoreBuilder {
    * io.orderingengine.OrderingEngineBuilder#commandTimeout commandTimeout}. On H2, the store is
    * faster if the URL already sets it: {@code LOCK_TIMEOUT=250}.
    *
-   * <p>In the host's transactions there is only one attempt, of 750 ms by default.
+   * <p>In the host's transactions, a command by default waits for locked rows until the {@code
+   * commandTimeout}. If a lock timeout is set, it limits that total wait instead.
    */
   public JdbiStoreBuilder lockTimeout(Duration timeout) {
     lockTimeout = within("lockTimeout", timeout);
@@ -175,27 +181,26 @@ public final class JdbiStoreBuilder {
   public JdbiStore build() {
     StoreTables tables = Schema.in(dataSource, dialect).tablePrefix(prefix.value()).check();
     SpringDataSources.refuseTenants(dataSource);
+    HostConnection host = joining.get();
     if (host == null) {
       JtaDataSources.warn(dataSource);
     }
-    Timeouts timeouts = timeouts(OWN_LOCK);
+    var timeouts =
+        new Timeouts(lockTimeout == null ? OWN_LOCK : lockTimeout, answerTimeout, outcomeTimeout);
     HostPool pool = HostPool.of(dataSource);
     var connections = new StoreConnections(dataSource, pool, reserveConnections);
     var own = new OwnTransactions(connections, logger, tables, timeouts);
-    HostTransactions joined = host == null ? null : joined(host, own, tables);
+    HostTransactions joined = host == null ? null : joined(host, own, tables, timeouts);
     return new JdbiStore(own, tables, pool.size(), joined, connections::close);
   }
 
-  private HostTransactions joined(HostConnection host, OwnTransactions own, StoreTables tables) {
+  private HostTransactions joined(
+      HostConnection host, OwnTransactions own, StoreTables tables, Timeouts timeouts) {
     own.query(
         handle -> {
           tables.database().warnHost(handle);
           return handle;
         });
-    return new HostTransactions(host, logger, tables, timeouts(JOINED_LOCK));
-  }
-
-  private Timeouts timeouts(Duration lock) {
-    return new Timeouts(lockTimeout == null ? lock : lockTimeout, answerTimeout, outcomeTimeout);
+    return new HostTransactions(host, logger, tables, timeouts, lockTimeout);
   }
 }

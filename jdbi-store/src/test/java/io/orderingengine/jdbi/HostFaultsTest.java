@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.balance.InsufficientBalance;
-import io.orderingengine.catalog.ProductId;
-import io.orderingengine.coupon.CouponId;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.jdbi.database.H2;
@@ -441,8 +439,11 @@ class HostFaultsTest {
     return !SchemaSuite.query(database.unpooled(), "SELECT 1 FROM " + writing).isEmpty();
   }
 
-  /** The snapshot shows a user without money, who has since been topped up and has bought a mug. */
-  @OnEachDatabase
+  /**
+   * The snapshot shows a user without money, who has since been topped up and has bought a mug.
+   * {@link StaleSnapshotTest} covers the databases that can read past their snapshot.
+   */
+  @OnEachDatabase({EachDatabase.H2, EachDatabase.POSTGRESQL})
   void anOldSnapshotRejectsNoRetry(EachDatabase kind) throws SQLException {
     open(kind);
     UserId bob = shop.engine.users().register(NewUser.named("Bob")).orElseThrow().id();
@@ -469,7 +470,7 @@ class HostFaultsTest {
   }
 
   /** H2 shows the key, but not its order. */
-  @OnEachDatabase
+  @OnEachDatabase({EachDatabase.H2, EachDatabase.POSTGRESQL})
   void anOldSnapshotOfTheOrdersLosesTheTransaction(EachDatabase kind) throws SQLException {
     open(kind);
     Checkout cart = Checkout.by(shop.user).item(shop.mug, 1);
@@ -483,19 +484,6 @@ class HostFaultsTest {
     assertThat(joined.engine.orders().checkout(cart, "cart-17").orElseThrow()).isEqualTo(first);
     current.commit();
     shop.assertSold(books, 1);
-  }
-
-  /** An old snapshot may not show all rows that they have to change. */
-  @OnEachDatabase
-  void callsThatMustSeeAllRowsAreRefused(EachDatabase kind) throws SQLException {
-    open(kind);
-    ProductId product = joined.engine.catalog().findOption(joined.mug).orElseThrow().productId();
-    begin(current);
-    assertThatThrownBy(() -> joined.engine.coupons().stop(CouponId.of(1)))
-        .isInstanceOf(UnsupportedOperationException.class)
-        .hasMessageContaining("the stop of a coupon cannot run inside a transaction");
-    assertThatThrownBy(() -> joined.engine.catalog().rename(product, "Cup"))
-        .isInstanceOf(UnsupportedOperationException.class);
   }
 
   @OnEachDatabase

@@ -2,6 +2,7 @@ package io.orderingengine.jdbi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.order.Order;
 import io.orderingengine.spi.OrderingStore;
 import java.sql.SQLException;
@@ -80,6 +81,21 @@ class JdbiHostTest {
     Order order = jdbi.withHandle(handle -> shop.buy().orElseThrow());
     assertThat(isKept(order)).isTrue();
     assertThat(isKept(shop.buy().orElseThrow())).as("once the handle is closed").isTrue();
+  }
+
+  /** JDBI never commits there, so a command in {@code withHandle} would be lost. */
+  @OnEachDatabase(EachDatabase.H2)
+  void aPoolWithoutAutoCommitIsWarnedAbout(EachDatabase kind) {
+    open(kind);
+    try (var manual = new HikariDataSource();
+        var warnings = new Warnings()) {
+      manual.setDataSource(database.unpooled());
+      manual.setAutoCommit(false);
+      JdbiStore.of(database.dataSource()).joining(jdbi).build().close();
+      assertThat(warnings.containing("handle.commit()")).isEmpty();
+      JdbiStore.of(manual).joining(Jdbi.create(manual)).build().close();
+      assertThat(warnings.containing("handle.commit()")).hasSize(1);
+    }
   }
 
   @OnEachDatabase

@@ -5,9 +5,9 @@ import static io.orderingengine.jdbi.JtaPool.TRANSACTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.AgroalDataSourceListener;
-import io.agroal.api.transaction.TransactionIntegration;
 import io.orderingengine.contract.Crowd;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.order.Order;
@@ -15,13 +15,17 @@ import io.orderingengine.value.Outcome;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.Transaction;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** Orders are parts of the JTA transactions of a host whose pool takes part in them. */
 @Tag("everything")
@@ -46,7 +50,7 @@ class JtaHostTest {
     shop = new MugShop(joining(pool).build());
   }
 
-  private JdbiStoreBuilder joining(AgroalDataSource pool) {
+  private JdbiStoreBuilder joining(DataSource pool) {
     return JdbiStore.of(pool)
         .tablePrefix(prefix)
         .lockTimeout(TestDatabase.LOCK_TIMEOUT)
@@ -153,20 +157,90 @@ class JtaHostTest {
     assertSold(2);
   }
 
-  @OnEachDatabase(EachDatabase.H2)
+  @OnEachDatabase
   void aPoolThatTakesNoPartIsRefusedInTransactions(EachDatabase kind) throws Exception {
     open(kind);
-    try (AgroalDataSource apart = JtaPool.on(kind, TransactionIntegration.none())) {
-      Schema.in(apart).tablePrefix(prefix).createIfMissing();
-      try (MugShop alone = new MugShop(joining(apart).build())) {
-        TRANSACTIONS.begin();
-        assertThatThrownBy(alone::buy)
-            .isInstanceOf(IllegalStateException.class)
-            .hasMessageContaining("takes no part in the JTA transaction");
-        TRANSACTIONS.rollback();
-        alone.assertSold(alone.store, 0);
+    String url = url();
+    for (boolean autoCommit : List.of(true, false)) {
+      try (var hikari = new HikariDataSource()) {
+        hikari.setJdbcUrl(url);
+        hikari.setAutoCommit(autoCommit);
+        assertRefusedInTransactions(hikari);
       }
     }
+    assertSold(0);
+  }
+
+  /** Tomcat's pool lends the same connection again, with its transaction still open. */
+  @OnEachDatabase
+  void aPoolThatNeverRollsBackIsRefusedInTransactions(EachDatabase kind) throws Exception {
+    open(kind);
+    String url = url();
+    var tomcat = new org.apache.tomcat.jdbc.pool.DataSource();
+    tomcat.setUrl(url);
+    tomcat.setDriverClassName(DriverManager.getDriver(url).getClass().getName());
+    tomcat.setDefaultAutoCommit(false);
+    tomcat.setInitialSize(1);
+    tomcat.setMinIdle(1);
+    try {
+      assertRefusedInTransactions(tomcat);
+    } finally {
+      tomcat.close();
+    }
+    assertSold(0);
+  }
+
+  private void assertRefusedInTransactions(DataSource apart) throws Exception {
+    try (MugShop alone = shop.startedAnew(joining(apart).reserveConnections(false).build())) {
+      TRANSACTIONS.begin();
+      assertThatThrownBy(alone::buy)
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContaining("takes no part in the JTA transaction");
+      TRANSACTIONS.commit();
+    }
+  }
+
+  /** The connections of Payara's XA pools and of Open Liberty do so. */
+  @OnEachDatabase
+  void anEnlistedConnectionMayReportAutoCommit(EachDatabase kind) throws Exception {
+    open(kind);
+    DataSource server =
+        new DelegatingDataSource(pool) {
+          @Override
+          public Connection getConnection() throws SQLException {
+            return JdbcProxy.of(
+                Connection.class,
+                pool.getConnection(),
+                (method, proceed) -> method.equals("getAutoCommit") ? true : proceed.call());
+          }
+        };
+    try (MugShop onServer = shop.startedAnew(joining(server).build())) {
+      TRANSACTIONS.begin();
+      onServer.buy().orElseThrow();
+      TRANSACTIONS.rollback();
+      inTransaction(onServer::buy).orElseThrow();
+    }
+    assertSold(1);
+  }
+
+  @OnEachDatabase
+  void anEnlistingPoolMayHaveAutoCommitOff(EachDatabase kind) throws Exception {
+    open(kind);
+    try (AgroalDataSource manual = JtaPool.withoutAutoCommit(url());
+        MugShop onManual = shop.startedAnew(joining(manual).build())) {
+      TRANSACTIONS.begin();
+      onManual.buy().orElseThrow();
+      TRANSACTIONS.rollback();
+      inTransaction(onManual::buy).orElseThrow();
+    }
+    assertSold(1);
+  }
+
+  private String url() {
+    return pool.getConfiguration()
+        .connectionPoolConfiguration()
+        .connectionFactoryConfiguration()
+        .jdbcUrl();
   }
 
   @OnEachDatabase

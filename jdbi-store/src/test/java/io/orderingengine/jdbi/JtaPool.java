@@ -52,8 +52,21 @@ final class JtaPool {
     return at(url, integration, listeners);
   }
 
+  static AgroalDataSource withoutAutoCommit(String url) throws SQLException {
+    return at(url, false, new NarayanaTransactionIntegration(TRANSACTIONS, REGISTRY));
+  }
+
   static AgroalDataSource at(
       String url, TransactionIntegration integration, AgroalDataSourceListener... listeners)
+      throws SQLException {
+    return at(url, true, integration, listeners);
+  }
+
+  private static AgroalDataSource at(
+      String url,
+      boolean autoCommit,
+      TransactionIntegration integration,
+      AgroalDataSourceListener... listeners)
       throws SQLException {
     return AgroalDataSource.from(
         new AgroalDataSourceConfigurationSupplier()
@@ -63,7 +76,8 @@ final class JtaPool {
                     pool.maxSize(CONNECTIONS)
                         .transactionIntegration(integration)
                         .exceptionSorter(new PostgreSQLExceptionSorter())
-                        .connectionFactoryConfiguration(factory -> factory.jdbcUrl(url))),
+                        .connectionFactoryConfiguration(
+                            factory -> factory.jdbcUrl(url).autoCommit(autoCommit))),
         listeners);
   }
 }

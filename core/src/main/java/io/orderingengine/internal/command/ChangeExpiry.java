@@ -30,6 +30,11 @@ public record ChangeExpiry(CouponRow coupon, List<IssuedCouponRow> issued, boole
   }
 
   @Override
+  public boolean needsFreshRows() {
+    return true;
+  }
+
+  @Override
   public RowKeys keys() {
     return RowKeys.builder()
         .row(Table.COUPONS, coupon.id())

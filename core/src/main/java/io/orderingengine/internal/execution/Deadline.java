@@ -37,6 +37,10 @@ public record Deadline(Duration timeout, long nanoTime) {
         reason);
   }
 
+  Duration left() {
+    return Duration.ofNanos(Math.max(0, nanosLeft()));
+  }
+
   long nanosLeft() {
     return nanoTime - System.nanoTime();
   }

@@ -19,6 +19,11 @@ public interface Execution {
   /** Runs a read, and retries it until the deadline if the connection to the store is lost. */
   <R> R read(Function<StoreQueries, R> query, Deadline deadline);
 
+  /** Runs a read that must also see rows that are newer than the caller's snapshot. */
+  default <R> R readLatest(Function<StoreQueries, R> query, Deadline deadline) {
+    return read(query, deadline);
+  }
+
   /** Rejects new commands and queued ones. */
   void close();
 }

@@ -42,7 +42,8 @@ public final class Retry {
 
   /**
    * For work in a caller's transaction. It is not retried after an interrupt, which may have ended
-   * the transaction, or after a lock timeout, because others may be waiting for its locks.
+   * the transaction, or after a lock timeout, because the store has already waited until the
+   * deadline.
    */
   public static Retry inTransactions(Duration timeout) {
     return new Retry(timeout, true);

@@ -239,8 +239,22 @@ public interface Database {
   void send(Connection connection, Timeouts timeouts, List<? extends SqlStatement> statements)
       throws SQLException;
 
-  /** Returns how a command can join an open transaction of the host. */
-  JoinSettings join(Handle handle, Timeouts timeouts) throws SQLException;
+  /**
+   * Returns how a step can join an open transaction of the host.
+   *
+   * @param isLockingQuery whether the step is a query that locks its rows
+   */
+  JoinSettings join(Handle handle, boolean isLockingQuery) throws SQLException;
+
+  /** Returns whether {@link JoinSettings.Reads#SNAPSHOT_UNLESS_LOCKING} is possible. */
+  default boolean hasLockingReads() {
+    return false;
+  }
+
+  /** Returns the text to send for a query that locks its rows. */
+  default String locking(String select) {
+    return select;
+  }
 
   /**
    * Returns the lock that serializes the write transactions of this process, if the database needs

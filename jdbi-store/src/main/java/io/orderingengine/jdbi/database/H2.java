@@ -1,5 +1,7 @@
 package io.orderingengine.jdbi.database;
 
+import io.orderingengine.jdbi.database.JoinSettings.Reads;
+import io.orderingengine.jdbi.database.JoinSettings.WaitSlices;
 import io.orderingengine.jdbi.sql.ArrayEncoding;
 import io.orderingengine.jdbi.sql.IdRange;
 import io.orderingengine.jdbi.sql.SqlColumn;
@@ -351,16 +353,16 @@ public final class H2 implements Database {
   }
 
   @Override
-  public JoinSettings join(Handle handle, Timeouts timeouts) throws SQLException {
+  public JoinSettings join(Handle handle, boolean isLockingQuery) throws SQLException {
     Connection connection = handle.getConnection();
     long found = lockTimeout(connection);
-    long most = Math.min(found, timeouts.lock().toMillis());
     var back = new Simple("SET LOCK_TIMEOUT " + found);
     return new JoinSettings(
-        connection.getTransactionIsolation(),
-        List.of(new Simple("SET LOCK_TIMEOUT " + most)),
+        Reads.at(connection.getTransactionIsolation()),
+        timeouts -> List.of(new Simple("SET LOCK_TIMEOUT " + timeouts.lock().toMillis())),
         List.of(back),
-        List.of(Simple.ROLLBACK, back));
+        List.of(Simple.ROLLBACK, back),
+        new WaitSlices(Duration.ofMillis(found), null));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.database;
 
+import io.orderingengine.jdbi.database.JoinSettings.Reads;
 import io.orderingengine.jdbi.sql.ByteEncoding;
 import io.orderingengine.jdbi.sql.IdRange;
 import io.orderingengine.jdbi.sql.JsonEncoding;
@@ -270,23 +271,38 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
     return timeouts.limitNetwork(connection);
   }
 
+  @Override
+  public boolean hasLockingReads() {
+    return true;
+  }
+
   /**
-   * After a transaction is lost, a read-only one takes its place until the host ends it. At
-   * SERIALIZABLE, queries wait for locks too, and are sent without their own timeout, so the
-   * session's is set.
+   * After a transaction is lost, a read-only one takes its place until the host ends it. Queries
+   * are sent without their own timeout, so the session's is set if they wait for locks, as all do
+   * at SERIALIZABLE.
+   *
+   * <p>Waits are not sliced: InnoDB detects deadlocks at once, a rollback to a savepoint frees no
+   * locks, and the step would lose its place in the queue.
    */
   @Override
-  public JoinSettings join(Handle handle, Timeouts timeouts) throws SQLException {
+  public JoinSettings join(Handle handle, boolean isLockingQuery) throws SQLException {
     int isolation = handle.getConnection().getTransactionIsolation();
+    Reads reads =
+        switch (isolation) {
+          case Connection.TRANSACTION_REPEATABLE_READ -> Reads.SNAPSHOT_UNLESS_LOCKING;
+          case Connection.TRANSACTION_SERIALIZABLE -> Reads.LATEST;
+          default -> Reads.at(isolation);
+        };
     List<Simple> lost = List.of(Simple.ROLLBACK, new Simple("START TRANSACTION READ ONLY"));
-    if (isolation != Connection.TRANSACTION_SERIALIZABLE) {
-      return new JoinSettings(isolation, List.of(), List.of(), lost);
+    if (!isLockingQuery && isolation != Connection.TRANSACTION_SERIALIZABLE) {
+      return new JoinSettings(reads, timeouts -> List.of(), List.of(), lost, null);
     }
     long found = handle.createQuery("SELECT @@SESSION." + LOCK_TIMEOUT).mapTo(long.class).one();
     return new JoinSettings(
-        isolation,
-        List.of(new Simple("SET " + LOCK_TIMEOUT + " = " + seconds(timeouts.lock()))),
-        List.of(new Simple("SET " + LOCK_TIMEOUT + " = " + found)),
-        lost);
+        reads, timeouts -> lockTimeout(seconds(timeouts.lock())), lockTimeout(found), lost, null);
+  }
+
+  private static List<Simple> lockTimeout(long seconds) {
+    return List.of(new Simple("SET " + LOCK_TIMEOUT + " = " + seconds));
   }
 }

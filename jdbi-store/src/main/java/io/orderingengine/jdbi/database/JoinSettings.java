@@ -2,15 +2,57 @@ package io.orderingengine.jdbi.database;
 
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The statements around a command that joins a transaction of the host.
+ * How a step of a command runs in a transaction of the host.
  *
- * @param isolation the isolation level, a constant of {@link Connection}
- * @param before sets the command's timeouts, after the savepoint
+ * @param before returns the statements that set the timeouts, after the savepoint
  * @param after restores them, before the savepoint is released
  * @param lost prevents the host from committing a part of a lost transaction
+ * @param slices null if a step should wait for a lock without interruption
  */
 public record JoinSettings(
-    int isolation, List<Simple> before, List<Simple> after, List<Simple> lost) {}
+    Reads reads,
+    Function<Timeouts, List<Simple>> before,
+    List<Simple> after,
+    List<Simple> lost,
+    @Nullable WaitSlices slices) {
+  /** Which rows the transaction's reads see. */
+  public enum Reads {
+    UNCOMMITTED,
+    LATEST,
+    /** Those of a snapshot. A row that has changed since cannot be updated. */
+    SNAPSHOT,
+    /** Those of a snapshot, but locking reads and updates see the latest. */
+    SNAPSHOT_UNLESS_LOCKING;
+
+    /** Returns the usual meaning of an isolation level of {@link Connection}. */
+    static Reads at(int isolation) {
+      return switch (isolation) {
+        case Connection.TRANSACTION_READ_UNCOMMITTED -> UNCOMMITTED;
+        case Connection.TRANSACTION_READ_COMMITTED -> LATEST;
+        default -> SNAPSHOT;
+      };
+    }
+  }
+
+  /**
+   * Divides the wait for a lock. After each slice, the step is rolled back and sent again, which
+   * frees the rows that it had locked for those who wait for them.
+   *
+   * @param deadlockCheck null if the database detects a deadlock within a slice
+   */
+  public record WaitSlices(Duration length, @Nullable DeadlockCheck deadlockCheck) {}
+
+  /**
+   * Lets the database detect a deadlock that ordinary slices are too short for.
+   *
+   * @param blocksOthers a query for whether other transactions wait for this one
+   * @param slice the length of the next slice if they do
+   */
+  public record DeadlockCheck(String blocksOthers, Duration slice) {}
+}

@@ -59,16 +59,28 @@ public final class MariaDb extends InnoDb {
    */
   private static final String SYNC = "wsrep_sync_wait=1";
 
+  private static final String SNAPSHOT_ISOLATION =
+      "SELECT SESSION_VALUE FROM INFORMATION_SCHEMA.SYSTEM_VARIABLES"
+          + " WHERE VARIABLE_NAME = 'INNODB_SNAPSHOT_ISOLATION'";
+
+  /**
+   * Lets a statement lock a row that has changed since the host's snapshot. From 11.6.2 on, the
+   * server would roll the transaction back by default. The store's guards detect such changes.
+   */
+  private static final String LOCK_LATEST = "innodb_snapshot_isolation=OFF";
+
   private final boolean isCluster;
+  private final boolean hasSnapshotIsolation;
 
   /** Creates a MariaDB database whose settings are not known yet. */
   public MariaDb() {
-    this(false);
+    this(false, false);
   }
 
-  private MariaDb(boolean isCluster) {
+  private MariaDb(boolean isCluster, boolean hasSnapshotIsolation) {
     super("utf8mb4_nopad_bin", ERROR_KINDS, REFUSALS);
     this.isCluster = isCluster;
+    this.hasSnapshotIsolation = hasSnapshotIsolation;
   }
 
   @Override
@@ -98,7 +110,7 @@ public final class MariaDb extends InnoDb {
         "SELECT 'off' WHERE NOT (@@foreign_key_checks AND @@check_constraint_checks)",
         "foreign keys and checks would not be enforced: set foreign_key_checks and"
             + " check_constraint_checks to 1");
-    return new MariaDb(settings.has(CLUSTER));
+    return new MariaDb(settings.has(CLUSTER), settings.has(SNAPSHOT_ISOLATION));
   }
 
   /** In a transaction that is already open, a node does not wait for others. */
@@ -116,6 +128,11 @@ public final class MariaDb extends InnoDb {
   @Override
   public String latest(String select) {
     return isCluster ? "SET STATEMENT " + SYNC + " FOR " + select : select;
+  }
+
+  @Override
+  public String locking(String select) {
+    return hasSnapshotIsolation ? "SET STATEMENT " + LOCK_LATEST + " FOR " + select : select;
   }
 
   /** Compares bytes, because MariaDB 10.11 reads all characters of four bytes as question marks. */
@@ -186,6 +203,7 @@ public final class MariaDb extends InnoDb {
         + ", lock_wait_timeout="
         + seconds(timeouts.lock())
         + (isCluster && !commits ? ", " + SYNC : "")
+        + (hasSnapshotIsolation && !commits ? ", " + LOCK_LATEST : "")
         + " FOR ";
   }
 

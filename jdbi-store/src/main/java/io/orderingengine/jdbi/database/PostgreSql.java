@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -60,28 +59,6 @@ public final class PostgreSql implements Database {
               Set.of("0A000", "25006", "25P03", "25P04", "57P01", "57P02", "57P03", "57P05"),
           SqlErrorKind.GUARD_FAILED, Set.of("23505", "22003"),
           SqlErrorKind.TIMEOUT, Set.of(LOCK_TIMEOUT, "57014"));
-
-  private static final List<String> SCANS =
-      List.of("enable_seqscan", "enable_hashjoin", "enable_mergejoin");
-
-  /**
-   * Forces generic plans that use indexes only. A plan is made once per statement, so it must not
-   * depend on the size of a table or an array at that time. By default, the server would plan most
-   * of our statements each time, which takes a third of its time for a checkout.
-   */
-  private static final String PLANS =
-      SCANS.stream()
-          .map(setting -> local(setting, "off") + ", ")
-          .collect(Collectors.joining("", "", local("plan_cache_mode", "force_generic_plan")));
-
-  private static final String ISOLATION = "transaction_isolation";
-
-  /** Reads the isolation level and the settings that the store changes. */
-  private static final String SETTINGS =
-      "SELECT s, current_setting(s) FROM UNNEST(ARRAY['transaction_isolation', 'lock_timeout',"
-          + " 'statement_timeout', 'plan_cache_mode', '"
-          + String.join("', '", SCANS)
-          + "']) AS s";
 
   private static final int MAX_TEXTS = 1_000;
 
@@ -254,7 +231,7 @@ public final class PostgreSql implements Database {
   @Override
   public List<Simple> beginSnapshot(Timeouts timeouts) {
     List<Simple> begin = new ArrayList<>(beginRead(timeouts));
-    begin.add(new Simple("SELECT " + local("jit", "off")));
+    begin.add(new Simple("SELECT " + PostgreSqlSettings.local("jit", "off")));
     return begin;
   }
 
@@ -267,46 +244,12 @@ public final class PostgreSql implements Database {
   private static List<Simple> begin(String isolation, Duration statement, Timeouts timeouts) {
     return List.of(
         new Simple("BEGIN ISOLATION LEVEL " + isolation + ", READ WRITE"),
-        new Simple("SELECT " + settings(statement, timeouts)));
+        PostgreSqlSettings.set(statement, timeouts));
   }
 
-  private static String settings(Duration statement, Timeouts timeouts) {
-    return local("statement_timeout", String.valueOf(statement.toMillis()))
-        + ", "
-        + local("lock_timeout", String.valueOf(timeouts.lock().toMillis()))
-        + ", "
-        + PLANS;
-  }
-
-  private static String local(String setting, String value) {
-    return "set_config('" + setting + "', '" + value + "', true)";
-  }
-
-  /**
-   * Restores the settings, which would otherwise last until the host's transaction ends. PostgreSQL
-   * itself refuses to commit a lost transaction.
-   */
   @Override
-  public JoinSettings join(Handle handle, Timeouts timeouts) {
-    Map<String, String> found =
-        handle
-            .createQuery(SETTINGS)
-            .map((row, context) -> Map.entry(row.getString(1), row.getString(2)))
-            .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
-    // PostgreSQL treats READ UNCOMMITTED as READ COMMITTED.
-    int isolation =
-        Objects.requireNonNull(found.remove(ISOLATION)).startsWith("read")
-            ? Connection.TRANSACTION_READ_COMMITTED
-            : Connection.TRANSACTION_REPEATABLE_READ;
-    String back =
-        found.entrySet().stream()
-            .map(setting -> local(setting.getKey(), setting.getValue()))
-            .collect(Collectors.joining(", ", "SELECT ", ""));
-    return new JoinSettings(
-        isolation,
-        List.of(new Simple("SELECT " + settings(timeouts.answer(), timeouts))),
-        List.of(new Simple(back)),
-        List.of());
+  public JoinSettings join(Handle handle, boolean isLockingQuery) {
+    return PostgreSqlSettings.join(handle);
   }
 
   @Override

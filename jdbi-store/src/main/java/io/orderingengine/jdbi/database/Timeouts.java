@@ -19,6 +19,11 @@ public record Timeouts(Duration lock, Duration answer, Duration outcome) {
     return new Timeouts(lock.compareTo(GLANCE) < 0 ? lock : GLANCE, GLANCE, outcome);
   }
 
+  /** Returns these timeouts with another one for locks. */
+  public Timeouts withLock(Duration other) {
+    return new Timeouts(other, answer, outcome);
+  }
+
   /**
    * Limits how long the driver waits for a server that does not respond at all: longer than the
    * server's own timeouts, unless the host's limit is shorter.

@@ -26,7 +26,10 @@ public final class SpringDataSources {
     if (isWrapperFor(dataSource, "lookup.AbstractRoutingDataSource")) {
       throw new IllegalStateException(
           "the DataSource chooses a database by the calling thread, but the engine runs commands"
-              + " on its own threads: build one engine for the DataSource of each tenant");
+              + " on its own threads. If it routes between a primary and replicas, give the store the"
+              + " primary and join your transactions; with the Spring Boot starter, set"
+              + " ordering-engine.primary-data-source to the primary's lookup key. If it routes"
+              + " between tenants, build one engine for the DataSource of each tenant");
     }
   }
 

@@ -45,7 +45,12 @@ public final class CommitStatements {
           Table.REPAYMENTS,
           Table.OUTSIDE_PAYMENTS);
 
+  /** The tables with a unique key that commands compete for, whose rows reference no new row. */
+  private static final List<Table<?>> CONTESTED =
+      List.of(Table.CUSTOMER_LIMITS, Table.COMMAND_KEYS);
+
   private final List<Write> writes;
+  private final List<Write> guardsFirst;
 
   /** The rows of one kind of change to one table, and the statement that writes them. */
   private record Write(
@@ -61,15 +66,25 @@ public final class CommitStatements {
             .filter(CommitStatements::canChange)
             .map(table -> new Write(table, all -> all.updates(table), updates(table, tables)))
             .toList();
-    Stream<Write> deletes =
+    List<Write> deletes =
         Table.SHRINKING.stream()
-            .map(table -> new Write(table, all -> all.deletes(table), deletes(table, tables)));
+            .map(table -> new Write(table, all -> all.deletes(table), deletes(table, tables)))
+            .toList();
+    Predicate<Write> isContested = insert -> CONTESTED.contains(insert.table);
+    guardsFirst =
+        Stream.of(
+                updates.stream(),
+                inserts.stream().filter(isContested),
+                inserts.stream().filter(isContested.negate()),
+                deletes.stream())
+            .flatMap(Function.identity())
+            .toList();
     writes =
         Stream.concat(
                 tables.database().insertsLockReferencedRows()
                     ? updatesBeforeReferences(inserts, updates)
                     : Stream.concat(inserts.stream(), updates.stream()),
-                deletes)
+                deletes.stream())
             .toList();
   }
 
@@ -248,6 +263,19 @@ public final class CommitStatements {
 
   /** Returns the statements that write the changes. */
   public List<SqlStatement> of(Changes changes) {
+    return of(changes, writes);
+  }
+
+  /**
+   * Returns the statements with those first that may fail or wait. At REPEATABLE READ, MySQL turns
+   * an insert that is rolled back to a savepoint into a gap lock. That would block all new orders
+   * until the host's transaction ends, and two commands that try again would deadlock.
+   */
+  public List<SqlStatement> guardsFirst(Changes changes) {
+    return of(changes, guardsFirst);
+  }
+
+  private static List<SqlStatement> of(Changes changes, List<Write> writes) {
     List<SqlStatement> statements = new ArrayList<>();
     for (Write write : writes) {
       if (!write.rows.apply(changes).isEmpty()) {

@@ -45,16 +45,26 @@ public final class ReadStatements {
   private final String skipLocked;
 
   public ReadStatements(StoreTables tables) {
+    this(tables, "");
+  }
+
+  /** Returns statements that lock their rows, and read issued coupons without their coupons. */
+  public static ReadStatements locking(StoreTables tables) {
+    return new ReadStatements(tables, tables.database().lock());
+  }
+
+  private ReadStatements(StoreTables tables, String lock) {
     Database database = tables.database();
     byId =
         Table.WITH_ID.stream()
-            .collect(Collectors.toMap(table -> table, table -> byId(table, tables)));
+            .collect(Collectors.toMap(table -> table, table -> byId(table, tables, lock)));
     byKey =
         Table.ALL.stream()
             .filter(table -> !table.keyColumns().isEmpty())
             .collect(
                 Collectors.toMap(
-                    table -> table, table -> byKey(new TableMapping<>(table, tables), database)));
+                    table -> table,
+                    table -> byKey(new TableMapping<>(table, tables), database, lock)));
     lockable =
         Table.WITH_ID.stream()
             .filter(ReadStatements::isChanged)
@@ -85,11 +95,11 @@ public final class ReadStatements {
     }
   }
 
-  private static <R extends Row> ById<R> byId(Table<R> table, StoreTables tables) {
+  private static <R extends Row> ById<R> byId(Table<R> table, StoreTables tables, String lock) {
     Database database = tables.database();
     var rows = new TableMapping<>(table, tables);
-    if (table != Table.ISSUED_COUPONS) {
-      String from = database.from(rows.name, "", ID) + database.fresh();
+    if (table != Table.ISSUED_COUPONS || !lock.isEmpty()) {
+      String from = database.from(rows.name, "", ID) + database.fresh() + lock;
       return new ById<>(rows, null, "SELECT " + rows.select("t") + from);
     }
     var coupons = new TableMapping<>(Table.COUPONS, tables);
@@ -110,11 +120,11 @@ public final class ReadStatements {
     }
   }
 
-  private static <R> ByKey<R> byKey(TableMapping<R> rows, Database database) {
+  private static <R> ByKey<R> byKey(TableMapping<R> rows, Database database, String lock) {
     List<TableColumn<R>> key = rows.table.keyColumns();
     List<SqlColumn<UniqueKey<?>>> columns =
         IntStream.range(0, key.size()).mapToObj(i -> column(key.get(i), i)).toList();
-    String from = database.from(rows.name, "", columns) + database.fresh();
+    String from = database.from(rows.name, "", columns) + database.fresh() + lock;
     return new ByKey<>(rows, "SELECT " + rows.select("t") + from, columns);
   }
 

@@ -45,7 +45,20 @@ public final class RowQueries implements StoreQueries {
   private final String products;
   private final String orders;
 
+  /** The clause that ends each SELECT, also a nested one. */
+  private final String lock;
+
   public RowQueries(QueryRunner runner, StoreTables tables) {
+    this(runner, tables, "");
+  }
+
+  /** Returns queries that lock their rows. */
+  public static RowQueries locking(QueryRunner runner, StoreTables tables) {
+    return new RowQueries(runner, tables, " FOR UPDATE");
+  }
+
+  private RowQueries(QueryRunner runner, StoreTables tables, String lock) {
+    this.lock = lock;
     this.runner = runner;
     database = tables.database();
     mappings =
@@ -94,7 +107,9 @@ public final class RowQueries implements StoreQueries {
   private <R> List<R> list(String sql, List<?> arguments, RowMapper<R> mapper) {
     return runner.query(
         handle -> {
-          Query query = handle.createQuery(database.latest(sql));
+          Query query =
+              handle.createQuery(
+                  lock.isEmpty() ? database.latest(sql) : database.locking(sql + lock));
           for (int i = 0; i < arguments.size(); i++) {
             query.bind(i, argument(arguments.get(i)));
           }
@@ -190,6 +205,13 @@ public final class RowQueries implements StoreQueries {
   }
 
   @Override
+  public List<IssuedCouponRow> issuedCouponsOf(
+      long couponId, @Nullable IssuedCouponRow after, int limit) {
+    long afterUser = after == null ? 0 : after.userId();
+    return rows(Table.ISSUED_COUPONS, RowSelection.holders(couponId, afterUser, limit));
+  }
+
+  @Override
   public List<BalanceHistoryRow> balanceHistory(long userId, Keyset keyset) {
     return rows(Table.BALANCE_HISTORIES, RowSelection.page("balance_id", userId, keyset));
   }
@@ -278,7 +300,7 @@ public final class RowQueries implements StoreQueries {
   }
 
   private List<ProductRows> products(RowSelection selection) {
-    String options = ") AS p" + join(Table.PRODUCT_OPTIONS, "d", "product_id", "p.id");
+    String options = lock + ") AS p" + join(Table.PRODUCT_OPTIONS, "d", "product_id", "p.id");
     String sql =
         products
             + selection.sql(database)
@@ -300,7 +322,8 @@ public final class RowQueries implements StoreQueries {
 
   private List<OrderRows> orders(RowSelection selection) {
     String parts =
-        ") AS o"
+        lock
+            + ") AS o"
             + join(Table.PAYMENTS, "p", "order_id", "o.id")
             + join(Table.ORDER_ITEMS, "i", "order_id", "o.id");
     String sql =

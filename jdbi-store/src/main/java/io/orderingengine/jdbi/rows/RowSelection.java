@@ -62,6 +62,14 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
     return new RowSelection("t.id > ?", List.of("id"), List.of(afterId, limit));
   }
 
+  /** Selects a coupon's issued coupons by user, for which every database has an index. */
+  static RowSelection holders(long couponId, long afterUser, int limit) {
+    return new RowSelection(
+        "t.coupon_id = ? AND t.user_id > ?",
+        List.of("user_id"),
+        List.of(couponId, afterUser, limit));
+  }
+
   static RowSelection expired(Instant time, int limit) {
     return new RowSelection(
         "t.status = 'PLACED' AND t.accepted_at IS NULL AND t.expires_at <= ?",

@@ -3,17 +3,22 @@ package io.orderingengine.jdbi.transaction;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.exception.StoreException;
+import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.database.JoinSettings;
+import io.orderingengine.jdbi.database.JoinSettings.DeadlockCheck;
+import io.orderingengine.jdbi.database.JoinSettings.Reads;
+import io.orderingengine.jdbi.database.JoinSettings.WaitSlices;
 import io.orderingengine.jdbi.database.SqlErrorKind;
 import io.orderingengine.jdbi.database.Timeouts;
 import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import io.orderingengine.spi.StoreGuardException;
-import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleCallback;
@@ -22,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one step of a command in the host's transaction. It uses a savepoint, so that the step makes
- * all of its changes or none, and restores the transaction's settings.
+ * all of its changes or none, and restores the transaction's settings. Used by one thread.
  */
 final class HostTransaction {
   private static final String SAVEPOINT = "SAVEPOINT ordering_engine";
@@ -32,27 +37,35 @@ final class HostTransaction {
   private final Handle handle;
   private final Pipeline pipeline;
   private final Database database;
+  private final Timeouts timeouts;
   private final JoinSettings joining;
+  private final LockWaits.Limit limit;
 
-  HostTransaction(Handle handle, Database database, Timeouts timeouts) {
+  HostTransaction(
+      Handle handle,
+      Database database,
+      Timeouts timeouts,
+      LockWaits.Limit limit,
+      boolean isLockingQuery) {
     this.handle = handle;
     this.database = database;
+    this.timeouts = timeouts;
+    this.limit = limit;
     pipeline = new Pipeline(handle, database, timeouts);
     try {
-      joining = database.join(handle, timeouts);
+      joining = database.join(handle, isLockingQuery);
     } catch (SQLException | JdbiException e) {
       throw failure(e, database);
     }
-    if (joining.isolation() == Connection.TRANSACTION_READ_UNCOMMITTED) {
+    if (reads() == Reads.UNCOMMITTED) {
       throw new IllegalStateException(
           "the open transaction is at READ UNCOMMITTED, where a command could see changes that are"
               + " never committed: use READ COMMITTED or a higher level");
     }
   }
 
-  /** Returns whether all reads see the snapshot that the first one took. */
-  boolean isSnapshot() {
-    return joining.isolation() > Connection.TRANSACTION_READ_COMMITTED;
+  Reads reads() {
+    return joining.reads();
   }
 
   /** Sends the statements in one round trip, and keeps their changes and locks. */
@@ -60,66 +73,100 @@ final class HostTransaction {
     send(statements, List.of(RELEASE));
   }
 
-  /** Sends the statements, and then undoes their changes. */
+  /**
+   * Sends the statements, and then undoes their changes. The transaction is lost if a guard fails.
+   */
   void tryOut(List<? extends SqlStatement> statements) {
-    lostIfOld(() -> send(statements, List.of(UNDO, RELEASE)));
-  }
-
-  /** Sends writes that depend on rows read before. */
-  void write(List<? extends SqlStatement> statements) {
-    lostIfOld(() -> send(statements));
+    try {
+      send(statements, List.of(UNDO, RELEASE));
+    } catch (StoreGuardException changed) {
+      throw new HostTransactionLostException(changed);
+    }
   }
 
   /**
-   * Reports the transaction as lost if a guard fails on an old snapshot: reading again would return
-   * the same rows.
+   * Sends writes that depend on rows read before. The transaction is lost if a guard fails and
+   * reading again would return the same rows.
    */
-  private void lostIfOld(Runnable writes) {
+  void write(List<? extends SqlStatement> statements) {
     try {
-      writes.run();
+      send(statements);
     } catch (StoreGuardException changed) {
-      throw isSnapshot() ? new HostTransactionLostException(changed) : changed;
+      throw reads() == Reads.SNAPSHOT ? new HostTransactionLostException(changed) : changed;
     }
   }
 
   private void send(List<? extends SqlStatement> statements, List<Simple> end) {
-    List<SqlStatement> all = new ArrayList<>();
-    all.add(new Simple(SAVEPOINT));
-    all.addAll(joining.before());
-    all.addAll(statements);
-    all.addAll(joining.after());
-    all.addAll(end);
-    run(
-        () -> {
-          pipeline.send(all);
+    queue(
+        slice -> {
+          List<SqlStatement> all = new ArrayList<>(begin(slice));
+          all.addAll(statements);
+          all.addAll(joining.after());
+          all.addAll(end);
+          new Pipeline(handle, database, slice).send(all);
           return all;
         });
   }
 
   /** Runs a query, which sees committed rows and those that the host's transaction has written. */
   <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query) {
-    return run(
-        () -> {
-          List<Simple> begin = new ArrayList<>(List.of(new Simple(SAVEPOINT)));
-          begin.addAll(joining.before());
-          pipeline.send(begin);
-          R result = query.withHandle(handle);
-          List<Simple> end = new ArrayList<>(joining.after());
-          end.add(RELEASE);
-          pipeline.send(end);
-          return result;
-        });
+    return queue(querying(query));
+  }
+
+  private <R extends @Nullable Object> Work<R> querying(HandleCallback<R, SQLException> query) {
+    return slice -> {
+      pipeline.send(begin(slice));
+      R result = query.withHandle(handle);
+      List<Simple> end = new ArrayList<>(joining.after());
+      end.add(RELEASE);
+      pipeline.send(end);
+      return result;
+    };
+  }
+
+  private List<Simple> begin(Timeouts slice) {
+    List<Simple> begin = new ArrayList<>(List.of(new Simple(SAVEPOINT)));
+    begin.addAll(joining.before().apply(slice));
+    return begin;
   }
 
   /** Work that may fail with a database error. */
   @FunctionalInterface
   private interface Work<R extends @Nullable Object> {
-    R run() throws SQLException;
+    R run(Timeouts slice) throws SQLException;
   }
 
-  private <R extends @Nullable Object> R run(Work<R> work) {
+  /** Runs the work again after each lock timeout, until the call's limit is over. */
+  private <R extends @Nullable Object> R queue(Work<R> work) {
+    WaitSlices slices = joining.slices();
+    Duration slice = slices == null ? limit.left() : slices.length();
+    while (true) {
+      try {
+        return run(work, slice);
+      } catch (StoreTimeoutException locked) {
+        if (limit.isOver() || Thread.currentThread().isInterrupted()) {
+          throw locked;
+        }
+        slice = slices == null ? slice : next(slices);
+      }
+    }
+  }
+
+  private Duration next(WaitSlices slices) {
+    DeadlockCheck check = slices.deadlockCheck();
+    boolean mayBeDeadlocked =
+        check != null
+            && run(
+                querying(each -> each.createQuery(check.blocksOthers()).mapTo(boolean.class).one()),
+                slices.length());
+    return check != null && mayBeDeadlocked ? check.slice() : slices.length();
+  }
+
+  /** Ends a wait before the answer timeout would, which may cost the connection. */
+  private <R extends @Nullable Object> R run(Work<R> work, Duration slice) {
+    Duration wait = Collections.min(List.of(slice, limit.left(), timeouts.answer().dividedBy(2)));
     try {
-      return work.run();
+      return work.run(timeouts.withLock(Collections.max(List.of(wait, LockWaits.STEP))));
     } catch (SQLException | JdbiException e) {
       RuntimeException failure = isReadOnly(e) ? readOnly(e) : failure(e, database);
       if (failure instanceof HostTransactionLostException) {

@@ -3,6 +3,7 @@ package io.orderingengine.jdbi.transaction;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.HostConnection;
 import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.JoinSettings.Reads;
 import io.orderingengine.jdbi.database.SqlErrorKind;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.database.Timeouts;
@@ -10,21 +11,26 @@ import io.orderingengine.jdbi.database.WriteLock;
 import io.orderingengine.jdbi.rows.CommitStatements;
 import io.orderingengine.jdbi.rows.QueryRunner;
 import io.orderingengine.jdbi.rows.ReadStatements;
+import io.orderingengine.jdbi.rows.RowQueries;
 import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.FoundRows;
+import io.orderingengine.spi.LockingReads;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.ConnectionFactory;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleCallback;
@@ -44,15 +50,56 @@ public final class HostTransactions implements Transactions {
   private final Timeouts timeouts;
   private final ReadStatements reads;
   private final CommitStatements writes;
+  private final LockWaits waits;
+  private final HotRows hotRows;
+  private final LockingReads lockingReads;
 
+  /**
+   * Creates the transactions of a store.
+   *
+   * @param lockTimeout how long a call may wait for locks, or null for as long as the engine allows
+   */
   public HostTransactions(
-      HostConnection host, SqlLogger logger, StoreTables tables, Timeouts timeouts) {
+      HostConnection host,
+      SqlLogger logger,
+      StoreTables tables,
+      Timeouts timeouts,
+      @Nullable Duration lockTimeout) {
     this.host = host;
     database = tables.database();
     jdbi = Sessions.jdbi(new Connections(), logger, database, timeouts);
     this.timeouts = timeouts;
     reads = new ReadStatements(tables);
     writes = new CommitStatements(tables);
+    waits = new LockWaits(lockTimeout);
+    hotRows = new HotRows(tables);
+    lockingReads = new Locking(tables);
+  }
+
+  /** Reads with {@code FOR UPDATE}. */
+  private final class Locking implements LockingReads, QueryRunner {
+    private final ReadStatements statements;
+    private final StoreQueries queries;
+
+    Locking(StoreTables tables) {
+      statements = ReadStatements.locking(tables);
+      queries = RowQueries.locking(this, tables);
+    }
+
+    @Override
+    public Rows read(RowKeys keys) {
+      return HostTransactions.this.read(statements, keys);
+    }
+
+    @Override
+    public StoreQueries queries() {
+      return queries;
+    }
+
+    @Override
+    public <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query) {
+      return with(true, transaction -> transaction.query(query));
+    }
   }
 
   /** The connections of the host's transactions. */
@@ -77,7 +124,7 @@ public final class HostTransactions implements Transactions {
 
   /**
    * Returns whether the calling thread has an open transaction. A connection in autoCommit mode has
-   * none.
+   * none, except with JTA, where some servers report that mode for enlisted connections.
    */
   public boolean isOpen() {
     try {
@@ -94,7 +141,7 @@ public final class HostTransactions implements Transactions {
         throw new HostTransactionLostException(
             new SQLException("the transaction's connection is closed", "08003"));
       }
-      return !connection.getAutoCommit();
+      return host instanceof JtaConnections || !connection.getAutoCommit();
     } finally {
       giveBack(connection);
     }
@@ -102,14 +149,36 @@ public final class HostTransactions implements Transactions {
 
   @Override
   public Rows read(RowKeys keys) {
+    return read(reads, keys);
+  }
+
+  private Rows read(ReadStatements statements, RowKeys keys) {
     var rows = new FoundRows(keys);
-    join(transaction -> transaction.send(reads.of(keys, rows)));
+    join(transaction -> transaction.send(statements.of(keys, rows)));
     return rows;
   }
 
   @Override
+  public @Nullable LockingReads lockingReads() {
+    return database.hasLockingReads()
+            && with(false, HostTransaction::reads) == Reads.SNAPSHOT_UNLESS_LOCKING
+        ? lockingReads
+        : null;
+  }
+
+  @Override
+  public <R extends @Nullable Object> R waitingAtMost(Duration timeout, Supplier<R> calls) {
+    return waits.atMost(timeout, calls);
+  }
+
+  @Override
   public void commit(Changes changes) {
-    join(transaction -> transaction.write(writes.of(changes)));
+    join(
+        transaction -> {
+          boolean locksGaps = transaction.reads() == Reads.SNAPSHOT_UNLESS_LOCKING;
+          List<SqlStatement> all = locksGaps ? writes.guardsFirst(changes) : writes.of(changes);
+          hotRows.watch(changes, () -> transaction.write(all));
+        });
   }
 
   /** Inserts the key and undoes that, which fails if another transaction has inserted it. */
@@ -127,7 +196,7 @@ public final class HostTransactions implements Transactions {
     Changes added = Changes.none().with(Table.COMMAND_KEYS, row);
     join(
         transaction -> {
-          if (transaction.isSnapshot()) {
+          if (transaction.reads() != Reads.LATEST) {
             transaction.tryOut(writes.of(added));
           }
         });
@@ -162,6 +231,7 @@ public final class HostTransactions implements Transactions {
               + " H2 in memory or another database");
     }
     with(
+        false,
         transaction -> {
           work.accept(transaction);
           return transaction;
@@ -170,12 +240,14 @@ public final class HostTransactions implements Transactions {
 
   @Override
   public <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query) {
-    return with(transaction -> transaction.query(query));
+    return with(false, transaction -> transaction.query(query));
   }
 
-  private <R extends @Nullable Object> R with(Function<HostTransaction, R> work) {
+  private <R extends @Nullable Object> R with(
+      boolean isLockingQuery, Function<HostTransaction, R> work) {
     try (Handle handle = jdbi.open()) {
-      return work.apply(new HostTransaction(handle, database, timeouts));
+      return work.apply(
+          new HostTransaction(handle, database, timeouts, waits.limit(), isLockingQuery));
     } catch (JdbiException e) {
       throw SqlErrorKind.exception(e, database);
     }

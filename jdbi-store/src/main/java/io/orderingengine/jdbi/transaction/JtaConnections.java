@@ -22,10 +22,12 @@ public final class JtaConnections implements HostConnection {
 
   private final DataSource pool;
   private final IntSupplier status;
+  private final JtaEnlistment enlistment;
 
   public JtaConnections(DataSource pool, IntSupplier status) {
     this.pool = pool;
     this.status = status;
+    enlistment = new JtaEnlistment(pool);
   }
 
   /**
@@ -45,14 +47,8 @@ public final class JtaConnections implements HostConnection {
   }
 
   private Connection borrow() throws SQLException {
-    Connection connection = pool.getConnection();
-    if (connection.getAutoCommit()) {
-      connection.close();
-      throw new IllegalStateException(
-          "the DataSource takes no part in the JTA transaction of this thread, so the engine cannot"
-              + " join it: turn on the DataSource's support for JTA");
-    }
-    return connection;
+    enlistment.require();
+    return pool.getConnection();
   }
 
   /** A pool only lends a connection that the transaction had before it was marked. */

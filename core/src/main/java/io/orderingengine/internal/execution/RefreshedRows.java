@@ -1,0 +1,147 @@
+package io.orderingengine.internal.execution;
+
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.CouponRow;
+import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.LockingReads;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command's rows from a snapshot, which locking reads replace step by step. Each refresh returns
+ * whether a row has changed, and skips rows that are locked already. Used by one thread.
+ *
+ * <p>A checkout only refers to its user and coupon, so these are locked only if the snapshot lacks
+ * them. Locking them after a product option would reverse the order of other transactions.
+ */
+final class RefreshedRows implements Rows {
+  private final TransactionSnapshot snapshot;
+  private final RowKeys keys;
+  private final Rows first;
+
+  /** The later read of a row, by its {@link Id} or {@link UniqueKey}. */
+  private final Map<Object, Rows> later = new HashMap<>(0);
+
+  private record Id(Table<?> table, long id) {}
+
+  RefreshedRows(TransactionSnapshot snapshot, RowKeys keys) {
+    this.snapshot = snapshot;
+    this.keys = keys;
+    first = snapshot.read(keys);
+  }
+
+  @Override
+  public <R extends Row> @Nullable R find(Table<R> table, long id) {
+    return later.getOrDefault(new Id(table, id), first).find(table, id);
+  }
+
+  @Override
+  public <R> @Nullable R find(UniqueKey<R> key) {
+    return later.getOrDefault(key, first).find(key);
+  }
+
+  boolean isLatest(UniqueKey<?> key) {
+    return later.containsKey(key);
+  }
+
+  boolean refreshNamedById() {
+    RowKeys.Builder wanted = RowKeys.builder();
+    for (Table<? extends Row> table : keys.tables()) {
+      for (long id : keys.ids(table).toArray()) {
+        if (table != Table.USERS || find(table, id) == null) {
+          add(table, id, wanted);
+        }
+      }
+    }
+    return refresh(wanted.build());
+  }
+
+  boolean refreshUniqueKeys() {
+    RowKeys.Builder wanted = RowKeys.builder();
+    keys.uniqueKeys().forEach(key -> add(key, wanted));
+    return refresh(wanted.build());
+  }
+
+  /** Refreshes the rows that the changes update. They exist, so no gap is locked. */
+  boolean refreshUpdated(Changes changes) {
+    RowKeys.Builder wanted = RowKeys.builder();
+    changes.updated().forEach(table -> addUpdated(table, changes, wanted));
+    return refresh(wanted.build());
+  }
+
+  private <R extends Row> void addUpdated(Table<R> table, Changes changes, RowKeys.Builder wanted) {
+    for (Changes.Update<R> update : changes.updates(table)) {
+      UniqueKey<R> key = table.keyOf(update.before());
+      if (keys.ids(table).indexOf(update.before().id()) >= 0) {
+        add(table, update.before().id(), wanted);
+      }
+      if (key != null && keys.uniqueKeys().contains(key)) {
+        add(key, wanted);
+      }
+    }
+  }
+
+  private void add(Table<? extends Row> table, long id, RowKeys.Builder wanted) {
+    if (!later.containsKey(new Id(table, id))) {
+      wanted.row(table, id);
+    }
+  }
+
+  private void add(UniqueKey<?> key, RowKeys.Builder wanted) {
+    if (!isLatest(key)) {
+      wanted.row(key);
+    }
+  }
+
+  private boolean refresh(RowKeys wanted) {
+    LockingReads reads = wanted.size() == 0 ? null : snapshot.lockingReads();
+    if (reads == null) {
+      return false;
+    }
+    Rows latest = reads.read(wanted);
+    boolean hasChanged = false;
+    for (Table<? extends Row> table : wanted.tables()) {
+      for (long id : wanted.ids(table).toArray()) {
+        Row stale = find(table, id);
+        Row row = latest.find(table, id);
+        hasChanged |= compare(table, stale, row);
+        later.put(new Id(table, id), latest);
+        if (stale == null && row instanceof IssuedCouponRow issued) {
+          readCoupon(issued.couponId(), reads);
+        }
+      }
+    }
+    for (UniqueKey<?> key : wanted.uniqueKeys()) {
+      hasChanged |= compare(key.table(), find(key), latest.find(key));
+      later.put(key, latest);
+    }
+    return hasChanged;
+  }
+
+  private boolean compare(Table<?> table, @Nullable Object stale, @Nullable Object latest) {
+    boolean hasChanged = !Objects.equals(stale, latest);
+    if (hasChanged) {
+      snapshot.markStale(table);
+    }
+    return hasChanged;
+  }
+
+  /** Reads the coupon of an issued coupon that is newer than the snapshot. */
+  private void readCoupon(long id, LockingReads reads) {
+    RowKeys coupon = RowKeys.builder().row(Table.COUPONS, id).build();
+    later.computeIfAbsent(
+        new Id(Table.COUPONS, id),
+        unread -> {
+          Rows rows = snapshot.read(coupon);
+          CouponRow row = rows.find(Table.COUPONS, id);
+          return row == null ? reads.read(coupon) : rows;
+        });
+  }
+}

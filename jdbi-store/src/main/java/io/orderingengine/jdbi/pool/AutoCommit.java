@@ -1,0 +1,36 @@
+package io.orderingengine.jdbi.pool;
+
+import io.orderingengine.exception.StoreUnavailableException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+
+/** The autoCommit mode in which a pool lends its connections outside a transaction. */
+public final class AutoCommit {
+  private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
+
+  private static final String JDBI_WARNING =
+      "the pool has autoCommit off, so JDBI treats every open handle as a transaction and never"
+          + " commits it, not even in useTransaction. A command that you call while a handle is"
+          + " open is stored only if you call handle.commit(): turn autoCommit on";
+
+  private AutoCommit() {}
+
+  public static boolean isOn(DataSource pool) {
+    try (Connection connection = pool.getConnection()) {
+      return connection.getAutoCommit();
+    } catch (SQLException e) {
+      throw new StoreUnavailableException(
+          "cannot get a connection from the pool: " + e.getMessage(), e);
+    }
+  }
+
+  /** Logs a warning if JDBI's transactions would not commit. The host may commit them itself. */
+  public static void warnJdbiHost(DataSource pool) {
+    if (!isOn(pool)) {
+      LOG.log(Level.WARNING, "{0}", JDBI_WARNING);
+    }
+  }
+}

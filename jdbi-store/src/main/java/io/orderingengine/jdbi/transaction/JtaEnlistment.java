@@ -1,0 +1,100 @@
+package io.orderingengine.jdbi.transaction;
+
+import io.orderingengine.jdbi.pool.AutoCommit;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Set;
+import javax.sql.DataSource;
+
+/**
+ * Checks once that a pool enlists its connections in JTA transactions. Thread-safe.
+ *
+ * <p>{@link Connection#getAutoCommit} cannot tell: an ordinary pool may have it off, and Payara and
+ * Open Liberty report it as on for enlisted connections. So the check sets a savepoint, closes the
+ * connection, and looks for the savepoint on the next one.
+ *
+ * <p>An ordinary pool with autoCommit off passes that check if it lends the same connection again
+ * without a rollback. Such a pool must also share the savepoint between two open connections. Other
+ * pools are not asked for two: Payara would open a second XA branch.
+ */
+final class JtaEnlistment {
+  private static final String SAVEPOINT = "SAVEPOINT ordering_engine_jta";
+
+  /** The SQL states of PostgreSQL (two), of MariaDB and MySQL, and of H2. */
+  private static final Set<String> NO_SAVEPOINT = Set.of("25P01", "3B001", "42000", "90063");
+
+  private final DataSource pool;
+  private final boolean autoCommits;
+  private volatile boolean isProven;
+
+  /** Creates the check. Call it outside a transaction. */
+  JtaEnlistment(DataSource pool) {
+    this.pool = pool;
+    autoCommits = AutoCommit.isOn(pool);
+  }
+
+  /**
+   * Checks the pool in the calling thread's transaction.
+   *
+   * @throws IllegalStateException if the pool does not enlist its connections
+   */
+  void require() throws SQLException {
+    if (isProven) {
+      return;
+    }
+    if (!keepsSavepoint() || !(autoCommits || sharesSavepoint())) {
+      throw new IllegalStateException(
+          "the DataSource takes no part in the JTA transaction of this thread, so the engine cannot"
+              + " join it: turn on the DataSource's support for JTA");
+    }
+    isProven = true;
+  }
+
+  private boolean keepsSavepoint() throws SQLException {
+    try (Connection first = pool.getConnection()) {
+      if (!succeeds(first, SAVEPOINT)) {
+        return false;
+      }
+    }
+    return nextConnectionHasSavepoint();
+  }
+
+  private boolean sharesSavepoint() throws SQLException {
+    try (Connection first = pool.getConnection()) {
+      boolean isShared = succeeds(first, SAVEPOINT) && nextConnectionHasSavepoint();
+      if (!isShared) {
+        succeeds(first, "ROLLBACK");
+      }
+      return isShared;
+    }
+  }
+
+  private boolean nextConnectionHasSavepoint() throws SQLException {
+    try (Connection next = pool.getConnection()) {
+      if (succeeds(next, "ROLLBACK TO " + SAVEPOINT)) {
+        return succeeds(next, "RELEASE " + SAVEPOINT);
+      }
+      // PostgreSQL has aborted the local transaction, which the pool may never end.
+      succeeds(next, "ROLLBACK");
+      return false;
+    }
+  }
+
+  /**
+   * Returns false if the savepoint does not exist, or cannot because there is no transaction.
+   *
+   * @throws SQLException for any other error
+   */
+  private static boolean succeeds(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+      return true;
+    } catch (SQLException e) {
+      if (NO_SAVEPOINT.contains(String.valueOf(e.getSQLState()))) {
+        return false;
+      }
+      throw e;
+    }
+  }
+}
