@@ -10,6 +10,7 @@ import io.orderingengine.jdbi.Schema;
 import io.orderingengine.monitoring.EngineListener;
 import io.orderingengine.spi.OrderingStore;
 import java.time.Clock;
+import java.time.Duration;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -23,6 +24,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
 
 /**
  * Configures an engine on the application's {@link DataSource}. An application can replace the
@@ -32,7 +34,7 @@ import org.springframework.transaction.ConfigurableTransactionManager;
 @EnableConfigurationProperties(OrderingEngineProperties.class)
 class OrderingEngineAutoConfiguration {
   @Bean
-  SpringTransactions orderingEngineSpringTransactions(
+  static SpringTransactions orderingEngineSpringTransactions(
       ObjectProvider<ConfigurableTransactionManager> managers) {
     return new SpringTransactions(managers);
   }
@@ -51,12 +53,25 @@ class OrderingEngineAutoConfiguration {
   @DependsOnDatabaseInitialization
   JdbiStoreBuilder jdbiStoreBuilder(
       DataSource dataSource, OrderingEngineProperties properties, SpringTransactions transactions) {
-    Schema schema = Schema.in(dataSource).tablePrefix(properties.tablePrefix());
+    DataSource primary = PrimaryDataSource.of(dataSource, properties.primaryDataSource());
+    Schema schema = Schema.in(primary).tablePrefix(properties.tablePrefix());
     properties.schema().run(properties.foreignKeys() ? schema : schema.withoutForeignKeys());
-    H2File.mention(dataSource);
-    return JdbiStore.of(dataSource)
-        .tablePrefix(properties.tablePrefix())
-        .joining(transactions.on(dataSource));
+    H2File.mention(primary);
+    JdbiStoreBuilder builder =
+        JdbiStore.of(primary)
+            .tablePrefix(properties.tablePrefix())
+            .reserveConnections(properties.reserveConnections())
+            .answerTimeout(properties.answerTimeout())
+            .outcomeTimeout(properties.outcomeTimeout())
+            .joining(transactions.on(dataSource));
+    Duration lockTimeout = properties.lockTimeout();
+    return lockTimeout == null ? builder : builder.lockTimeout(lockTimeout);
+  }
+
+  @Bean
+  JoinCheck orderingEngineJoinCheck(
+      ObjectProvider<OrderingStore> stores, ObjectProvider<PlatformTransactionManager> managers) {
+    return new JoinCheck(stores, managers);
   }
 
   /** Has no destroy method, because the engine closes its store. */

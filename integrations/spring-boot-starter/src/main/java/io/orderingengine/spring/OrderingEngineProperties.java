@@ -14,6 +14,9 @@ import org.springframework.boot.convert.DurationUnit;
  * @param schema What to do with the tables when the application starts.
  * @param tablePrefix Prefix of all table names.
  * @param foreignKeys Whether tables are created and validated with foreign keys.
+ * @param primaryDataSource Lookup key of the primary, if the DataSource is an
+ *     AbstractRoutingDataSource over a primary and its replicas; "default" for its default target.
+ * @param reserveConnections Whether the store keeps up to two connections of the pool for itself.
  * @param events Whether each change writes an event. By default only if there is an
  *     OrderingEventHandler bean.
  * @param repayments Whether the engine records money that must be returned outside of it. By
@@ -22,6 +25,11 @@ import org.springframework.boot.convert.DurationUnit;
  *     proportion. By default they go back outside first.
  * @param bestSellers Whether sold units are counted for catalog().bestSellers().
  * @param commandTimeout How long a command may wait in the queue and for locked rows.
+ * @param lockTimeout How long a command inside a transaction may wait for locked rows, by default
+ *     for the command timeout. Outside transactions it limits each attempt, by default to 250 ms.
+ * @param answerTimeout How long the store waits for the response to one round trip.
+ * @param outcomeTimeout How long the store tries to find out whether a commit took effect after its
+ *     response was lost.
  * @param unpaidOrdersExpireAfter How long a placed order may stay unpaid.
  * @param jobs Whether this application runs the background jobs: cancelling expired unpaid orders,
  *     delivering events, returning money and deleting old idempotency keys.
@@ -34,11 +42,16 @@ record OrderingEngineProperties(
     @DefaultValue("migrate") SchemaAction schema,
     @DefaultValue("ordering_") String tablePrefix,
     @DefaultValue("true") boolean foreignKeys,
+    @Nullable String primaryDataSource,
+    @DefaultValue("true") boolean reserveConnections,
     @Nullable Boolean events,
     @Nullable Boolean repayments,
     @DefaultValue("false") boolean sharedRefunds,
     @DefaultValue("false") boolean bestSellers,
     @DefaultValue("10s") @DurationUnit(SECONDS) Duration commandTimeout,
+    @DurationUnit(SECONDS) @Nullable Duration lockTimeout,
+    @DefaultValue("30s") @DurationUnit(SECONDS) Duration answerTimeout,
+    @DefaultValue("30s") @DurationUnit(SECONDS) Duration outcomeTimeout,
     @DefaultValue("30m") @DurationUnit(SECONDS) Duration unpaidOrdersExpireAfter,
     @DefaultValue("true") boolean jobs,
     @DurationUnit(SECONDS) @Nullable Duration forgetKeysAfter,

@@ -5,6 +5,7 @@ import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.spi.ForwardingStore;
+import io.orderingengine.spi.LockingReads;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.StoreQueries;
@@ -40,7 +41,7 @@ final class RetryableStore extends ForwardingStore {
     }
   }
 
-  /** Returns the store or its queries, whose every call may fail because of a conflict. */
+  /** Returns the store or its reads, whose every call may fail because of a conflict. */
   private static <T> T translating(Class<T> type, T target) {
     Object proxy =
         Proxy.newProxyInstance(
@@ -49,6 +50,9 @@ final class RetryableStore extends ForwardingStore {
             (self, method, arguments) -> {
               try {
                 Object result = method.invoke(target, arguments);
+                if (result instanceof LockingReads reads) {
+                  return translating(LockingReads.class, reads);
+                }
                 return result instanceof StoreQueries queries
                     ? translating(StoreQueries.class, queries)
                     : result;
@@ -63,6 +67,9 @@ final class RetryableStore extends ForwardingStore {
   /** Returns the same exception with one more cause, if running the transaction again may help. */
   static StoreException retryable(StoreException failure) {
     Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+    if (cause instanceof CannotAcquireLockException) {
+      return failure;
+    }
     var conflict = new CannotAcquireLockException(String.valueOf(cause.getMessage()), cause);
     String message = String.valueOf(failure.getMessage());
     StoreException same;

@@ -7,7 +7,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /** The messages that the starter logs until this is closed. */
-final class LoggedMessages extends Handler {
+final class LoggedMessages extends Handler implements AutoCloseable {
   private final Logger logger = Logger.getLogger("io.orderingengine.spring");
   private final List<String> messages = new CopyOnWriteArrayList<>();
 

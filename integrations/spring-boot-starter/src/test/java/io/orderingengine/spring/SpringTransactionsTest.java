@@ -1,6 +1,7 @@
 package io.orderingengine.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.user.NewUser;
@@ -9,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
@@ -16,11 +18,16 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.Ordered;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -92,6 +99,143 @@ final class SpringTransactionsTest {
           var manager = context.getBean(DataSourceTransactionManager.class);
           assertThat(isKept(context, afterCommit(manager, () -> register(context)))).isTrue();
         });
+  }
+
+  /** Runs work when a transaction that this code ends has completed. */
+  private static <R> R afterCompletion(
+      PlatformTransactionManager manager, Consumer<TransactionStatus> end, Supplier<R> work) {
+    var result = new AtomicReference<R>();
+    TransactionStatus transaction = manager.getTransaction(TransactionDefinition.withDefaults());
+    TransactionSynchronizationManager.registerSynchronization(
+        new TransactionSynchronization() {
+          @Override
+          public int getOrder() {
+            return Ordered.HIGHEST_PRECEDENCE;
+          }
+
+          @Override
+          public void afterCompletion(int status) {
+            result.set(work.get());
+          }
+        });
+    end.accept(transaction);
+    return result.get();
+  }
+
+  private static UserId registerAfterRollback(
+      ApplicationContext context, PlatformTransactionManager manager) {
+    return afterCompletion(manager, manager::rollback, () -> in(manager, () -> register(context)));
+  }
+
+  @Test
+  void transactionalMethodAfterARollbackIsStored() {
+    application.run(
+        context -> {
+          var manager = context.getBean(DataSourceTransactionManager.class);
+          assertThat(isKept(context, registerAfterRollback(context, manager))).isTrue();
+        });
+  }
+
+  @Test
+  void transactionalMethodAfterAFailedCommitIsStored() {
+    application.run(
+        context -> {
+          var manager = context.getBean(DataSourceTransactionManager.class);
+          Consumer<TransactionStatus> failingCommit =
+              transaction -> {
+                new TransactionTemplate(manager)
+                    .executeWithoutResult(TransactionStatus::setRollbackOnly);
+                assertThatThrownBy(() -> manager.commit(transaction))
+                    .isInstanceOf(UnexpectedRollbackException.class);
+              };
+          UserId ada =
+              afterCompletion(manager, failingCommit, () -> in(manager, () -> register(context)));
+          assertThat(isKept(context, ada)).isTrue();
+        });
+  }
+
+  /** Registers a user while the context is starting. */
+  record EarlyUser(UserId id) {}
+
+  @Configuration(proxyBeanMethods = false)
+  static class Startup {
+    @Bean
+    EarlyUser early(ApplicationContext context, DataSourceTransactionManager manager) {
+      return new EarlyUser(afterCommit(manager, () -> register(context)));
+    }
+  }
+
+  @Test
+  void callbackDuringStartupIsStored() {
+    application
+        .withUserConfiguration(Startup.class)
+        .run(
+            context -> assertThat(isKept(context, context.getBean(EarlyUser.class).id())).isTrue());
+  }
+
+  @Test
+  void callbackOfAManagerThatIsNoBeanIsStoredIfTheEngineHasJoined() {
+    application.run(
+        context -> {
+          var manager = new DataSourceTransactionManager(pool);
+          var ada = new AtomicReference<UserId>();
+          TransactionStatus transaction =
+              manager.getTransaction(TransactionDefinition.withDefaults());
+          TransactionSynchronizationManager.registerSynchronization(
+              new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                  ada.set(in(manager, () -> register(context)));
+                }
+              });
+          register(context);
+          manager.rollback(transaction);
+          assertThat(isKept(context, ada.get())).isTrue();
+        });
+  }
+
+  @Test
+  void transactionIsStillJoinedAfterANestedRollback() {
+    application.run(
+        context -> {
+          var manager = context.getBean(DataSourceTransactionManager.class);
+          var nested = new TransactionTemplate(manager);
+          nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+          UserId undone =
+              new TransactionTemplate(manager)
+                  .execute(
+                      status -> {
+                        nested.executeWithoutResult(TransactionStatus::setRollbackOnly);
+                        status.setRollbackOnly();
+                        return register(context);
+                      });
+          assertThat(isKept(context, undone)).isFalse();
+        });
+  }
+
+  /** JPA flushes inside its commit, and calls entity listeners then. */
+  @Test
+  void callDuringACommitThatFailsIsRolledBack() {
+    var undone = new AtomicReference<UserId>();
+    var flush = new AtomicReference<Runnable>();
+    var manager =
+        new DataSourceTransactionManager(pool) {
+          private static final long serialVersionUID = 1;
+
+          @Override
+          protected void doCommit(DefaultTransactionStatus status) {
+            flush.get().run();
+            throw new IllegalStateException("a constraint is violated");
+          }
+        };
+    application
+        .withBean("flushing", PlatformTransactionManager.class, () -> manager)
+        .run(
+            context -> {
+              flush.set(() -> undone.set(register(context)));
+              assertThatThrownBy(() -> in(manager, () -> true)).hasMessageContaining("constraint");
+              assertThat(isKept(context, undone.get())).isFalse();
+            });
   }
 
   @Test

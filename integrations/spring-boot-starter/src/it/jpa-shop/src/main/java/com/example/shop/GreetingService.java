@@ -17,6 +17,12 @@ public class GreetingService {
     this.greetings = greetings;
   }
 
+  /** Reads first, so that MySQL takes its snapshot before the engine is called. */
+  public Order place(Checkout cart) {
+    greetings.count();
+    return engine.orders().place(cart).orElseThrow();
+  }
+
   public Order order(Checkout cart, String text) {
     Order order = engine.orders().checkout(cart).orElseThrow();
     greetings.save(new Greeting(order.id().value(), text));

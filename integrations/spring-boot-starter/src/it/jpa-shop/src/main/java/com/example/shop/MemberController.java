@@ -49,6 +49,11 @@ class MemberController {
     return greetings.order(cart(member, cart), text);
   }
 
+  @PostMapping("/members/{id}/unpaid-orders")
+  Order place(@PathVariable Long id, @RequestBody List<CheckoutItem> cart) {
+    return greetings.place(cart(members.findById(id).orElseThrow(), cart));
+  }
+
   @PostMapping("/members/{id}/orders-by-service")
   Order orderByService(@PathVariable Long id, @RequestBody List<CheckoutItem> cart) {
     return service.order(cart(service.find(id), cart));

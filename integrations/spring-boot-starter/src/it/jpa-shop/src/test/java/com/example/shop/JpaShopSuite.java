@@ -93,6 +93,28 @@ abstract class JpaShopSuite {
     assertThat(greetings.count() - before).isEqualTo(CUSTOMERS * REQUESTS_OF_EACH);
   }
 
+  @Test
+  void hundredBuyersInTransactionsGetTwentyUnitsOrSoldOut() throws Exception {
+    engine.catalog().setStock(mug, 20).orElseThrow();
+    List<Callable<Integer>> buyers =
+        IntStream.range(0, 100)
+            .mapToObj(this::join)
+            .<Callable<Integer>>map(buyer -> () -> buy(buyer, "/unpaid-orders"))
+            .toList();
+    Map<Integer, Integer> statuses = new TreeMap<>();
+    ExecutorService browsers = Executors.newFixedThreadPool(buyers.size());
+    try {
+      for (Future<Integer> response : browsers.invokeAll(buyers)) {
+        statuses.merge(response.get(), 1, Integer::sum);
+      }
+    } finally {
+      browsers.shutdown();
+    }
+    assertThat(statuses).isEqualTo(Map.of(200, 20, 422, 80));
+    assertThat(count("SELECT COUNT(*) FROM ordering_order_item WHERE product_detail_id = ?"))
+        .isEqualTo(20);
+  }
+
   /** All customers order at the same moment, again and again, while others only look at pages. */
   private void rush(String path) throws Exception {
     List<Member> customers = IntStream.range(0, CUSTOMERS).mapToObj(this::join).toList();
