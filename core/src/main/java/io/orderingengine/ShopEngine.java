@@ -38,7 +38,6 @@ import io.orderingengine.user.Users;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.Executor;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +47,7 @@ final class ShopEngine implements OrderingEngine {
 
   private final OrderingStore store;
   private final Duration timeout;
+  private final ReliableExecutor executor;
   private final CommandGateway gateway;
   private final Users users;
   private final Catalog catalog;
@@ -67,9 +67,13 @@ final class ShopEngine implements OrderingEngine {
     var ids = new IdBlocks();
     var retry = new Retry(timeout);
     SoldUnits sold = settings.bestSellers ? new SoldUnits(clock.instant()) : null;
+    executor =
+        new ReliableExecutor(
+            settings.executor == null ? DefaultExecutor.get() : settings.executor, timeout);
     gateway =
         gateway(
             new CommandContext(store, clock, ids, settings.events, settings.repayments, sold),
+            executor,
             settings);
     users = new EngineUsers(gateway);
     catalog =
@@ -88,12 +92,11 @@ final class ShopEngine implements OrderingEngine {
     keys = new IdempotencyKeys(gateway, store, retry);
   }
 
-  private static CommandGateway gateway(CommandContext context, OrderingEngineBuilder settings) {
+  private static CommandGateway gateway(
+      CommandContext context, ReliableExecutor executor, OrderingEngineBuilder settings) {
     Duration timeout = settings.commandTimeout;
-    Executor async = settings.executor == null ? DefaultExecutor.get() : settings.executor;
     Grouping grouping = settings.grouping == null ? context.store().grouping() : settings.grouping;
     var lifecycle = new Lifecycle();
-    var executor = new ReliableExecutor(async, timeout);
     var listeners = new Listeners(settings.listeners);
     Execution own =
         grouping.isNone()
@@ -168,6 +171,10 @@ final class ShopEngine implements OrderingEngine {
   @Override
   public void close() {
     events.close(timeout);
-    gateway.close();
+    try {
+      gateway.close();
+    } finally {
+      executor.close();
+    }
   }
 }

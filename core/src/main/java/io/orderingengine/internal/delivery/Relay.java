@@ -30,6 +30,9 @@ public final class Relay implements EventRelay {
    */
   private static final Duration WITHOUT_HANDLERS = Duration.ofSeconds(1);
 
+  /** How long interrupted threads get to write their results and end, before the store closes. */
+  private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(1);
+
   private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
   private static final int MAX_AT_ONCE = 10_000;
 
@@ -103,11 +106,15 @@ public final class Relay implements EventRelay {
       warn(failure);
     } finally {
       running.countDown();
+      if (isClosed()) {
+        executor.shutdown(); // close() does not get that far if a handler calls it
+      }
     }
   }
 
+  /** Returns whether both dispatchers have ended, so that closing the engine need not wait. */
   public boolean isClosed() {
-    return closing.getCount() == 0;
+    return running.getCount() == 0;
   }
 
   @Override
@@ -136,6 +143,11 @@ public final class Relay implements EventRelay {
       }
     }
     executor.shutdownNow();
+    try {
+      var unused = executor.awaitTermination(AFTER_INTERRUPT.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      interrupted = true;
+    }
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
@@ -146,7 +158,7 @@ public final class Relay implements EventRelay {
     try {
       return dispatcher.round() > 0 ? AFTER_EVENTS : AFTER_NOTHING;
     } catch (RuntimeException | Error failure) {
-      if (!isClosed()) {
+      if (closing.getCount() > 0) {
         warn(failure);
       }
       return AFTER_FAILURE;

@@ -30,6 +30,8 @@ public final class ReliableExecutor implements Executor {
 
   private final Workers givers = new Workers("ordering-engine-async", THREADS, this::give);
   private final Workers rescuers = new Workers("ordering-engine-rescue", THREADS, this::rescue);
+  private final FailureLog refusals =
+      new FailureLog("the executor rejected a task, which a thread of the engine runs instead");
   private final Executor host;
   private final Duration patience;
 
@@ -54,6 +56,12 @@ public final class ReliableExecutor implements Executor {
     }
   }
 
+  /** Ends the engine's threads once they have nothing to do. Later tasks still run. */
+  public void close() {
+    givers.close();
+    rescuers.close();
+  }
+
   private long give() {
     Task task = fresh.poll();
     if (task == null) {
@@ -62,6 +70,7 @@ public final class ReliableExecutor implements Executor {
     try {
       host.execute(task);
     } catch (RuntimeException | Error refusal) {
+      refusals.warn(refusal);
       refused.add(task);
       rescuers.wake();
     }

@@ -1,6 +1,7 @@
 package io.orderingengine.internal.execution;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A small pool of daemon threads, which start when there is work and end when there has been none
- * for a while. Thread-safe.
+ * for a while, or at once after {@link #close}. Thread-safe.
  *
  * <p>Waking a worker takes no lock. On Java 21 to 23 a lock could cause a deadlock: a virtual
  * thread that is next in line for it cannot run while all carriers are pinned by callers that wait
@@ -23,6 +24,9 @@ final class Workers {
 
   private static final long AFTER_FAILURE = Duration.ofMillis(100).toNanos();
   private static final long KEPT = Duration.ofSeconds(10).toNanos();
+
+  /** How long {@link #close} waits for threads that are still working. */
+  private static final long CLOSE_TIMEOUT = Duration.ofMillis(250).toNanos();
 
   private enum State {
     /** It has no thread. */
@@ -39,6 +43,9 @@ final class Workers {
   private final IntSupplier limit;
   private final Worker[] workers;
   private final AtomicLong calls = new AtomicLong();
+  private final FailureLog failures;
+  private final FailureLog failedStarts;
+  private volatile boolean closed;
 
   /** The application's class loader, because its code may run on these threads. */
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
@@ -60,6 +67,8 @@ final class Workers {
     this.name = name;
     this.work = work;
     this.limit = limit;
+    failures = new FailureLog("a task on thread " + name + " failed; the thread continues");
+    failedStarts = new FailureLog("thread " + name + " could not be started");
     workers = IntStream.range(0, most).mapToObj(Worker::new).toArray(Worker[]::new);
   }
 
@@ -108,6 +117,28 @@ final class Workers {
     return false;
   }
 
+  /**
+   * Ends each thread as soon as it has nothing to do, and waits briefly for that. No work is lost:
+   * {@link #wake} still starts a thread for it.
+   */
+  void close() {
+    closed = true;
+    for (Worker worker : workers) {
+      worker.resume();
+    }
+    long end = System.nanoTime() + CLOSE_TIMEOUT;
+    try {
+      for (Worker worker : workers) {
+        Thread thread = worker.thread;
+        if (thread != null && thread != Thread.currentThread()) {
+          TimeUnit.NANOSECONDS.timedJoin(thread, end - System.nanoTime());
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
   private static final class WorkerThread extends Thread {
     private final Workers workers;
 
@@ -129,27 +160,34 @@ final class Workers {
     }
 
     boolean wake() {
+      return resume() || (state.compareAndSet(State.ABSENT, State.WORKING) && start());
+    }
+
+    /** Wakes the worker if it has a thread that is waiting. */
+    boolean resume() {
       if (state.compareAndSet(State.RESTING, State.WORKING)
           || state.compareAndSet(State.PAUSING, State.WORKING)) {
         LockSupport.unpark(thread);
         return true;
       }
-      return state.compareAndSet(State.ABSENT, State.WORKING) && start();
+      return false;
     }
 
     private boolean start() {
       try {
-        new WorkerThread(this, Workers.this).start();
+        var started = new WorkerThread(this, Workers.this);
+        thread = started;
+        started.start();
         return true;
       } catch (OutOfMemoryError | StackOverflowError noThread) {
         state.set(State.ABSENT);
+        failedStarts.warn(noThread);
         return false;
       }
     }
 
     @Override
     public void run() {
-      thread = Thread.currentThread();
       boolean stays = true;
       while (stays) {
         long seen = calls.get();
@@ -158,11 +196,12 @@ final class Workers {
       }
     }
 
-    /** Runs the work, and survives any failure, even a lack of memory. */
+    /** Runs the work, and logs and survives any failure, even a lack of memory. */
     private long work() {
       try {
         return work.getAsLong();
-      } catch (RuntimeException | Error failure) {
+      } catch (Throwable failure) {
+        failures.warn(failure);
         return AFTER_FAILURE;
       }
     }
@@ -183,7 +222,7 @@ final class Workers {
       } else if (calls.get() != seen) {
         state.compareAndSet(rest, State.WORKING);
       }
-      long end = System.nanoTime() + (isPause ? pause : KEPT);
+      long end = System.nanoTime() + (isPause ? pause : closed ? 0 : KEPT);
       while (state.get() == rest) {
         long left = end - System.nanoTime();
         if (left > 0) {

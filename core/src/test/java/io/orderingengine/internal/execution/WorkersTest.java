@@ -2,14 +2,22 @@ package io.orderingengine.internal.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -90,6 +98,100 @@ class WorkersTest {
             });
     workers.wake();
     assertThat(threeCalls.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+  }
+
+  /** Kotlin code can throw a checked exception anywhere. */
+  @Test
+  void eachKindOfFailureIsLoggedOnce() {
+    var exception = new IllegalStateException("planted");
+    var error = new AssertionError("planted");
+    var checked = new IOException("planted");
+    Queue<Throwable> failures =
+        new ConcurrentLinkedQueue<>(List.of(exception, error, exception, checked));
+    var survived = new CompletableFuture<Boolean>();
+    var workers =
+        new Workers(
+            "test",
+            1,
+            () -> {
+              if (!failures.isEmpty()) {
+                WorkersTest.<RuntimeException>raise(failures.remove());
+              }
+              survived.complete(true);
+              return Workers.NOTHING_TO_DO;
+            });
+    try (var log = new LoggedFailures()) {
+      workers.wake();
+      assertThat(survived).succeedsWithin(Duration.ofSeconds(PATIENCE_SECONDS));
+      assertThat(log.failures).containsOnlyOnce(exception, error, checked);
+    }
+  }
+
+  @SuppressWarnings("unchecked")
+  private static <T extends Throwable> void raise(Throwable failure) throws T {
+    throw (T) failure;
+  }
+
+  @Test
+  void aTaskThatTheExecutorRejectsIsLoggedAndRun() {
+    var rejection = new RejectedExecutionException("planted");
+    var executor =
+        new ReliableExecutor(
+            task -> {
+              throw rejection;
+            },
+            Duration.ofSeconds(PATIENCE_SECONDS));
+    try (var log = new LoggedFailures()) {
+      assertThat(CompletableFuture.runAsync(() -> {}, executor))
+          .succeedsWithin(Duration.ofSeconds(PATIENCE_SECONDS));
+      assertThat(log.failures).containsOnlyOnce(rejection);
+    }
+  }
+
+  @Test
+  void closeEndsIdleThreadsAndLosesNoLaterWork() throws InterruptedException {
+    var threads = new LinkedBlockingQueue<Thread>();
+    var workers =
+        new Workers(
+            "test",
+            1,
+            () -> {
+              threads.add(Thread.currentThread());
+              return Workers.NOTHING_TO_DO;
+            });
+    for (int i = 0; i < 2; i++) {
+      threads.clear();
+      workers.wake();
+      Thread thread = threads.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      workers.close();
+      thread.join(5_000); // an idle thread would stay for 10 s
+      assertThat(thread.isAlive()).isFalse();
+    }
+  }
+
+  /** Collects the exceptions that the engine logs. */
+  private static final class LoggedFailures extends Handler implements AutoCloseable {
+    private final Logger logger = Logger.getLogger("io.orderingengine.execution");
+    final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+
+    LoggedFailures() {
+      logger.addHandler(this);
+      logger.setUseParentHandlers(false);
+    }
+
+    @Override
+    public void publish(LogRecord record) {
+      failures.add(record.getThrown());
+    }
+
+    @Override
+    public void flush() {}
+
+    @Override
+    public void close() {
+      logger.setUseParentHandlers(true);
+      logger.removeHandler(this);
+    }
   }
 
   @Test
