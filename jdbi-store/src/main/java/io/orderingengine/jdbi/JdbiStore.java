@@ -38,6 +38,24 @@ import org.jspecify.annotations.Nullable;
  * may retry it. If the response to a commit is lost, the store asks the database whether the commit
  * took effect. If it cannot find out in time, the call throws an {@link
  * io.orderingengine.exception.OutcomeUnknownException}.
+ *
+ * <h2>The connection reserve</h2>
+ *
+ * <p>The application's threads may hold connections while they wait for the engine, as web requests
+ * do with Spring's open-in-view. If they held the whole pool, the engine could not run their
+ * commands. So an open store keeps two connections of the pool, or one if the pool has only two or
+ * three, and exchanges them every second. Stores on the same {@code DataSource} share them. Size
+ * the pool accordingly, or turn the reserve off with {@link JdbiStoreBuilder#reserveConnections}.
+ *
+ * <p>There is no reserve if the pool has a single connection, if it may be empty (HikariCP's {@code
+ * minimumIdle=0}), or if the store cannot read its size. Without a reserve, a thread should not
+ * hold a connection while it calls the engine, unless the engine joins its transaction.
+ *
+ * <p>The reserve follows the pool when it is resized at run time. While the pool is suspended or
+ * closed, the store returns its connections and starts no transaction of its own. The engine
+ * retries calls until their timeout, and then throws a {@link
+ * io.orderingengine.exception.StoreUnavailableException}. Closing the last store on a pool returns
+ * the reserved connections and ends the reserve's threads.
  */
 public final class JdbiStore implements OrderingStore {
   private final Transactions transactions;

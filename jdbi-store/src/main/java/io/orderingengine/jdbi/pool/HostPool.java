@@ -2,9 +2,7 @@ package io.orderingengine.jdbi.pool;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +36,7 @@ public record HostPool(Object identity, int size, boolean mayBeEmpty) {
   public static HostPool of(DataSource dataSource) {
     Object pool = dataSource;
     for (int i = 0; i < MAX_WRAPPERS && pool != null; i++) {
-      int size = size(pool);
-      if (size > 0) {
+      if (sizeGetter(pool).get() instanceof Integer size && size > 0) {
         boolean mayBeEmpty = Objects.equals(OptionalTypes.get(pool, "getMinimumIdle"), 0);
         return new HostPool(pool, size, mayBeEmpty);
       }
@@ -48,23 +45,16 @@ public record HostPool(Object identity, int size, boolean mayBeEmpty) {
     return new HostPool(dataSource, 0, false);
   }
 
-  /** Returns a cheap test of whether the host has closed it, as far as that can be known. */
-  BooleanSupplier isClosed() {
-    Supplier<@Nullable Object> isClosed = OptionalTypes.getter(identity, "isClosed");
-    return () -> Objects.equals(isClosed.get(), true);
-  }
-
-  private static int size(Object pool) {
-    Stream<@Nullable Object> usual = SIZES.stream().map(name -> OptionalTypes.get(pool, name));
-    return Stream.concat(usual, Stream.of(pool).map(HostPool::sizeOfAgroal))
-        .filter(Integer.class::isInstance)
-        .mapToInt(Integer.class::cast)
-        .findFirst()
-        .orElse(0);
-  }
-
-  private static @Nullable Object sizeOfAgroal(Object pool) {
-    return OptionalTypes.get(pool, "getConfiguration", "connectionPoolConfiguration", "maxSize");
+  /** Finds the getter of a pool's maximum size. It returns null if there is none. */
+  static Supplier<@Nullable Object> sizeGetter(Object pool) {
+    for (String name : SIZES) {
+      Supplier<@Nullable Object> getter = OptionalTypes.getter(pool, name);
+      if (getter.get() instanceof Integer) {
+        return getter;
+      }
+    }
+    Object agroal = OptionalTypes.get(pool, "getConfiguration", "connectionPoolConfiguration");
+    return agroal == null ? () -> null : OptionalTypes.getter(agroal, "maxSize");
   }
 
   /** Returns what a wrapper wraps: Spring's have a getter, others can only be unwrapped. */

@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreConnections implements AutoCloseable {
   private final DataSource dataSource;
+  private final PoolMonitor monitor;
   private final @Nullable ConnectionReserve reserve;
 
   /** Connects a store that is open from now on. */
   public StoreConnections(DataSource dataSource, HostPool pool, boolean reserved) {
     this.dataSource = dataSource;
-    reserve = reserved ? ConnectionReserve.of(dataSource, pool) : null;
+    monitor = new PoolMonitor(pool);
+    reserve = reserved ? ConnectionReserve.of(dataSource, pool, monitor) : null;
     if (reserve != null) {
       reserve.enter(this);
     }
@@ -25,7 +27,12 @@ public final class StoreConnections implements AutoCloseable {
 
   /** Returns where to get the connections for a purpose. */
   public ConnectionFactory to(Purpose purpose) {
-    return reserve == null ? dataSource::getConnection : new Reserved(reserve, purpose);
+    return reserve == null ? this::borrow : new Reserved(reserve, purpose);
+  }
+
+  private Connection borrow() throws SQLException {
+    monitor.requireOpen();
+    return dataSource.getConnection();
   }
 
   private final class Reserved implements ConnectionFactory {
@@ -43,12 +50,12 @@ public final class StoreConnections implements AutoCloseable {
     }
 
     @Override
-    public void closeConnection(Connection connection) {
+    public void closeConnection(Connection connection) throws SQLException {
       reserve.giveBack(connection);
     }
   }
 
-  /** Gives back all connections. If the store is used again, it borrows others. */
+  /** Leaves the reserve. If the store is used again, it enters the reserve again. */
   @Override
   public void close() {
     if (reserve != null) {

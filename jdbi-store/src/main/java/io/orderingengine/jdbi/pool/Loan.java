@@ -1,0 +1,44 @@
+package io.orderingengine.jdbi.pool;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** A connection that the reserve has borrowed from the pool. Guarded by the reserve's lock. */
+final class Loan {
+  final Connection connection;
+  Purpose purpose = Purpose.COMMAND;
+  boolean wasUsed;
+  private final long begin = System.nanoTime();
+
+  Loan(Connection connection) {
+    this.connection = connection;
+  }
+
+  boolean isOlderThan(long nanos) {
+    return System.nanoTime() - begin > nanos;
+  }
+
+  /** Also checks the driver's connection, because a pool's wrapper may hide that it is closed. */
+  boolean isClosed() {
+    try {
+      return connection.isClosed() || physical().isClosed();
+    } catch (SQLException | RuntimeException notKnown) {
+      return false;
+    }
+  }
+
+  private Connection physical() throws SQLException {
+    return connection.isWrapperFor(Connection.class)
+        ? connection.unwrap(Connection.class)
+        : connection;
+  }
+
+  /** Closes the driver's connection. A closed pool leaves it open if the driver cannot abort. */
+  void closePhysical() {
+    try {
+      physical().close();
+    } catch (SQLException | RuntimeException e) {
+      // The pool has closed it.
+    }
+  }
+}
