@@ -2,6 +2,7 @@ package io.orderingengine.jdbi.imports;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.AuditReport;
+import io.orderingengine.jdbi.imports.RowWriter.Unit;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
@@ -53,16 +54,18 @@ final class ImportRun {
   }
 
   ImportReport check() {
-    return read(null, survey(part(0, 1.0 / 2)), told.reader, part(1.0 / 2, 1));
+    return read(null, null, survey(part(0, 1.0 / 2)), told.reader, part(1.0 / 2, 1));
   }
 
   ImportReport copyTo(OrderingStore store) {
     Survey survey = survey(part(0, 1.0 / 4));
-    ImportReport checked = read(null, survey, told.reader, part(1.0 / 4, 1.0 / 2));
+    var target = new TargetStore(store, tables.all());
+    ImportReport checked = read(null, target::compare, survey, told.reader, part(1.0 / 4, 1.0 / 2));
     if (!checked.isReady()) {
       throw new IllegalStateException(checked.toString());
     }
-    return read(store, survey, again -> {}, part(1.0 / 2, 1));
+    target.requireNoOtherRows();
+    return read(store, target::write, survey, again -> {}, part(1.0 / 2, 1));
   }
 
   /** Reports the progress of a part of the work. */
@@ -74,16 +77,18 @@ final class ImportRun {
     var survey = new Survey(tables.has(Table.PAYMENTS));
     var findings = new Findings(Set.of(), told.decimals, later -> {});
     var words = new Vocabulary.Reader(told.vocabulary);
-    copy(null, survey, words, new OutsidePayments(), findings, progress);
+    copy(null, null, survey, words, new OutsidePayments(), findings, progress);
     survey.decide(told.accepted);
     return survey;
   }
 
   /**
    * @param store null if nothing is to be written
+   * @param batches receives the copied rows; null to discard them
    */
   private ImportReport read(
       @Nullable OrderingStore store,
+      @Nullable Consumer<List<Unit<?>>> batches,
       Survey survey,
       Consumer<ImportFinding> reader,
       DoubleConsumer progress) {
@@ -94,13 +99,14 @@ final class ImportRun {
     var payments = new OutsidePayments();
     new IdCheck(jdbi, tables, payments, findings).run();
     var words = new Vocabulary.Reader(told.vocabulary);
-    copy(store, survey, words, payments, findings, progress);
+    copy(store, batches, survey, words, payments, findings, progress);
     List<String> assumptions = assumptions(findings, words, survey);
     return new ImportReport(rows, words.understood(), assumptions, findings.kinds(), audit(store));
   }
 
   private void copy(
       @Nullable OrderingStore store,
+      @Nullable Consumer<List<Unit<?>>> batches,
       Survey survey,
       Vocabulary.Reader words,
       OutsidePayments payments,
@@ -111,7 +117,7 @@ final class ImportRun {
         new OldShop(jdbi, tables, told.zone, told.decimals, findings, new Counter(all, progress));
     var ids = new NewIds(lastId, store);
     Map<Long, CouponTerms> coupons = new HashMap<>();
-    try (var writer = new RowWriter(store)) {
+    try (var writer = new RowWriter(batches)) {
       new CouponCopy(shop, words, coupons, writer, ids).run();
       var catalog = new CatalogCopy(shop, words, writer, ids);
       catalog.run();
@@ -144,7 +150,9 @@ final class ImportRun {
             when(
                 hasOrders && tables.has(Table.PRODUCT_OPTIONS),
                 "The stock is what can still be sold: unpaid orders have taken their units."),
-            when(hasCoupons, "The quantity of a coupon is what is left."),
+            when(
+                hasCoupons && !tables.has(Table.COUPONS, "quantity_left"),
+                "The quantity of a coupon is what is left."),
             when(
                 hasCoupons && !tables.has(Table.COUPONS, "valid_days"),
                 "Coupons that are issued from now on are valid for a year, or until the coupon ends."),

@@ -1,12 +1,7 @@
 package io.orderingengine.jdbi.imports;
 
 import io.orderingengine.spi.Changes;
-import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Row;
-import io.orderingengine.spi.RowIds;
-import io.orderingengine.spi.RowKeys;
-import io.orderingengine.spi.Rows;
-import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.Table;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,14 +12,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the copied rows to a store in batches. A separate thread writes one batch while the next
- * is read. Rows that an interrupted copy has already written are skipped, which works because each
- * unit's main row gets the same id and content in every run.
+ * Passes the copied rows to a consumer in batches. A separate thread consumes one batch while the
+ * next is read.
  */
 final class RowWriter implements AutoCloseable {
   /**
@@ -35,8 +29,7 @@ final class RowWriter implements AutoCloseable {
 
   private static final Duration LONGEST_COMMIT = Duration.ofMinutes(5);
 
-  private final @Nullable OrderingStore store;
-  private final boolean goesOn;
+  private final @Nullable Consumer<List<Unit<?>>> consumer;
   private final ExecutorService thread = Executors.newSingleThreadExecutor();
   private Future<?> writing = CompletableFuture.completedFuture(null);
   private List<Unit<?>> batch = new ArrayList<>();
@@ -48,24 +41,24 @@ final class RowWriter implements AutoCloseable {
    * @param row the main row, whose presence shows that the unit has been written
    * @param others the inserts of the other rows
    */
-  private record Unit<R extends Row>(Table<R> table, R row, Changes others) {
+  record Unit<R extends Row>(Table<R> table, R row, Changes others) {
     LongStream ids(Table<? extends Row> of) {
       boolean isMoney = of == Table.BALANCES || of == Table.PAYMENTS;
       return of == table
           ? LongStream.of(row.id())
           : isMoney ? others.inserts(of).stream().mapToLong(Row::id) : LongStream.empty();
     }
+
+    void addTo(Changes.Builder changes) {
+      changes.insert(table, row).add(others);
+    }
   }
 
   /**
-   * @param store null if nothing is to be written
+   * @param consumer null to discard the rows
    */
-  RowWriter(@Nullable OrderingStore store) {
-    this.store = store;
-    goesOn =
-        store != null
-            && Stream.of(Table.USERS, Table.COUPONS, Table.PRODUCTS)
-                .anyMatch(table -> !store.queries().chunk(table, 0, 1).isEmpty());
+  RowWriter(@Nullable Consumer<List<Unit<?>>> consumer) {
+    this.consumer = consumer;
   }
 
   <R extends Row> void add(Table<R> table, R row) {
@@ -74,7 +67,7 @@ final class RowWriter implements AutoCloseable {
 
   /** Adds a row and others that belong to it. */
   <R extends Row> void add(Table<R> table, R row, Changes others, int size) {
-    if (store != null) {
+    if (consumer != null) {
       batch.add(new Unit<>(table, row, others));
       rows += 1 + size;
       if (rows >= BATCH) {
@@ -86,11 +79,11 @@ final class RowWriter implements AutoCloseable {
   /** Waits for the previous batch, then starts writing the current one. */
   private void flush() {
     await();
-    if (batch.isEmpty()) {
+    if (consumer == null || batch.isEmpty()) {
       return;
     }
     List<Unit<?>> full = batch;
-    writing = thread.submit(() -> write(full));
+    writing = thread.submit(() -> consumer.accept(full));
     batch = new ArrayList<>();
     rows = 0;
   }
@@ -114,23 +107,6 @@ final class RowWriter implements AutoCloseable {
     }
   }
 
-  private void write(List<Unit<?>> units) {
-    if (store == null) {
-      return;
-    }
-    var changes = Changes.builder();
-    Rows there = goesOn ? store.read(keys(units)) : null;
-    for (Unit<?> unit : units) {
-      if (there == null || !isThere(unit, there)) {
-        add(unit, changes);
-      }
-    }
-    Changes all = changes.build();
-    if (!all.isEmpty()) {
-      commit(all, store);
-    }
-  }
-
   /** Waits for the running commit, so that after a failure it cannot overlap with the next copy. */
   @Override
   public void close() {
@@ -143,50 +119,5 @@ final class RowWriter implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private static void commit(Changes changes, OrderingStore store) {
-    try {
-      store.commit(changes);
-    } catch (StoreGuardException taken) {
-      throw new IllegalStateException(
-          "two rows of the old shop have the same id or external id: " + taken.getMessage(), taken);
-    }
-  }
-
-  /**
-   * Returns the keys of the rows that must match if they already exist: each unit's main row, and
-   * its balance and payment rows.
-   */
-  private static RowKeys keys(List<Unit<?>> units) {
-    RowKeys.Builder keys = RowKeys.builder();
-    for (Table<? extends Row> table : Table.WITH_ID) {
-      keys.rows(table, RowIds.of(units.stream().flatMapToLong(unit -> unit.ids(table)).toArray()));
-    }
-    return keys.build();
-  }
-
-  private <R extends Row> boolean isThere(Unit<R> unit, Rows there) {
-    R found = there.find(unit.table(), unit.row().id());
-    boolean isSame =
-        unit.row().equals(found)
-            && isSame(Table.BALANCES, unit, there)
-            && isSame(Table.PAYMENTS, unit, there);
-    if (!isSame && found != null) {
-      throw new IllegalStateException(
-          "the store has other rows: those of another shop, sales since the copy, or a copy that was"
-              + " explained differently. Copy into an empty one; Schema.in(...).deleteAllRows()"
-              + " empties it. The difference is in %s %d".formatted(unit.table(), unit.row().id()));
-    }
-    return isSame;
-  }
-
-  private static <R extends Row> boolean isSame(Table<R> table, Unit<?> unit, Rows there) {
-    return unit.others().inserts(table).stream()
-        .allMatch(row -> row.equals(there.find(table, row.id())));
-  }
-
-  private static <R extends Row> void add(Unit<R> unit, Changes.Builder changes) {
-    changes.insert(unit.table(), unit.row()).add(unit.others());
   }
 }

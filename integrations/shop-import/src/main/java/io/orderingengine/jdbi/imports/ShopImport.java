@@ -188,11 +188,11 @@ public final class ShopImport {
   /**
    * Checks the shop, copies it, and audits the copy. Build the engine after that.
    *
-   * @param store an empty store, or one with an interrupted copy of the same shop
+   * @param store an empty store, or one with a complete or interrupted copy by the same import. If
+   *     only users and balances are copied, the store may already have products and coupons.
    * @throws IllegalArgumentException if a table or a column is missing
-   * @throws IllegalStateException if there is something to decide first, and nothing was written;
-   *     or if the store has a different row with an id of the old shop, and the rows before that
-   *     one were copied
+   * @throws IllegalStateException if there is something to decide first, or if the store has other
+   *     rows; nothing is written in either case
    */
   public ImportReport copyTo(OrderingStore store) {
     return run().copyTo(Require.present("store", store));
