@@ -118,6 +118,25 @@ class ExistingShopTest {
     assertThat(shop.copyTo(store)).hasToString(report.toString());
   }
 
+  @OnEachDatabase
+  void omittedColumnsAreJudgedByTheirValues(EachDatabase kind) {
+    DataSource database = kind.newDatabase();
+    String script =
+        """
+        CREATE TABLE coupon (id INT, discount_price INT, quantity INT, left_count INT, issued_count INT, is_active BOOLEAN, usable BOOLEAN, deleted BOOLEAN, status VARCHAR(9), valid_until TIMESTAMP NULL, issue_until TIMESTAMP NULL);
+        INSERT INTO coupon VALUES (1, 100, 1, 0, 0, FALSE, TRUE, FALSE, 'ACTIVE', '2020-01-31 10:00:00', '2037-01-01 10:00:00'), (2, 100, 1, 1, 0, TRUE, TRUE, FALSE, 'INACTIVE', NULL, NULL);
+        """;
+    Jdbi.create(database).useHandle(handle -> handle.createScript(script).execute());
+    ImportReport report =
+        ShopImport.from(database)
+            .only(Table.COUPONS)
+            .select(Table.COUPONS, "SELECT id, discount_price, quantity FROM coupon")
+            .check();
+    assertThat(report.findings())
+        .extracting(finding -> finding.value().replaceFirst(" = .*", ""))
+        .containsExactlyInAnyOrder("left_count", "is_active", "status", "valid_until");
+  }
+
   /** Accepts whatever the report offers. */
   private static ShopImport agreed(ShopImport shop) {
     String[] offers =

@@ -65,14 +65,15 @@ record CouponCopy(
     if (coupon.isDeleted()) {
       return 0;
     }
-    if (!coupon.has("quantity")) {
+    String column = coupon.has("quantity_left") ? "quantity_left" : "quantity";
+    if (!coupon.has(column)) {
       coupon.report(Problem.COUPON_UNLIMITED);
       return UNLIMITED;
     }
-    if (coupon.count("quantity") < 0) {
-      coupon.report(Problem.COUPON_BELOW_ZERO, "quantity");
+    if (coupon.count(column) < 0) {
+      coupon.report(Problem.COUPON_BELOW_ZERO, column);
     }
-    return Math.max(0, coupon.count("quantity"));
+    return Math.max(0, coupon.count(column));
   }
 
   private CouponRow row(

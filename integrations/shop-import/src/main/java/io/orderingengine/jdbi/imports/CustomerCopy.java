@@ -78,7 +78,9 @@ record CustomerCopy(
     }
     if (row.isDeleted() && words.isLive(row)) {
       String column = row.has("deleted_at") ? "deleted_at" : "deleted";
-      row.report(Problem.ORDER_DELETED.of(column), column);
+      boolean hasBoth = row.mayHave("deleted_at") && row.mayHave("deleted");
+      String marks = hasBoth ? "\"deleted_at\", \"deleted\"" : "\"" + column + "\"";
+      row.report(Problem.ORDER_DELETED.of(marks), column);
     }
     return Optional.of(
         new OldOrder(row, itsItems, itsPayments, balance, issued, words, survey, catalog, ids));

@@ -1,6 +1,5 @@
 package io.orderingengine.jdbi.imports;
 
-import io.orderingengine.jdbi.imports.KnownColumn.Meaning;
 import io.orderingengine.spi.Table;
 import java.lang.reflect.Field;
 import java.sql.ResultSetMetaData;
@@ -62,6 +61,12 @@ record OldTable(
       throw new IllegalArgumentException(
           "cannot read " + table + " with " + select + ": " + cause.getMessage(), e);
     }
+  }
+
+  /** Looks at all columns of the table with this name. */
+  static OldTable named(Table<?> table, String name, OldDatabase database, Handle handle) {
+    String all = "SELECT * FROM " + database.quote() + name + database.quote();
+    return of(table, name, all, database, handle);
   }
 
   private static List<ShopColumn> columns(
@@ -148,24 +153,9 @@ record OldTable(
     return source == null ? sources(outer).findFirst().orElse("") : "";
   }
 
-  /**
-   * Returns the table behind a given SELECT. Its {@code others} are the amount columns that the
-   * SELECT neither mentions nor provides.
-   */
-  OldTable leftOut(String name, OldDatabase database, Handle handle) {
-    String all = "SELECT * FROM " + database.quote() + name + database.quote();
-    OldTable whole = of(table, null, all, database, handle);
-    Stream<ShopColumn> known =
-        whole.columns.entrySet().stream()
-            .filter(each -> each.getKey().type() == Meaning.AMOUNT && !has(each.getKey().name()))
-            .map(Map.Entry::getValue);
-    Stream<ShopColumn> doubtful =
-        whole.others.stream()
-            .filter(column -> column.isNumber())
-            .filter(column -> ColumnWords.of(table, column) == ColumnWords.DOUBTFUL);
-    List<ShopColumn> amounts =
-        Stream.concat(known, doubtful).filter(column -> !column.isIn(rows)).toList();
-    return new OldTable(table, null, whole.rows, whole.columns, amounts);
+  /** Returns the shop's columns, known and unknown. */
+  Stream<ShopColumn> shopColumns() {
+    return Stream.concat(columns.values().stream(), others.stream());
   }
 
   /** Returns the table's name for messages. */

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +23,15 @@ import org.jspecify.annotations.Nullable;
  * The tables of an existing shop, found by their usual names or given as SELECTs.
  *
  * @param names all tables of the database, by their names in the singular
- * @param leftOut the tables behind the given SELECTs, with the amount columns that the SELECTs omit
+ * @param sources for each given SELECT, the table that it reads, with all its columns
+ * @param ignored the columns to leave behind
  */
 record OldTables(
     OldDatabase database,
     Map<Table<?>, OldTable> tables,
     Map<String, List<String>> names,
-    List<OldTable> leftOut) {
+    Map<Table<?>, OldTable> sources,
+    Map<Table<?>, Set<String>> ignored) {
   /** The largest id allowed. Larger ids would leave no room for new ones. */
   private static final BigDecimal LARGEST_ID = BigDecimal.valueOf(Long.MAX_VALUE / 4);
 
@@ -50,38 +54,34 @@ record OldTables(
     var database = OldDatabase.of(handle);
     Map<String, List<String>> names = names(handle);
     Map<Table<?>, OldTable> tables = new HashMap<>();
+    Map<Table<?>, OldTable> sources = new HashMap<>();
     List<String> missing = new ArrayList<>();
+    List<IllegalArgumentException> failures = new ArrayList<>();
     for (Table<?> table : OldTable.all().toList()) {
       String select = given.get(table);
       List<String> found = names.getOrDefault(singular(table.name()), List.of());
-      if (select == null && found.size() != 1) {
-        missing.add(found.isEmpty() ? table.name() : table + " (or which of " + found + "?)");
-      } else if (select == null) {
-        String name = found.get(0);
-        String all = "SELECT * FROM " + database.quote() + name + database.quote();
-        tables.put(table, OldTable.of(table, name, all, database, handle));
-      } else if (!select.isEmpty()) {
-        tables.put(table, OldTable.of(table, null, select, database, handle));
+      try {
+        if (select == null && found.size() != 1) {
+          missing.add(found.isEmpty() ? table.name() : table + " (or which of " + found + "?)");
+        } else if (select == null) {
+          tables.put(table, OldTable.named(table, found.get(0), database, handle));
+        } else if (!select.isEmpty()) {
+          OldTable selected = OldTable.of(table, null, select, database, handle);
+          tables.put(table, selected);
+          String main = selected.mainSource();
+          names.getOrDefault(singular(main), List.of()).stream()
+              .filter(main::equalsIgnoreCase)
+              .findFirst()
+              .ifPresent(name -> sources.put(table, OldTable.named(table, name, database, handle)));
+        }
+      } catch (IllegalArgumentException unreadable) {
+        failures.add(unreadable);
       }
     }
-    if (!missing.isEmpty()) {
-      throw new IllegalArgumentException(
-          "the database has no table for %s: say where the rows are, with select(Table.…, \"SELECT …\"), or that there are none, with without(Table.…)"
-              .formatted(String.join(", ", missing)));
-    }
-    List<OldTable> leftOut = new ArrayList<>();
-    for (OldTable table : tables.values()) {
-      String main = table.mainSource();
-      names.getOrDefault(singular(main), List.of()).stream()
-          .filter(main::equalsIgnoreCase)
-          .findFirst()
-          .ifPresent(name -> leftOut.add(table.leftOut(name, database, handle)));
-    }
-    leftOut.replaceAll(old -> old.without(ignored.getOrDefault(old.table(), Set.of())));
     tables.replaceAll((table, old) -> old.without(ignored.getOrDefault(table, Set.of())));
-    var all = new OldTables(database, tables, names, leftOut);
+    var all = new OldTables(database, tables, names, sources, ignored);
     all.removeOrphans();
-    all.requireColumns();
+    all.requireComplete(missing, failures);
     return all;
   }
 
@@ -120,7 +120,29 @@ record OldTables(
     }
   }
 
-  private void requireColumns() {
+  /** Throws one exception for all missing tables, failing SELECTs and missing columns. */
+  private void requireComplete(List<String> missing, List<IllegalArgumentException> failures) {
+    List<String> problems = new ArrayList<>();
+    if (!missing.isEmpty()) {
+      problems.add(
+          "the database has no table for %s: say where the rows are, with select(Table.…, \"SELECT …\"), or that there are none, with without(Table.…)"
+              .formatted(String.join(", ", missing)));
+    }
+    failures.forEach(failure -> problems.add(String.valueOf(failure.getMessage())));
+    List<String> columns = missingColumns(missing.isEmpty() && failures.isEmpty());
+    if (!columns.isEmpty()) {
+      problems.add("columns are missing: say which they are.\n  " + String.join("\n  ", columns));
+    }
+    if (!problems.isEmpty()) {
+      throw new IllegalArgumentException(
+          String.join("\n", problems), failures.isEmpty() ? null : failures.get(0).getCause());
+    }
+  }
+
+  /**
+   * @param hasAllTables false if a text id may refer to a table that is still missing
+   */
+  private List<String> missingColumns(boolean hasAllTables) {
     List<String> problems = new ArrayList<>();
     for (Table<?> table : all()) {
       OldTable old = Objects.requireNonNull(tables.get(table));
@@ -128,7 +150,7 @@ record OldTables(
       String text = selects().unnumbered(old);
       if (missing != null) {
         problems.add(old.title() + ": " + missing);
-      } else if (text != null) {
+      } else if (text != null && hasAllTables) {
         problems.add(old.title() + ": " + text + " is not a number, and its table is not copied");
       }
     }
@@ -140,10 +162,7 @@ record OldTables(
           "balance_history has no column user_id, and no balance_id with the id of a balance:"
               + " select one of them");
     }
-    if (!problems.isEmpty()) {
-      throw new IllegalArgumentException(
-          "columns are missing: say which they are.\n  " + String.join("\n  ", problems));
-    }
+    return problems;
   }
 
   /** The tables that the shop has, in the order of the model. */
@@ -233,6 +252,26 @@ record OldTables(
                     .map(column -> table.table() + "." + column.name()))
         .sorted()
         .toList();
+  }
+
+  /**
+   * Returns the columns of a SELECT's table that the SELECT neither mentions nor returns, and that
+   * are not copied or ignored for another table with the same source.
+   */
+  Stream<ShopColumn> omitted(OldTable selected, OldTable whole) {
+    Set<String> settled = new HashSet<>();
+    selected.others().forEach(column -> settled.add(column.name()));
+    for (OldTable other : tables.values()) {
+      if (other.sharesSource(whole)) {
+        other.columns().values().forEach(column -> settled.add(column.name()));
+        settled.addAll(ignored.getOrDefault(other.table(), Set.of()));
+      }
+    }
+    return whole
+        .without(ignored.getOrDefault(whole.table(), Set.of()))
+        .shopColumns()
+        .filter(column -> !settled.contains(column.name()))
+        .filter(column -> !column.isIn(selected.rows()) && !isAnswered(whole, column));
   }
 
   /** Whether the application has selected a column, under another name or for another table. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 enum Problem {
   UNKNOWN_WORD("%s is not known", "%2$s", null),
   UNREAD_COLUMN("this column of %s is not known", "%2$s", null),
-  LEFT_OUT("your SELECT of %s leaves out this amount", "add %2$s to it, or %3$s", null),
+  LEFT_OUT("your SELECT of %s leaves out this column", "%2$s", null),
   UNREAD_TABLE(
       "%s may say what has become of orders",
       "join it in select(Table.ORDERS, ...), such as AS shipped_at or AS refunded_amount",
@@ -51,7 +51,7 @@ enum Problem {
       "it does not come back if an order is cancelled"),
   ORDER_DELETED(
       "the order is marked as deleted, but not cancelled",
-      "leave it out, with select(Table.ORDERS, \"SELECT … WHERE …\"), or keep it, with ignore(Table.ORDERS, \"%s\")",
+      "leave it out, with select(Table.ORDERS, \"SELECT … WHERE …\"), or keep it, with ignore(Table.ORDERS, %s)",
       null),
   AMOUNTS_DIFFER(
       "items, discounts, taxes and fees do not add up to what the order cost",
@@ -221,6 +221,15 @@ enum Problem {
 
   boolean isQuestion() {
     return isQuestion;
+  }
+
+  /** Whether the meaning of a status decides if a row has this problem. */
+  boolean dependsOnStatus() {
+    return switch (this) {
+      case AMOUNTS_DIFFER, TAX_OF_FEE, SEVERAL_READINGS, ORDER_BELOW_ZERO, ORDER_WITHOUT_STATUS ->
+          false;
+      default -> true;
+    };
   }
 
   /** Returns the default that the application can accept, or null if there is none. */

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.imports;
 
+import io.orderingengine.jdbi.imports.ColumnValues.Example;
 import io.orderingengine.jdbi.imports.KnownColumn.Meaning;
 import io.orderingengine.jdbi.imports.Problem.Cause;
 import io.orderingengine.spi.Table;
@@ -9,8 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
@@ -21,47 +21,54 @@ import org.jspecify.annotations.Nullable;
  * Asks about unknown columns that may affect money, a deletion, an expiry, a refund or a shipment.
  * The import recognizes few names and languages, so it asks about a column unless its name or its
  * content shows that it is harmless: it is empty, has the same value in every row, or equals a sum
- * of copied amounts.
+ * of copied amounts. {@link OmittedColumns} judges the columns that a given SELECT omits.
  */
 record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
-  private static final Pattern NO = Pattern.compile("(?i)[\\s\\x00]*|0|b'0'|f|false|n|no|none");
-
   /** Descriptions of the model's columns, shown to users who have to choose one. */
   private static final Map<String, List<String>> MEANINGS = WordList.read("meanings.txt");
-
-  /** A sample value of a column, with the id of its row. */
-  private record Example(long id, String value) {}
 
   void ask() {
     for (Table<?> table : tables.all()) {
       OldTable old = Objects.requireNonNull(tables.tables().get(table));
-      Map<ShopColumn, Example> telling = telling(old, column -> !tables.isAnswered(old, column));
-      String selected = names("%s AS …", telling);
-      String solution =
-          "%s with %s; or %s"
-              .formatted(old.howToSelect(selected), possible(old, telling), ignore(old, telling));
-      add(Problem.UNREAD_COLUMN.of(old.title(), solution), old, telling);
-    }
-    for (OldTable table : tables.leftOut()) {
-      Map<ShopColumn, Example> telling =
-          telling(table, column -> !tables.isAnswered(table, column));
-      String constant = "Table." + OldTable.constant(table.table());
-      add(
-          Problem.LEFT_OUT.of(constant, names("%s", telling), ignore(table, telling)),
-          table,
-          telling);
+      Stream<ShopColumn> unknown =
+          old.others().stream().filter(column -> !tables.isAnswered(old, column));
+      Map<ShopColumn, Example> telling = telling(unknown, column -> example(old, column));
+      add(Problem.UNREAD_COLUMN.of(old.title(), solution(old, telling)), old, telling);
+      OldTable whole = tables.sources().get(table);
+      if (whole != null) {
+        var omitted = new OmittedColumns(old, whole, handle);
+        telling = telling(tables.omitted(old, whole), omitted::example);
+        String constant = "Table." + OldTable.constant(table);
+        add(Problem.LEFT_OUT.of(constant, solution(old, telling)), old, telling);
+      }
     }
     if (tables.has(Table.ORDERS)) {
       tables.names().forEach((name, all) -> all.forEach(table -> askTable(name, table)));
     }
   }
 
-  private Map<ShopColumn, Example> telling(OldTable table, Predicate<ShopColumn> isOpen) {
+  /** Returns the columns that have an example, which is a value that is worth a question. */
+  private static Map<ShopColumn, Example> telling(
+      Stream<ShopColumn> columns, Function<ShopColumn, Optional<Example>> example) {
     Map<ShopColumn, Example> telling = new LinkedHashMap<>();
-    table.others().stream()
-        .filter(isOpen)
-        .forEach(column -> example(table, column).ifPresent(found -> telling.put(column, found)));
+    for (ShopColumn column : columns.toList()) {
+      try {
+        example.apply(column).ifPresent(found -> telling.put(column, found));
+      } catch (JdbiException notComparable) {
+        if (column.isNumber()) {
+          telling.put(column, new Example(0, "?"));
+        }
+      }
+    }
     return telling;
+  }
+
+  private static String solution(OldTable table, Map<ShopColumn, Example> columns) {
+    return "%s with %s; or %s"
+        .formatted(
+            table.howToSelect(names("%s AS …", columns)),
+            possible(table, columns),
+            ignore(table, columns));
   }
 
   private void add(Cause cause, OldTable table, Map<ShopColumn, Example> telling) {
@@ -107,48 +114,56 @@ record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
    * that is the same in all rows counts.
    */
   private Optional<Example> example(OldTable table, ShopColumn column) {
+    var values = new ColumnValues(table, column, handle);
     ColumnWords words = ColumnWords.of(table.table(), column);
-    if (words == ColumnWords.HARMLESS) {
+    if (ColumnWords.isLabel(table.table(), column)) {
       return Optional.empty();
     }
-    try {
-      if (column.isNumber()) {
-        boolean isApproval = ColumnWords.has("approving", column.name());
-        return first(table, column, column.sql() + (isApproval ? " = 0" : " <> 0"))
-            .filter(found -> words == ColumnWords.DOUBTFUL || !isSum(table, column));
-      }
-      if (column.isTime()) {
-        return first(table, column, column.sql() + " > '1970-01-02'");
-      }
-      Optional<Example> any = first(table, column, given(column) + " IS NOT NULL");
-      boolean isNo = any.isPresent() && NO.matcher(any.get().value()).matches();
-      return isSame(table, column) && (isNo || words != ColumnWords.DOUBTFUL)
-          ? Optional.empty()
-          : any;
-    } catch (JdbiException notComparable) {
-      return column.isNumber() ? Optional.of(new Example(0, "?")) : Optional.empty();
+    if (column.isNumber() && Remainder.isLeft(table.table(), column)) {
+      return contradiction(values);
     }
+    boolean isUse = Remainder.isConsumed(table.table(), column) && !Remainder.isExplicit(table);
+    if (words == ColumnWords.HARMLESS && !isUse) {
+      return Optional.empty();
+    }
+    if (column.isTime()) {
+      return values.first("> '1970-01-02'");
+    }
+    if (column.isNumber() && ColumnWords.has("approving", column.name())) {
+      return values.first("= 0");
+    }
+    if (ColumnWords.isSwitch(table.table(), column)) {
+      return values.any(value -> !ColumnValues.isYes(value));
+    }
+    if (column.isNumber()) {
+      return values.first("<> 0").filter(found -> words == ColumnWords.DOUBTFUL || !isSum(values));
+    }
+    Optional<Example> any = values.any();
+    String value = any.map(Example::value).orElse("").strip();
+    if (ColumnValues.isNumeral(value) && Remainder.isLeft(table.table(), column)) {
+      return any;
+    }
+    boolean isTelling = (words == ColumnWords.DOUBTFUL || isUse) && !ColumnValues.isNo(value);
+    return !isTelling && values.isConstant() ? Optional.empty() : any;
   }
 
-  private Optional<Example> first(OldTable table, ShopColumn column, String condition) {
-    ShopColumn own = table.shopColumn("id");
-    String id = own != null && own.isNumber() ? own.sql() : "0";
-    return handle
-        .createQuery("SELECT " + id + ", " + column.sql() + table.rows() + " WHERE " + condition)
-        .setMaxRows(1)
-        .map((row, context) -> new Example(row.getLong(1), String.valueOf(row.getString(2))))
-        .findFirst();
+  /** Returns a remainder that differs from the copied one. An issued coupon has one use. */
+  private static Optional<Example> contradiction(ColumnValues remainder) {
+    ShopColumn counter = Remainder.counter(remainder.table());
+    return remainder.first(counter == null ? "<> 1" : "<> COALESCE(" + counter.sql() + ", -1)");
   }
 
   /**
    * Whether a numeric column equals a copied amount, or the price of the goods, in every row. The
    * table must have several rows.
    */
-  private boolean isSum(OldTable table, ShopColumn column) {
+  private boolean isSum(ColumnValues values) {
+    OldTable table = values.table();
     OldTable items = tables.tables().get(Table.ORDER_ITEMS);
     boolean hasGoods =
         table.table() == Table.ORDERS && items != null && table.has("id") && isNumeric(items);
     OldTable read = hasGoods ? withGoods(table, Objects.requireNonNull(items)) : table;
+    var compared = new ColumnValues(read, values.column(), handle);
     Stream<String> sums =
         table.columns().entrySet().stream()
             .filter(each -> each.getKey().type() == Meaning.AMOUNT && each.getValue().isNumber())
@@ -159,9 +174,8 @@ record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
     } else if (table.table() == Table.ORDER_ITEMS && isNumeric(table)) {
       sums = Stream.concat(sums, Stream.of(sum(table)));
     }
-    return hasSeveralRows(table)
-        && sums.anyMatch(
-            sum -> first(read, column, column.sql() + " <> COALESCE(" + sum + ", 0)").isEmpty());
+    return values.hasSeveralRows()
+        && sums.anyMatch(sum -> compared.first("<> COALESCE(" + sum + ", 0)").isEmpty());
   }
 
   /** Returns the orders with an extra column for the price of their goods. */
@@ -184,24 +198,6 @@ record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
 
   private static String sql(OldTable table, String name) {
     return Objects.requireNonNull(table.shopColumn(name)).sql();
-  }
-
-  private boolean hasSeveralRows(OldTable table) {
-    String two = "SELECT 1" + table.rows();
-    return handle.createQuery(two).setMaxRows(2).mapTo(int.class).list().size() > 1;
-  }
-
-  /** The text or flag of a column, or NULL if it is empty. */
-  private static String given(ShopColumn column) {
-    return column.isFlag() ? column.sql() : "NULLIF(CAST(" + column.sql() + " AS CHAR(250)), '')";
-  }
-
-  /** Whether the table has several rows, and all have the same text or flag in this column. */
-  private boolean isSame(OldTable table, ShopColumn column) {
-    String kinds =
-        "SELECT COUNT(DISTINCT %1$s) + CASE WHEN COUNT(%1$s) < COUNT(*) THEN 1 ELSE 0 END%2$s"
-            .formatted(given(column), table.rows());
-    return hasSeveralRows(table) && handle.createQuery(kinds).mapTo(int.class).one() < 2;
   }
 
   /**

@@ -107,6 +107,11 @@ record Vocabulary(Map<Word, Enum<?>> meanings, Set<Word> explained) {
     return USUAL;
   }
 
+  /** Whether a word has this meaning. */
+  boolean means(String word, Enum<?> meaning) {
+    return meaning.equals(meanings.get(Word.of(meaning.getDeclaringClass(), word)));
+  }
+
   Vocabulary with(Enum<?> meaning, String... words) {
     Map<Word, Enum<?>> more = new HashMap<>(meanings);
     for (String word : words) {
@@ -176,11 +181,12 @@ record Vocabulary(Map<Word, Enum<?>> meanings, Set<Word> explained) {
             + text
             + "\") if it was paid and sent";
       }
-      String column = type == Sale.class ? "for_sale" : type == Discount.class ? "percent" : "";
-      return column.isEmpty()
-          ? means
-          : "select(Table.%s, \"SELECT t.*, … AS %s FROM …\")"
-              .formatted(OldTable.constant(row.table()), column);
+      String select =
+          "select(Table." + OldTable.constant(row.table()) + ", \"SELECT t.*, … AS %s FROM …\")";
+      if (type == Discount.class) {
+        return select.formatted("percent") + " and ignore(Table.COUPONS, \"discount_type\")";
+      }
+      return type == Sale.class ? select.formatted("for_sale") : means;
     }
 
     /** Like {@link #read}, but does not count the word or report an unknown one. */
