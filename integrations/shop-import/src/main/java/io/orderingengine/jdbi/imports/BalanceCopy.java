@@ -9,9 +9,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +59,12 @@ final class BalanceCopy {
   /** The candidate orders for a refund entry that names no order. */
   private final List<Refunded> paid = new ArrayList<>();
 
-  private boolean isClear = true;
+  /** The orders that an entry of an unknown type names, or may match by its amount. */
+  private final Set<Long> unclearOrders = new HashSet<>();
+
+  /** The amounts of the entries that have an unknown type and name no order, without sign. */
+  private final Set<Long> unclearAmounts = new HashSet<>();
+
   private long sum;
 
   BalanceCopy(
@@ -77,18 +84,29 @@ final class BalanceCopy {
         entry.report(Problem.NO_ID);
       } else if (type != null) {
         add(entry, type, entry.amount("amount"));
-      } else if (!entry.has("transaction_type")) {
-        entry.report(
-            Problem.UNKNOWN_WORD.of("an empty transaction_type", "select a type for it"),
-            "transaction_type");
+      } else {
+        addUnclear(entry);
       }
-      isClear &= type != null;
     }
   }
 
-  /** Whether all entries are understood. */
-  boolean isClear() {
-    return isClear;
+  private void addUnclear(OldRow entry) {
+    if (entry.text("transaction_type") == null) {
+      entry.report(
+          Problem.UNKNOWN_WORD.of("an empty transaction_type", "select a type for it"),
+          "transaction_type");
+    }
+    long amount = Math.abs(entry.amount("amount"));
+    if (entry.id("order_id") > 0) {
+      unclearOrders.add(entry.id("order_id"));
+    } else {
+      unclearAmounts.add(amount);
+    }
+  }
+
+  /** Whether no entry of an unknown type can belong to an order, given the searches so far. */
+  boolean isClear(OldRow order) {
+    return !unclearOrders.contains(order.id());
   }
 
   /** Adds an entry. The old shop may store its amount with or without a sign. */
@@ -146,7 +164,7 @@ final class BalanceCopy {
       return;
     }
     Instant at = paidAt == null ? order.time("order_date", "created_at") : paidAt;
-    BalanceHistoryRow entry = nearest(-amount, at).orElse(null);
+    BalanceHistoryRow entry = nearest(order, -amount, at).orElse(null);
     if (hint == Hint.BALANCE) {
       give(order.id(), entry == null ? missing(amount, at) : entry);
     } else if (entry != null
@@ -180,7 +198,7 @@ final class BalanceCopy {
 
   /** Looks for the entry that refunded the amount that an order took from the balance. */
   void claimRefund(OldRow order) {
-    nearest(used(order.id()), order.time("modified_at", "order_date", "created_at"))
+    nearest(order, used(order.id()), order.time("modified_at", "order_date", "created_at"))
         .filter(entry -> entry.amount() > 0)
         .ifPresent(entry -> give(order.id(), entry));
   }
@@ -192,7 +210,11 @@ final class BalanceCopy {
     }
   }
 
-  private Optional<BalanceHistoryRow> nearest(long amount, Instant at) {
+  private Optional<BalanceHistoryRow> nearest(OldRow order, long amount, Instant at) {
+    if (unclearAmounts.contains(Math.abs(amount))) {
+      unclearOrders.add(order.id());
+      order.mute();
+    }
     return others.getOrDefault(amount, List.of()).stream()
         .min(Comparator.comparing(entry -> apart(entry, at)));
   }

@@ -45,14 +45,17 @@ final class OldOrder {
     PaymentStatus toldPayment = words.read(row, "payment_status", PaymentStatus.class);
     OrderStatus said = said(toldPayment, words);
     isShipped = words.isShipped(row);
-    if (!balance.isClear() || payments.stream().anyMatch(OldRow::isMuted)) {
+    if (payments.stream().anyMatch(OldRow::isMuted)) {
       row.mute();
     }
     money = new OrderMoney(row, this.payments, balance, said, words);
+    if (!balance.isClear(row)) {
+      row.mute();
+    }
     long goods = this.items.stream().mapToLong(OldItem::price).sum();
     OldAmounts amounts =
         OldAmounts.of(row, this.items, money, coupons.discount(row.id("issued_coupon_id"), goods));
-    boolean isOver = known.isEmpty() || said == OrderStatus.CANCELLED;
+    boolean isOver = known.isEmpty() || said == OrderStatus.CANCELLED || !balance.isClear(row);
     OldBill billed = survey.bill(row, amounts, isOver);
     long cost = billed.payment();
     money.setCost(cost, balance);

@@ -188,7 +188,10 @@ final class OldRow {
     return findings.money(amount);
   }
 
-  /** Suppresses findings about this row's money, because they depend on another open question. */
+  /**
+   * Postpones the findings about this row's money that depend on a status, because the meaning of a
+   * status is an open question.
+   */
   void mute() {
     isMuted = true;
   }
@@ -207,7 +210,7 @@ final class OldRow {
   }
 
   void report(Cause cause, long money, String explanation) {
-    if (!isMuted && isNew(cause.problem(), "")) {
+    if (!(isMuted && cause.problem().dependsOnStatus()) && isNew(cause.problem(), "")) {
       findings.add(cause, table, id(), explanation, money);
     }
   }

@@ -148,9 +148,10 @@ final class OrderMoney {
         : -1;
   }
 
-  /** Returns all money received for a paid order, or -1 if unknown. */
+  /** Returns all money received for an order that is or may be paid, or -1 if unknown. */
   long allReceived() {
-    return isPaid && !payments.received().isEmpty() && received() >= 0 ? used + received() : -1;
+    boolean mayBePaid = isPaid || order.isMuted();
+    return mayBePaid && !payments.received().isEmpty() && received() >= 0 ? used + received() : -1;
   }
 
   /** Settles an unpaid order, which keeps the amount paid from the balance so far. */

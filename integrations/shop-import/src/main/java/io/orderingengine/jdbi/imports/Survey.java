@@ -173,11 +173,11 @@ final class Survey {
    * Calculates an order's bill under the chosen reading. The first pass collects votes and reports
    * nothing.
    *
-   * @param isOver whether the amounts no longer matter, because the order is cancelled or has no
-   *     items
+   * @param isOver whether the amounts cannot be checked, because the order is cancelled, has no
+   *     items, or may have a balance entry of an unknown type
    */
   OldBill bill(OldRow order, OldAmounts amounts, boolean isOver) {
-    if (!isDecided && !isOver && !order.isMuted()) {
+    if (!isDecided && !isOver) {
       look(amounts);
     }
     if (!isDecided || isOver) {
