@@ -16,10 +16,12 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import net.ttddyy.dsproxy.support.ProxyDataSource;
 import org.apache.tomcat.jdbc.pool.ConnectionPool;
@@ -34,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PoolLifecycleTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration SHORT_TIMEOUT = Duration.ofMillis(200);
+  private static final int CALLERS = 40;
 
   private final DataSource database = H2Databases.inMemory();
 
@@ -45,6 +48,21 @@ class PoolLifecycleTest {
     var pool = new HikariDataSource();
     pool.setDataSource(database);
     pool.setMaximumPoolSize(size);
+    pool.setAllowPoolSuspension(true);
+    return pool;
+  }
+
+  /** Returns a pool that records which threads ask it for connections. */
+  private HikariDataSource watchedHikari(Set<Thread> borrowers) {
+    var pool =
+        new HikariDataSource() {
+          @Override
+          public Connection getConnection() throws SQLException {
+            borrowers.add(Thread.currentThread());
+            return super.getConnection();
+          }
+        };
+    pool.setDataSource(database);
     pool.setAllowPoolSuspension(true);
     return pool;
   }
@@ -145,6 +163,30 @@ class PoolLifecycleTest {
       awaitBorrowed(2, pool);
       shop.assertSells();
     }
+  }
+
+  /** Each caller holds a connection during its order, as web requests do. */
+  @Test
+  void callersWhoQueueUpDuringASuspensionAreServed() throws Exception {
+    Set<Thread> borrowers = ConcurrentHashMap.newKeySet();
+    try (HikariDataSource pool = watchedHikari(borrowers);
+        MugShop shop = shop(pool)) {
+      pool.getHikariPoolMXBean().suspendPool();
+      Polling.until("the reserve has queued up", () -> countSuspended(borrowers) == 2);
+      Jdbi requests = Jdbi.create(pool);
+      List<CompletableFuture<Outcome<Order>>> orders =
+          Stream.generate(() -> inBackground(() -> requests.withHandle(held -> shop.buy())))
+              .limit(CALLERS)
+              .toList();
+      Polling.until("the callers have queued up", () -> countSuspended(borrowers) == 2 + CALLERS);
+      pool.getHikariPoolMXBean().resumePool();
+      orders.forEach(MugShop::assertSold);
+      shop.assertSold(shop.store, CALLERS);
+    }
+  }
+
+  private static long countSuspended(Set<Thread> borrowers) {
+    return borrowers.stream().filter(each -> each.getState() == Thread.State.WAITING).count();
   }
 
   @Test
@@ -277,21 +319,12 @@ class PoolLifecycleTest {
 
   @Test
   void withoutTheReserveEachCallBorrowsOnItsOwnThread() {
-    List<Thread> borrowers = new CopyOnWriteArrayList<>();
-    try (var pool =
-        new HikariDataSource() {
-          @Override
-          public Connection getConnection() throws SQLException {
-            borrowers.add(Thread.currentThread());
-            return super.getConnection();
-          }
-        }) {
-      pool.setDataSource(database);
-      try (JdbiStore store = JdbiStore.of(pool).reserveConnections(false).build()) {
-        assertThat(store.reserveIds(1)).isPositive();
-        assertThat(borrowers).containsOnly(Thread.currentThread());
-        assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
-      }
+    Set<Thread> borrowers = ConcurrentHashMap.newKeySet();
+    try (HikariDataSource pool = watchedHikari(borrowers);
+        JdbiStore store = JdbiStore.of(pool).reserveConnections(false).build()) {
+      assertThat(store.reserveIds(1)).isPositive();
+      assertThat(borrowers).containsOnly(Thread.currentThread());
+      assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
     }
   }
 }

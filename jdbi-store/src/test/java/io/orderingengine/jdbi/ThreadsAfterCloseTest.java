@@ -151,13 +151,15 @@ class ThreadsAfterCloseTest {
     assertThreadsEnd();
   }
 
+  /** HikariCP releases no waiting thread before it resumes. */
   @Test
-  void whileThePoolIsSuspended() throws Exception {
+  void afterASuspendedPoolHasResumed() throws Exception {
     try (JdbiStore store = JdbiStore.of(pool).build()) {
       assertThat(store.reserveIds(1)).isPositive();
       pool.getHikariPoolMXBean().suspendPool();
       Polling.until("it drains", () -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
     }
+    pool.getHikariPoolMXBean().resumePool();
     assertThreadsEnd();
   }
 

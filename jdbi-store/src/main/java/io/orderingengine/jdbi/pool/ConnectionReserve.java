@@ -34,6 +34,10 @@ import org.jspecify.annotations.Nullable;
  * state and the limits while nothing else happens. If the pool is suspended or closed, or no store
  * is open, all connections go back and waiting calls fail; the engine retries them until their
  * timeout. The threads run only while a store is open and the pool is not closed.
+ *
+ * <p>The reserve asks for its next connections while the pool is still suspended, so that it is
+ * ahead of the callers who queue up there. Otherwise they would take every connection when the pool
+ * resumes. HikariCP's wait cannot be interrupted, so these threads end only after it has resumed.
  */
 final class ConnectionReserve {
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
@@ -83,7 +87,11 @@ final class ConnectionReserve {
 
   /** Keeps connections for a store from now on. */
   void enter(Object user) {
-    change(() -> users.add(user));
+    change(
+        () -> {
+          loans.refillNow();
+          return users.add(user);
+        });
   }
 
   /** Returns all connections and ends all threads, unless another store is open. */
@@ -169,6 +177,7 @@ final class ConnectionReserve {
     }
     if (state == State.SUSPENDED) {
       drain(state, ended);
+      ask(running, loans.missing(false));
     } else {
       ask(running, loans.balance(ended));
     }
@@ -231,7 +240,9 @@ final class ConnectionReserve {
   }
 
   private Connection connection() throws SQLException {
-    monitor.requireOpen();
+    if (monitor.state() == State.CLOSED) {
+      throw State.CLOSED.refusal();
+    }
     Connection connection = pool.getConnection();
     try {
       var unused = connection.getMetaData(); // Spring's lazy connections are only now real ones

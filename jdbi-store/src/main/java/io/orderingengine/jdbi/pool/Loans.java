@@ -61,8 +61,13 @@ final class Loans {
     return keptBeside(0) > 0;
   }
 
-  void request(Purpose purpose, CompletableFuture<Connection> served) {
+  /** Ends the pause that follows a refusal of the pool. */
+  void refillNow() {
     nextRefill = System.nanoTime();
+  }
+
+  void request(Purpose purpose, CompletableFuture<Connection> served) {
+    refillNow();
     requests.add(new Request(purpose, ++lastRequest, served));
   }
 
@@ -84,7 +89,7 @@ final class Loans {
   /** Records that the pool has given a connection. */
   void borrowed(Connection connection) {
     asked--;
-    nextRefill = System.nanoTime();
+    refillNow();
     idle.push(new Loan(connection));
   }
 
@@ -110,18 +115,26 @@ final class Loans {
   void drain(List<Loan> ended) {
     ended.addAll(idle);
     idle.clear();
-    nextRefill = System.nanoTime();
   }
 
   /**
    * Moves surplus connections to {@code ended}, and lends others to waiting calls.
    *
-   * @return how many connections to borrow; each ends in {@link #borrowed} or {@link #refused}
+   * @return how many connections are {@link #missing}
    */
   int balance(List<Loan> ended) {
     removeSurplus(ended);
     boolean isOld = idle.stream().anyMatch(loan -> loan.isOlderThan(RENEWAL));
     lend();
+    return missing(isOld);
+  }
+
+  /**
+   * Returns how many connections to borrow; each ends in {@link #borrowed} or {@link #refused}.
+   *
+   * @param isOld whether a reserved connection is due to be exchanged
+   */
+  int missing(boolean isOld) {
     int own = System.nanoTime() - nextRefill < 0 ? 0 : Math.max(kept() - held(), isOld ? 1 : 0);
     int wanted = Math.min(Math.max(requests.size(), own), limits.size() - held() - reports);
     int missing = Math.max(0, wanted - asked);
