@@ -120,7 +120,8 @@ public interface OrderingEngine extends AutoCloseable {
   /**
    * Rejects new calls, waits for running ones (no longer than the command timeout), and closes the
    * store. Queued calls fail with an {@link IllegalStateException}, and nothing is written for
-   * them. Closing again has no effect.
+   * them. The engine's threads end; one that is blocked delays this method by up to a few seconds
+   * more, and ends when its call returns. Closing again has no effect.
    */
   @Override
   void close();

@@ -10,11 +10,11 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventRelay;
 import io.orderingengine.order.Checkout;
-import io.orderingengine.spi.Grouping;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -71,10 +71,7 @@ class ThreadsAfterCloseTest {
   }
 
   private OrderingEngineBuilder engine() {
-    return OrderingEngine.builder()
-        .store(JdbiStore.of(pool).build())
-        .grouping(Grouping.none())
-        .events(true);
+    return OrderingEngine.builder().store(JdbiStore.of(pool).build()).events(true);
   }
 
   private static Checkout cart(OrderingEngine engine) {
@@ -135,6 +132,24 @@ class ThreadsAfterCloseTest {
       assertThat(begun).succeedsWithin(PATIENCE);
     }
     assertThreadsEnd();
+  }
+
+  /** The engine polls a locked row until it is free, but not after close. */
+  @Test
+  void whileAnotherTransactionLocksARow() throws Exception {
+    try (Connection other = pool.getDataSource().getConnection();
+        Statement lock = other.createStatement()) {
+      Checkout cart;
+      try (OrderingEngine seller = engine().build()) {
+        cart = cart(seller);
+      }
+      other.setAutoCommit(false);
+      lock.execute("UPDATE ordering_product_details SET stock = stock + 1");
+      try (OrderingEngine engine = engine().commandTimeout(Duration.ofSeconds(1)).build()) {
+        assertThat(engine.orders().checkoutAsync(cart).toCompletableFuture()).failsWithin(PATIENCE);
+      }
+      assertThreadsEnd();
+    }
   }
 
   @Test

@@ -138,6 +138,9 @@ final class CommandQueue {
     if (!group.isEmpty()) {
       limit.ended(group.size(), System.nanoTime());
     }
+    if (closed && locked.size() == 0) {
+      return group.isEmpty() ? Workers.NOTHING_TO_DO : 0; // no command needs the locked rows
+    }
     List<QueuedCommand<?>> released = locked.release();
     released.forEach(this::add);
     if (!group.isEmpty() || !released.isEmpty()) {
@@ -177,12 +180,13 @@ final class CommandQueue {
     }
   }
 
-  /** Rejects new commands and queued ones. */
+  /** Rejects new commands and queued ones, and ends each lane after its last group. */
   void close() {
     closed = true;
     Stream.concat(waiting.stream(), locked.waiting().stream())
         .filter(this::withdraw)
         .forEach(left -> left.fail(closed()));
+    lanes.close();
   }
 
   private static IllegalStateException closed() {

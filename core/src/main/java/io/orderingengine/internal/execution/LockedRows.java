@@ -26,6 +26,8 @@ final class LockedRows {
   private final Queue<QueuedCommand<?>> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicInteger size = new AtomicInteger();
   private final ReentrantLock asking = new ReentrantLock();
+  private final FailureLog failures =
+      new FailureLog("the store could not report locked rows; they are treated as free");
   private volatile RowKeys held = NONE;
   private volatile @Nullable StoreTimeoutException reason;
   private volatile long lastAsked = System.nanoTime();
@@ -67,7 +69,7 @@ final class LockedRows {
         held = all;
       }
     } catch (RuntimeException notKnown) {
-      // If the store cannot tell, no row counts as locked.
+      failures.warn(notKnown);
     } finally {
       asking.unlock();
     }
@@ -137,6 +139,7 @@ final class LockedRows {
       RowKeys still = held == NONE ? NONE : store.held(held);
       return still.size() == 0 ? NONE : still.size() < held.size() ? still : held;
     } catch (RuntimeException notKnown) {
+      failures.warn(notKnown);
       return NONE;
     }
   }

@@ -81,6 +81,11 @@ class OrderingEngineAutoConfiguration {
     return builder.build();
   }
 
+  @Bean
+  ReserveLifecycle orderingEngineReserveLifecycle(ObjectProvider<OrderingStore> stores) {
+    return new ReserveLifecycle(stores);
+  }
+
   /** Looks only for the names of handlers, because a handler may itself depend on the engine. */
   @Bean
   @Scope(ConfigurableBeanFactory.SCOPE_PROTOTYPE)

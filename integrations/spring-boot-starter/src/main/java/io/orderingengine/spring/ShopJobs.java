@@ -118,7 +118,7 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
         () -> {
           try {
             job.run();
-          } catch (RuntimeException failure) {
+          } catch (RuntimeException | Error failure) {
             LOGGER.log(
                 Level.WARNING,
                 "a background job of the ordering engine failed and will run again",
