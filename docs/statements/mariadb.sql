@@ -1,6 +1,6 @@
 -- A coupon
 
-SET STATEMENT max_statement_time=30.0, innodb_lock_wait_timeout=1, lock_wait_timeout=1 FOR BEGIN NOT ATOMIC
+SET STATEMENT max_statement_time=30.0, innodb_lock_wait_timeout=1, lock_wait_timeout=1, innodb_snapshot_isolation=OFF FOR BEGIN NOT ATOMIC
 ROLLBACK;
 SET TRANSACTION ISOLATION LEVEL REPEATABLE READ;
 START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY;
@@ -50,7 +50,7 @@ END;
 
 SELECT o.id, o.user_id, o.issued_coupon_id, CAST(o.order_date AS BINARY), o.status, o.total_amount, o.discount_amount, o.payment_amount, CAST(o.external_id AS BINARY), CAST(o.expires_at AS BINARY), o.version, CAST(o.created_at AS BINARY), CAST(o.modified_at AS BINARY), CAST(o.shipped_at AS BINARY), o.fee_amount, o.balance_amount, o.other_refunds, o.outside_amount, o.is_shared, CAST(o.accepted_at AS BINARY), o.kept_amount, o.chosen_balance_amount, p.id, p.order_id, p.status, p.amount, CAST(p.paid_at AS BINARY), CAST(p.reference AS BINARY), CAST(p.created_at AS BINARY), CAST(p.modified_at AS BINARY), i.id, i.order_id, i.product_detail_id, i.unit_price, i.quantity, i.discount_share, i.refunded, i.restocked, CAST(i.created_at AS BINARY), CAST(i.modified_at AS BINARY), CAST(i.name AS BINARY), i.customer_limit_id, i.charge FROM (SELECT t.id, t.user_id, t.issued_coupon_id, t.order_date, t.status, t.total_amount, t.discount_amount, t.payment_amount, t.external_id, t.expires_at, t.version, t.created_at, t.modified_at, t.shipped_at, t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, t.accepted_at, t.kept_amount, t.chosen_balance_amount FROM ordering_order AS t WHERE t.id = ? ORDER BY t.id FETCH FIRST ? ROWS ONLY) AS o JOIN ordering_payment AS p ON p.order_id = o.id JOIN ordering_order_item AS i ON i.order_id = o.id ORDER BY o.id, i.id;
 
-SET STATEMENT max_statement_time=30.0, innodb_lock_wait_timeout=1, lock_wait_timeout=1 FOR BEGIN NOT ATOMIC
+SET STATEMENT max_statement_time=30.0, innodb_lock_wait_timeout=1, lock_wait_timeout=1, innodb_snapshot_isolation=OFF FOR BEGIN NOT ATOMIC
 ROLLBACK;
 SET TRANSACTION ISOLATION LEVEL REPEATABLE READ;
 START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY;
