@@ -3,7 +3,9 @@ package io.orderingengine.internal;
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.KeyedCommand;
+import io.orderingengine.internal.command.LookUpAgain;
 import io.orderingengine.internal.command.Lookup;
+import io.orderingengine.internal.command.NotFound;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.internal.execution.CommandContext;
 import io.orderingengine.internal.execution.Deadline;
@@ -91,7 +93,9 @@ public final class CommandGateway {
 
   <T> Outcome<T> run(Lookup<T> lookup) {
     Deadline deadline = deadline();
-    return run(read(lookup::command, deadline), deadline);
+    Command<T> command = read(lookup::command, deadline);
+    boolean mayBeNewer = command instanceof NotFound && isJoined();
+    return run(mayBeNewer ? new LookUpAgain<>(command.kind(), lookup) : command, deadline);
   }
 
   /** How calls of this thread run: in the transaction that it has open, or else in the engine's. */

@@ -15,4 +15,10 @@ public interface LockingReads {
 
   /** Returns queries that lock the rows that they find. */
   StoreQueries queries();
+
+  /**
+   * Returns false only if the store has not written in this transaction. A row that the transaction
+   * has written shows its latest state, and so hides that the snapshot is stale.
+   */
+  boolean mayHaveWritten();
 }

@@ -10,7 +10,9 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.catalog.CustomerLimitReached;
 import io.orderingengine.catalog.OutOfStock;
+import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.Crowd;
 import io.orderingengine.coupon.CouponAlreadyIssued;
 import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.CouponId;
@@ -22,12 +24,14 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NotShippable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -253,6 +257,75 @@ class StaleSnapshotTest {
               .succeedsWithin(Duration.ofSeconds(30))
               .matches(Outcome::isAccepted);
         });
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
+  void keyedRejectionDoesNotBlockOtherKeys(EachDatabase kind) {
+    open(kind, 1_000, 0);
+    Checkout unrelated = Checkout.by(shop.user(100)).item(shop.option(1).id(), 1);
+    shop.inTransaction(
+        () -> {
+          assertThat(engine.orders().place(cart, "a").rejection()).isPresent();
+          return assertThat(other.orders().checkoutAsync(unrelated, "b"))
+              .succeedsWithin(Duration.ofSeconds(30))
+              .matches(Outcome::isAccepted);
+        });
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
+  void sameKeyInsideAndOutsideATransactionGivesOneOrder(EachDatabase kind) {
+    open(kind, 0, 100);
+    for (int i = 0; i < 50; i++) {
+      String key = "request " + i;
+      List<OrderId> both =
+          Crowd.of(
+              2,
+              side ->
+                  side == 0
+                      ? other.orders().place(cart, key).orElseThrow().id()
+                      : shop.inTransaction(
+                          () -> engine.orders().place(cart, key).orElseThrow().id()));
+      assertThat(both.get(0)).isEqualTo(both.get(1));
+    }
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
+  void extendedCouponCanBeUsed(EachDatabase kind) {
+    open(kind, 1_000, 5);
+    CouponId coupon = shop.coupon(1);
+    Checkout both = cart.coupon(other.coupons().issue(coupon, ada).orElseThrow().id());
+    other.coupons().stop(coupon).orElseThrow();
+    Instant later = Instant.now().plus(Duration.ofDays(1));
+    Outcome<Order> order =
+        shop.after(
+            () -> other.coupons().changeEnd(coupon, later).orElseThrow(),
+            () -> engine.orders().checkout(both));
+    assertThat(order.rejection()).isEmpty();
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
+  void unchangedPriceReturnsTheLatestStock(EachDatabase kind) {
+    open(kind, 1_000, 5);
+    Outcome<ProductOption> same =
+        shop.after(() -> otherBuys(cart), () -> engine.catalog().changePrice(mug, Money.of(100)));
+    assertThat(same.orElseThrow().stock()).isEqualTo(4);
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
+  void newerOrderIsNeverReportedAsMissing(EachDatabase kind) {
+    open(kind, 1_000, 5);
+    Outcome<Order> unpaid =
+        shop.inTransaction(
+            () -> engine.orders().ship(other.orders().place(cart).orElseThrow().id()));
+    assertThat(unpaid.rejection()).containsInstanceOf(NotShippable.class);
+    assertThatThrownBy(
+            () ->
+                shop.inTransaction(
+                    () -> engine.orders().pay(other.orders().place(cart).orElseThrow().id())))
+        .isInstanceOf(HostTransactionLostException.class);
+    assertThat(
+            shop.inTransaction(() -> engine.orders().pay(OrderId.of(987_654_321), "k")).rejection())
+        .containsInstanceOf(OrderNotFound.class);
   }
 
   /** MariaDB has this setting on by default from 11.6.2. */

@@ -63,11 +63,11 @@ public final class JoinedExecution extends DirectExecution {
     readsLatest |= snapshot.isStale();
     RefreshedRows rows = new RefreshedRows(snapshot, keys);
     if (readsLatest) {
-      rows.refreshNamedById();
+      rows.refreshKnown();
     }
     while (true) {
       if (snapshot.hasStaleOrder()) {
-        rows.refreshNamedById();
+        rows.refreshKnown();
         rows.refreshUniqueKeys();
       }
       Decision<T> decision = command.decide(rows, context.now(), context.ids());
@@ -77,17 +77,21 @@ public final class JoinedExecution extends DirectExecution {
     }
   }
 
-  /** Returns whether a decision without changes also holds for the latest rows. */
+  /**
+   * Returns whether a decision without changes also holds for the latest rows. If none of the known
+   * rows has changed, no earlier attempt of the command has committed since the snapshot, so its
+   * missing keys need no lock.
+   */
   private boolean confirm(Decision<?> decision, RefreshedRows rows) {
     if (decision instanceof Decision.More && !readsLatest) {
       return true;
     }
-    if (rows.refreshNamedById() || rows.refreshUniqueKeys()) {
+    if (rows.refreshKnown() || (snapshot.mayBeStale() && rows.refreshUniqueKeys())) {
       return false;
     }
     if (decision instanceof Decision.Reject<?> rejection
         && rejection.unusedKey() != null
-        && !rows.isLatest(rejection.unusedKey())) {
+        && !rows.areLocked()) {
       context.store().requireUnused(rejection.unusedKey());
     }
     return true;
@@ -102,6 +106,7 @@ public final class JoinedExecution extends DirectExecution {
     }
     try {
       context.commit(changes);
+      readsLatest |= !writesAnything(changes); // a guard does not bring its row into the snapshot
       return true;
     } catch (StoreGuardException changed) {
       if (rows.refreshUpdated(changes) || rows.refreshUniqueKeys()) {

@@ -9,6 +9,7 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -18,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * A command's rows from a snapshot, which locking reads replace step by step. Each refresh returns
  * whether a row has changed, and skips rows that are locked already. Used by one thread.
  *
- * <p>A checkout only refers to its user and coupon, so these are locked only if the snapshot lacks
- * them. Locking them after a product option would reverse the order of other transactions.
+ * <p>A checkout only refers to its user and coupon, so these are locked only if the snapshot is
+ * known to be wrong about them. Locking them after a product option would reverse the order of
+ * other transactions.
  */
 final class RefreshedRows implements Rows {
   private final TransactionSnapshot snapshot;
@@ -47,12 +49,19 @@ final class RefreshedRows implements Rows {
     return later.getOrDefault(key, first).find(key);
   }
 
-  boolean isLatest(UniqueKey<?> key) {
+  private boolean isLatest(UniqueKey<?> key) {
     return later.containsKey(key);
   }
 
-  boolean refreshNamedById() {
+  /** Returns whether any row was read with a lock. */
+  boolean areLocked() {
+    return !later.isEmpty();
+  }
+
+  /** Refreshes the rows that are named by id, and those that the snapshot has for a unique key. */
+  boolean refreshKnown() {
     RowKeys.Builder wanted = RowKeys.builder();
+    keys.uniqueKeys().stream().filter(key -> find(key) != null).forEach(key -> add(key, wanted));
     for (Table<? extends Row> table : keys.tables()) {
       for (long id : keys.ids(table).toArray()) {
         if (table != Table.USERS || find(table, id) == null) {
@@ -63,6 +72,7 @@ final class RefreshedRows implements Rows {
     return refresh(wanted.build());
   }
 
+  /** Refreshes all rows that are named by a unique key. A missing one locks a gap. */
   boolean refreshUniqueKeys() {
     RowKeys.Builder wanted = RowKeys.builder();
     keys.uniqueKeys().forEach(key -> add(key, wanted));
@@ -113,8 +123,8 @@ final class RefreshedRows implements Rows {
         Row row = latest.find(table, id);
         hasChanged |= compare(table, stale, row);
         later.put(new Id(table, id), latest);
-        if (stale == null && row instanceof IssuedCouponRow issued) {
-          readCoupon(issued.couponId(), reads);
+        if (row instanceof IssuedCouponRow issued && !issued.equals(stale)) {
+          readCoupon(issued, reads);
         }
       }
     }
@@ -133,15 +143,16 @@ final class RefreshedRows implements Rows {
     return hasChanged;
   }
 
-  /** Reads the coupon of an issued coupon that is newer than the snapshot. */
-  private void readCoupon(long id, LockingReads reads) {
-    RowKeys coupon = RowKeys.builder().row(Table.COUPONS, id).build();
+  /** Reads the coupon of an issued coupon that has changed. It locks one that must be stale too. */
+  private void readCoupon(IssuedCouponRow issued, LockingReads reads) {
+    RowKeys key = RowKeys.builder().row(Table.COUPONS, issued.couponId()).build();
     later.computeIfAbsent(
-        new Id(Table.COUPONS, id),
+        new Id(Table.COUPONS, issued.couponId()),
         unread -> {
-          Rows rows = snapshot.read(coupon);
-          CouponRow row = rows.find(Table.COUPONS, id);
-          return row == null ? reads.read(coupon) : rows;
+          Rows rows = snapshot.read(key);
+          CouponRow coupon = rows.find(Table.COUPONS, issued.couponId());
+          Instant end = coupon == null ? Instant.MIN : coupon.usableUntil();
+          return end != null && end.isBefore(issued.expiredAt()) ? reads.read(key) : rows;
         });
   }
 }

@@ -54,6 +54,11 @@ final class TransactionSnapshot {
     return isStale;
   }
 
+  /** Returns whether a row has changed, or the transaction's own writes could hide that. */
+  boolean mayBeStale() {
+    return isStale || (lockingReads != null && lockingReads.mayHaveWritten());
+  }
+
   /**
    * Returns whether an order has changed since the snapshot was taken. The transaction must not
    * write to it: its next command would see the order's latest version with the payments and

@@ -90,11 +90,13 @@ public final class CommitStatements {
 
   /**
    * The order for databases where an insert locks the rows that it references: two commits that
-   * both insert, and then update such a row, would deadlock.
+   * both insert, and then update such a row, would deadlock. Contested keys follow the updates too,
+   * as they do in {@link #guardsFirst}.
    */
   private static Stream<Write> updatesBeforeReferences(List<Write> inserts, List<Write> updates) {
     Predicate<Write> isEarly = update -> update.table.ordinal() < Table.PRODUCT_OPTIONS.ordinal();
-    Predicate<Write> isLate = insert -> REFERENCE_UPDATED_ROWS.contains(insert.table);
+    Predicate<Write> isLate =
+        insert -> REFERENCE_UPDATED_ROWS.contains(insert.table) || CONTESTED.contains(insert.table);
     return Stream.of(
             updates.stream().filter(isEarly),
             inserts.stream().filter(isLate.negate()),

@@ -48,7 +48,10 @@ public final class ReadStatements {
     this(tables, "");
   }
 
-  /** Returns statements that lock their rows, and read issued coupons without their coupons. */
+  /**
+   * Returns statements that lock the rows named by id, and read issued coupons without their
+   * coupons.
+   */
   public static ReadStatements locking(StoreTables tables) {
     return new ReadStatements(tables, tables.database().lock());
   }
@@ -63,8 +66,7 @@ public final class ReadStatements {
             .filter(table -> !table.keyColumns().isEmpty())
             .collect(
                 Collectors.toMap(
-                    table -> table,
-                    table -> byKey(new TableMapping<>(table, tables), database, lock)));
+                    table -> table, table -> byKey(new TableMapping<>(table, tables), database)));
     lockable =
         Table.WITH_ID.stream()
             .filter(ReadStatements::isChanged)
@@ -120,11 +122,11 @@ public final class ReadStatements {
     }
   }
 
-  private static <R> ByKey<R> byKey(TableMapping<R> rows, Database database, String lock) {
+  private static <R> ByKey<R> byKey(TableMapping<R> rows, Database database) {
     List<TableColumn<R>> key = rows.table.keyColumns();
     List<SqlColumn<UniqueKey<?>>> columns =
         IntStream.range(0, key.size()).mapToObj(i -> column(key.get(i), i)).toList();
-    String from = database.from(rows.name, "", columns) + database.fresh() + lock;
+    String from = database.from(rows.name, "", columns) + database.fresh();
     return new ByKey<>(rows, "SELECT " + rows.select("t") + from, columns);
   }
 

@@ -15,6 +15,7 @@ import io.orderingengine.jdbi.database.Timeouts;
 import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import io.orderingengine.spi.StoreGuardException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,6 +63,10 @@ final class HostTransaction {
           "the open transaction is at READ UNCOMMITTED, where a command could see changes that are"
               + " never committed: use READ COMMITTED or a higher level");
     }
+  }
+
+  Connection connection() {
+    return handle.getConnection();
   }
 
   Reads reads() {

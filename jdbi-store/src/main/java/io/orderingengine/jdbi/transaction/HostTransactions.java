@@ -26,8 +26,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -53,6 +56,10 @@ public final class HostTransactions implements Transactions {
   private final LockWaits waits;
   private final HotRows hotRows;
   private final LockingReads lockingReads;
+
+  /** The connections on which commands have written. Pools wrap theirs anew for each loan. */
+  private final Set<Connection> written =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   /**
    * Creates the transactions of a store.
@@ -86,9 +93,39 @@ public final class HostTransactions implements Transactions {
       queries = RowQueries.locking(this, tables);
     }
 
+    /**
+     * Looks up each unique key as a constant: in a join, MariaDB may scan and lock a small table.
+     */
     @Override
     public Rows read(RowKeys keys) {
-      return HostTransactions.this.read(statements, keys);
+      var rows = new FoundRows(keys);
+      RowKeys.Builder byId = RowKeys.builder();
+      keys.tables().forEach(table -> byId.rows(table, keys.ids(table)));
+      if (!keys.tables().isEmpty()) {
+        join(transaction -> transaction.send(statements.of(byId.build(), rows)));
+      }
+      keys.uniqueKeys().forEach(key -> find(key, rows));
+      return rows;
+    }
+
+    /** A host that returns a new wrapper each time leaves no way to tell. */
+    @Override
+    public boolean mayHaveWritten() {
+      try {
+        Connection connection = host instanceof JtaConnections ? null : host.current();
+        return connection == null
+            || written.contains(connection)
+            || !connection.equals(host.current());
+      } catch (SQLException e) {
+        throw SqlErrorKind.exception(e, database);
+      }
+    }
+
+    private <R> void find(UniqueKey<R> key, FoundRows rows) {
+      R row = queries.find(key);
+      if (row != null) {
+        rows.add(key, row);
+      }
     }
 
     @Override
@@ -149,12 +186,8 @@ public final class HostTransactions implements Transactions {
 
   @Override
   public Rows read(RowKeys keys) {
-    return read(reads, keys);
-  }
-
-  private Rows read(ReadStatements statements, RowKeys keys) {
     var rows = new FoundRows(keys);
-    join(transaction -> transaction.send(statements.of(keys, rows)));
+    join(transaction -> transaction.send(reads.of(keys, rows)));
     return rows;
   }
 
@@ -178,6 +211,9 @@ public final class HostTransactions implements Transactions {
           boolean locksGaps = transaction.reads() == Reads.SNAPSHOT_UNLESS_LOCKING;
           List<SqlStatement> all = locksGaps ? writes.guardsFirst(changes) : writes.of(changes);
           hotRows.watch(changes, () -> transaction.write(all));
+          if (locksGaps) {
+            written.add(transaction.connection());
+          }
         });
   }
 
