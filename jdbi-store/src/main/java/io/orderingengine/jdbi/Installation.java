@@ -2,9 +2,11 @@ package io.orderingengine.jdbi;
 
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
-import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.Migrations;
+import io.orderingengine.jdbi.database.Migrations.Undo;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.transaction.Sessions;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -14,18 +16,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.HandleCallback;
 
-/**
- * Creates the tables, or upgrades them while the shop is open.
- *
- * @param sessions opens sessions that wait so long for a lock
- * @param versions reads the version of the tables, or 0 if there are none
- */
-record Installation(
-    StoreTables tables,
-    Function<Duration, Sessions> sessions,
-    HandleCallback<Integer, SQLException> versions) {
+/** Creates the tables, or upgrades them while the shop is open. Used once, by one thread. */
+final class Installation {
   /**
    * How long a change waits for a table that is in use. Whoever uses the table after us waits as
    * long as we do.
@@ -33,9 +26,13 @@ record Installation(
   private static final Duration GLANCE = Duration.ofMillis(300);
 
   /**
-   * The second time: PostgreSQL ends an automatic VACUUM once somebody has waited for it for 1 s.
+   * The wait in the second attempt, and in a closed shop: PostgreSQL cancels an automatic VACUUM
+   * once it has blocked a statement for 1 s.
    */
   private static final Duration VACUUM = Duration.ofMillis(1_200);
+
+  /** The network timeout. One statement may convert all orders of a shop. */
+  private static final Duration LONGEST_STATEMENT = Duration.ofDays(1);
 
   private static final int ATTEMPTS = 20;
   private static final int REFUSALS = 4;
@@ -44,57 +41,97 @@ record Installation(
   /** Before an upgrade of older tables, the shop is closed. */
   private static final int OPEN_FROM = 5;
 
+  private final StoreTables tables;
+  private final List<Script> scripts;
+  private final boolean foreignKeys;
+  private final Function<Duration, Sessions> sessions;
+  private final Versions versions;
+  private final Migrations migrations;
+  private final UpgradeLog log;
+
+  /**
+   * Creates an installation.
+   *
+   * @param scripts all scripts, oldest first
+   * @param sessions opens sessions with a lock timeout
+   */
+  Installation(
+      StoreTables tables,
+      List<Script> scripts,
+      boolean foreignKeys,
+      Function<Duration, Sessions> sessions) {
+    this.tables = tables;
+    this.scripts = scripts;
+    this.foreignKeys = foreignKeys;
+    this.sessions = sessions;
+    versions = new Versions(tables, scripts);
+    migrations = Migrations.of(tables.database());
+    log = new UpgradeLog(tables.prefix());
+  }
+
   /** Runs the scripts that the tables have not had. */
-  void run(List<Script> scripts, boolean foreignKeys) {
-    Script first = scripts.get(0);
-    int found = patiently(attempt -> createIfMissing(first.sql(tables.prefix(), foreignKeys)));
-    for (Script script : found == 0 ? scripts.subList(1, scripts.size()) : scripts) {
-      if (script.version() > found) {
-        for (String part : script.parts(tables.prefix(), foreignKeys)) {
-          patiently(attempt -> change(script.version(), part, attempt == 2 ? VACUUM : GLANCE));
-          LockSupport.parkNanos(found < OPEN_FROM ? 0 : PAUSE); // for those who have waited
-        }
+  void run() {
+    if (patiently(attempt -> recordedVersion()) >= versions.newest()) {
+      return;
+    }
+    int found = patiently(attempt -> exclusively(Schema.PATIENCE, this::createOrInspect));
+    if (found > 0 && found < versions.newest()) {
+      log.started(found, versions.newest());
+    }
+    for (Script script : scripts) {
+      if (script.version() > Math.max(found, 1)) {
+        upgrade(script, found >= OPEN_FROM);
       }
+    }
+    log.finished();
+  }
+
+  private int recordedVersion() {
+    return sessions
+        .apply(Schema.PATIENCE)
+        .with(
+            handle -> {
+              tables.database().check(handle);
+              return versions.read(handle);
+            });
+  }
+
+  /**
+   * Creates the tables of the first version if there are none, or else checks that they can be
+   * upgraded. Returns the version before that. If the database has no lock, all processes run the
+   * same repeatable statements and retry after conflicts.
+   */
+  private int createOrInspect(Handle handle, Undo undo) throws SQLException {
+    int version = versions.readOrRestore(handle);
+    if (version == 0) {
+      execute(handle, scripts.get(0).sql(tables.prefix(), foreignKeys));
+    }
+    return version;
+  }
+
+  /** Changes one table at a time, so that nobody waits for more than one. */
+  private void upgrade(Script script, boolean isShopOpen) {
+    List<String> parts = script.parts(tables.prefix(), foreignKeys);
+    for (int i = 0; i < parts.size(); i++) {
+      String part = parts.get(i);
+      log.part(script.version(), i + 1, parts.size());
+      patiently(
+          attempt ->
+              exclusively(
+                  isShopOpen && attempt != 2 ? GLANCE : VACUUM,
+                  (handle, undo) -> change(handle, undo, script.version(), part)));
+      LockSupport.parkNanos(isShopOpen ? PAUSE : 0); // for those who have waited
     }
   }
 
-  /**
-   * Creates the tables of the first version if there are none, and returns the version before that.
-   * If several processes do so at once, a lock lets one of them work while the others wait. Without
-   * such a lock, all run the same repeatable statements and retry after conflicts.
-   */
-  private int createIfMissing(String script) {
-    return sessions
-        .apply(Schema.PATIENCE)
-        .inTransaction(
-            handle -> {
-              tables.database().check(handle);
-              lock(handle);
-              int version = versions.withHandle(handle);
-              if (version == 0) {
-                execute(handle, script);
-              }
-              return version;
-            });
-  }
-
-  /**
-   * Changes tables that are in use, one at a time, so that nobody waits for more than one. Does
-   * nothing if another process has finished the upgrade to this version.
-   */
-  private int change(int version, String part, Duration wait) {
-    return sessions
-        .apply(wait)
-        .inTransaction(
-            handle -> {
-              Database.Settings before = tables.database().waitBriefly(handle);
-              try {
-                lock(handle);
-                return versions.withHandle(handle) < version ? execute(handle, part) : 0;
-              } finally {
-                before.restore();
-              }
-            });
+  /** Runs a part of a script, unless another process has finished the upgrade to this version. */
+  private int change(Handle handle, Undo undo, int version, String part) throws SQLException {
+    undo.add(tables.database().waitBriefly(handle));
+    if (versions.read(handle) >= version) {
+      return 0;
+    }
+    migrations.prepare(handle, tables.prefix(), part, undo);
+    return execute(handle, part);
   }
 
   /**
@@ -102,19 +139,50 @@ record Installation(
    * batch, and some databases commit each change of tables: the last statement would note a version
    * whose tables are not there.
    */
-  private static int execute(Handle handle, String script) throws SQLException {
+  private int execute(Handle handle, String script) throws SQLException {
     List<String> statements = handle.createScript(script).getStatements();
     try (Statement statement = handle.getConnection().createStatement()) {
-      for (String each : statements) {
-        statement.execute(each);
+      if (tables.database().cancelsQueries()) {
+        statement.setQueryTimeout(0); // a pool may have set a default
+      }
+      for (int i = 0; i < statements.size(); i++) {
+        log.statement(i + 1, statements.size(), statements.get(i));
+        statement.execute(statements.get(i));
       }
     }
     return statements.size();
   }
 
-  /** Locks out other processes that create or change the tables. */
-  private void lock(Handle handle) {
-    tables.database().lockSchema(tables.prefix()).forEach(lock -> handle.execute(lock.sql()));
+  /** Work that may change the settings of its session. */
+  @FunctionalInterface
+  private interface Step {
+    int run(Handle handle, Undo undo) throws SQLException;
+  }
+
+  /**
+   * Runs a step in a transaction that locks out the installations of other processes, without the
+   * timeouts that the application has chosen for short statements.
+   *
+   * @param wait the lock timeout for tables
+   */
+  private int exclusively(Duration wait, Step step) {
+    return sessions
+        .apply(wait)
+        .inTransaction(
+            handle -> {
+              try (var undo = new Undo()) {
+                liftNetworkTimeout(handle.getConnection(), undo);
+                migrations.liftTimeouts(handle, undo);
+                migrations.lock(handle, tables.prefix(), undo);
+                return step.run(handle, undo);
+              }
+            });
+  }
+
+  private static void liftNetworkTimeout(Connection connection, Undo undo) throws SQLException {
+    int found = connection.getNetworkTimeout();
+    connection.setNetworkTimeout(Runnable::run, Math.toIntExact(LONGEST_STATEMENT.toMillis()));
+    undo.add(() -> connection.setNetworkTimeout(Runnable::run, found));
   }
 
   /**
@@ -124,7 +192,7 @@ record Installation(
    *
    * @param work gets the number of the attempt, from 1
    */
-  private static int patiently(IntUnaryOperator work) {
+  private int patiently(IntUnaryOperator work) {
     DatabaseException refusal = null;
     int refusals = 0;
     for (int attempt = 1; ; attempt++) {
@@ -139,6 +207,7 @@ record Installation(
         if (refusals == REFUSALS || attempt == ATTEMPTS) {
           throw refusal == null ? failure : refusal;
         }
+        log.retrying(failure);
       }
       LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(PAUSE * attempt));
     }

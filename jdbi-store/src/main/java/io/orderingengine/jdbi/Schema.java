@@ -90,13 +90,17 @@ public final class Schema {
 
   /**
    * Creates the tables if there are none, and upgrades older ones. Processes that know only tables
-   * before version 5 must be stopped first: their commands fail from then on.
+   * before version 5 must be stopped first: their commands fail from then on. An upgrade logs its
+   * progress. If a test cleaner has emptied the table of versions, this method restores its rows.
+   *
+   * @throws SchemaException if the upgrade would break one of your views, triggers or other
+   *     objects, or if the version of the tables is too new or unknown; nothing has changed then
    */
   public void createIfMissing() {
     StoreTables tables = tables();
     Database database = tables.database();
-    new Installation(tables, wait -> sessions(database, wait), handle -> version(handle, tables))
-        .run(scripts.apply(database), foreignKeys);
+    new Installation(tables, scripts.apply(database), foreignKeys, wait -> sessions(database, wait))
+        .run();
   }
 
   /** Does the same as {@link #createIfMissing}. */
@@ -162,8 +166,9 @@ public final class Schema {
 
   private void requireCurrent(Handle handle, StoreTables tables) throws SQLException {
     Database database = tables.database();
-    int version = version(handle, tables);
-    int newest = newest(database);
+    var versions = new Versions(tables, scripts.apply(database));
+    int version = versions.hasTable(handle) ? versions.readOrRestore(handle) : 0;
+    int newest = versions.newest();
     if (version == 0) {
       throw new SchemaException(
           "there are no tables with the prefix %s: call Schema.in(dataSource).createIfMissing(), or run the scripts under META-INF/ordering-engine/%s"
@@ -181,7 +186,8 @@ public final class Schema {
       return new StoreTables(dialect.database(), prefix);
     }
     try (Connection connection = dataSource.getConnection()) {
-      return new StoreTables(Dialect.of(connection).database(), prefix);
+      Database database = (dialect == null ? Dialect.of(connection) : dialect).database();
+      return new StoreTables(database, prefix);
     } catch (SQLException e) {
       throw new StoreUnavailableException("cannot connect to the database: " + e.getMessage(), e);
     }
@@ -190,35 +196,5 @@ public final class Schema {
   private Sessions sessions(Database database, Duration wait) {
     var timeouts = new Timeouts(wait, Duration.ofMinutes(10), Duration.ofSeconds(30));
     return new Sessions(dataSource::getConnection, SqlLogger.NOP_SQL_LOGGER, database, timeouts);
-  }
-
-  private int newest(Database database) {
-    List<Script> history = scripts.apply(database);
-    return history.get(history.size() - 1).version();
-  }
-
-  /**
-   * Returns the version of the tables, or 0 if there are none. A version that only adds something
-   * is stored as a negative number, because processes of older versions can go on with it.
-   *
-   * @throws SchemaException if the tables have a version that this library cannot use
-   */
-  private int version(Handle handle, StoreTables tables) throws SQLException {
-    if (!TableCatalog.hasTable(handle, tables, "schema_version")) {
-      return 0;
-    }
-    int needed = greatest(handle, "version");
-    int newest = newest(tables.database());
-    if (needed > newest) {
-      throw new SchemaException(
-          "the tables with the prefix %s have version %d, but this library only knows versions up to %d: use a newer library"
-              .formatted(prefix, needed, newest));
-    }
-    return greatest(handle, "ABS(version)");
-  }
-
-  private int greatest(Handle handle, String number) {
-    String sql = "SELECT MAX(" + number + ") FROM " + prefix.table("schema_version");
-    return handle.createQuery(sql).mapTo(int.class).one();
   }
 }

@@ -7,7 +7,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A migration script of the schema.
@@ -25,6 +27,14 @@ record Script(int version, String name, String text) {
           "V5__one_form.sql");
   private static final Pattern FOREIGN_KEY =
       Pattern.compile(",\\s+CONSTRAINT \\S+ FOREIGN KEY .* REFERENCES .*\\(id\\)");
+  private static final Pattern CREATE_TABLE =
+      Pattern.compile("CREATE TABLE (?:IF NOT EXISTS )?\\$\\{prefix}(\\w+)([^;]*);");
+  private static final Pattern ALTER_TABLE =
+      Pattern.compile("ALTER TABLE \\$\\{prefix}(\\w+)([^;]*);");
+  private static final Pattern DEFINED = Pattern.compile("(?m)^  ([a-z_]+) [A-Z]");
+  private static final Pattern ADDED = Pattern.compile("ADD COLUMN (?:IF NOT EXISTS )?(\\w+)");
+  private static final Pattern DROPPED = Pattern.compile("DROP COLUMN (?:IF EXISTS )?(\\w+)");
+  private static final Pattern CHECK = Pattern.compile("\\$\\{prefix}(\\w+) CHECK ");
   private static final String ROOT = "/META-INF/ordering-engine/";
 
   /** Returns all scripts for a database, oldest first. */
@@ -55,6 +65,46 @@ record Script(int version, String name, String text) {
     return Pattern.compile("\\n\\s*\\n")
         .splitAsStream(sql(prefix, foreignKeys))
         .filter(part -> !part.lines().allMatch(line -> line.startsWith("--")))
+        .toList();
+  }
+
+  /** Returns the columns of the tables that the script creates. */
+  Stream<TableColumn> createdColumns() {
+    return columns(CREATE_TABLE, DEFINED);
+  }
+
+  /** Returns the columns that the script adds to existing tables. */
+  Stream<TableColumn> addedColumns() {
+    return columns(ALTER_TABLE, ADDED);
+  }
+
+  Stream<TableColumn> droppedColumns() {
+    return columns(ALTER_TABLE, DROPPED);
+  }
+
+  /** Returns the names of the checks that the script creates, without the prefix. */
+  Stream<String> checks() {
+    return CHECK.matcher(text).results().map(check -> check.group(1));
+  }
+
+  private Stream<TableColumn> columns(Pattern statement, Pattern column) {
+    return statement
+        .matcher(text)
+        .results()
+        .flatMap(
+            table ->
+                column
+                    .matcher(table.group(2))
+                    .results()
+                    .map(name -> new TableColumn(table.group(1), name.group(1))));
+  }
+
+  /** Returns the statements that begin with a keyword and concern the table of versions. */
+  List<String> versionStatements(String keyword, Prefix prefix) {
+    return Pattern.compile("(?m)^" + keyword + "[A-Z ]+" + prefix.table("schema_version") + "[^;]*")
+        .matcher(sql(prefix, true))
+        .results()
+        .map(MatchResult::group)
         .toList();
   }
 

@@ -26,6 +26,7 @@ import org.jdbi.v3.core.Handle;
 record TableCatalog(SortedMap<String, String> entries) {
   private static final String IN = ": ";
   private static final String IS = " = ";
+  private static final String COLUMN = IN + "column ";
   private static final String FOREIGN_KEY = IN + "foreign key ";
   private static final String DATETIME = "2026-03-01 12:00:00.";
 
@@ -60,6 +61,19 @@ record TableCatalog(SortedMap<String, String> entries) {
   static boolean hasTable(Handle handle, StoreTables tables, String name) throws SQLException {
     return new Reading(handle, tables)
         .tables(tables.name(name)).stream().map(Reading::lower).anyMatch(tables.name(name)::equals);
+  }
+
+  /** Returns the columns that the connection's schema has in some tables. */
+  static Set<TableColumn> columns(Handle handle, StoreTables tables, Set<String> names)
+      throws SQLException {
+    var reading = new Reading(handle, tables);
+    reading.tables("%").stream()
+        .filter(table -> names.contains(reading.name(table)))
+        .forEach(reading::columns);
+    return reading.entries.keySet().stream()
+        .map(entry -> entry.split(COLUMN, 2))
+        .map(parts -> new TableColumn(parts[0], parts[1]))
+        .collect(toSet());
   }
 
   /** Returns what is missing or different in the actual tables. Additions to them are ignored. */
@@ -170,7 +184,7 @@ record TableCatalog(SortedMap<String, String> entries) {
         String type = type(row);
         boolean nullable = row.getInt("NULLABLE") != DatabaseMetaData.columnNoNulls;
         all.put(
-            name(table) + IN + "column " + lower(row.getString("COLUMN_NAME")),
+            name(table) + COLUMN + lower(row.getString("COLUMN_NAME")),
             type + size(type, row) + (nullable ? "" : " not null"));
       }
       return all;

@@ -59,11 +59,6 @@ public interface Database {
     return connection.getMetaData().getImportedKeys(catalog, schema, table);
   }
 
-  /** Returns the statements that lock out other processes while the tables are created. */
-  default List<Simple> lockSchema(Prefix prefix) {
-    return List.of();
-  }
-
   /**
    * Makes changes of tables give up soon in this session, if others use the table, and returns what
    * undoes that. For databases where the lock timeout of a transaction is not enough.

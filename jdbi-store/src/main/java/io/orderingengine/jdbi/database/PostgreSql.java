@@ -120,15 +120,6 @@ public final class PostgreSql implements Database {
         + " WHERE c.contype = 'c' AND n.nspname = ?";
   }
 
-  @Override
-  public List<Simple> lockSchema(Prefix prefix) {
-    return List.of(
-        new Simple(
-            "SELECT pg_advisory_xact_lock(hashtext(current_schema()), hashtext('"
-                + prefix
-                + "'))"));
-  }
-
   /**
    * Takes all numbers up to this one, because a counter that is set could be set back by others.
    */

@@ -1,0 +1,64 @@
+package io.orderingengine.jdbi;
+
+import io.orderingengine.exception.StoreException;
+import io.orderingengine.jdbi.database.Prefix;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Logs the progress of an upgrade. The creation of new tables, which runs the same scripts, is
+ * logged only at the level DEBUG. Used by one thread.
+ */
+final class UpgradeLog {
+  private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
+
+  private final Prefix prefix;
+
+  /** Matches a statement's action and table, also in the text that MySQL's scripts prepare. */
+  private final Pattern action;
+
+  private final long start = System.nanoTime();
+  private Level level = Level.DEBUG;
+  private String position = "version 1";
+
+  UpgradeLog(Prefix prefix) {
+    this.prefix = prefix;
+    action = Pattern.compile("(ALTER|CREATE|DELETE|INSERT|UPDATE) [A-Za-z ]*?" + prefix + "\\w+");
+  }
+
+  void started(int from, int to) {
+    level = Level.INFO;
+    log("from version " + from + " to " + to);
+  }
+
+  /** Sets the position that the next statements are logged with. */
+  void part(int version, int part, int parts) {
+    position = "version " + version + (parts == 1 ? "" : ", part " + part + " of " + parts);
+  }
+
+  /** Logs a statement before it runs, so that the last line names the statement that is running. */
+  void statement(int number, int statements, String sql) {
+    Matcher found = action.matcher(sql);
+    if (found.find()) {
+      log(position + ", statement " + number + " of " + statements + ": " + found.group());
+    }
+  }
+
+  void retrying(StoreException failure) {
+    log("retrying after: " + failure.getMessage());
+  }
+
+  void finished() {
+    log("done");
+  }
+
+  private void log(String progress) {
+    long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
+    LOG.log(
+        level,
+        "Upgrading the tables with the prefix " + prefix + " (" + seconds + " s): " + progress);
+  }
+}

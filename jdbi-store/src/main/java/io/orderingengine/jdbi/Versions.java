@@ -1,0 +1,152 @@
+package io.orderingengine.jdbi;
+
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+
+import io.orderingengine.jdbi.database.StoreTables;
+import io.orderingengine.spi.Table;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * The table of versions, which records the scripts that have run.
+ *
+ * <p>Test cleaners truncate this table along with all others. Running the scripts again would fail
+ * on PostgreSQL, and elsewhere convert any remaining payments a second time. So the rows are
+ * restored from the columns of the other tables, which differ in each version.
+ *
+ * @param scripts all scripts, oldest first
+ */
+record Versions(StoreTables tables, List<Script> scripts) {
+  private static final String TABLE = "schema_version";
+
+  int newest() {
+    return scripts.get(scripts.size() - 1).version();
+  }
+
+  boolean hasTable(Handle handle) throws SQLException {
+    return TableCatalog.hasTable(handle, tables, TABLE);
+  }
+
+  /**
+   * Returns the recorded version, or 0 if there is none. A version that only adds something is
+   * stored as a negative number, because it allows a rolling upgrade.
+   *
+   * @throws SchemaException if the tables have a version that this library cannot use
+   */
+  int read(Handle handle) throws SQLException {
+    if (!hasTable(handle)) {
+      return 0;
+    }
+    int needed = greatest(handle, "version");
+    if (needed > newest()) {
+      throw new SchemaException(
+          "the tables with the prefix %s have version %d, but this library only knows versions up to %d: use a newer library"
+              .formatted(tables.prefix(), needed, newest()));
+    }
+    return greatest(handle, "ABS(version)");
+  }
+
+  private int greatest(Handle handle, String number) {
+    String sql = "SELECT MAX(" + number + ") FROM " + tables.name(TABLE);
+    return handle.createQuery(sql).mapTo(int.class).one();
+  }
+
+  /**
+   * Returns the version of the tables, after recording it if its row is missing. Returns 0 if the
+   * first script has not run to its end.
+   *
+   * @throws SchemaException if the tables hold data, and their columns match no version
+   */
+  int readOrRestore(Handle handle) throws SQLException {
+    int recorded = read(handle);
+    if (recorded > 0) {
+      return recorded;
+    }
+    Set<TableColumn> found = knownColumns(handle);
+    recorded = read(handle); // another process may be creating the tables
+    if (recorded > 0 || found.isEmpty()) {
+      return recorded;
+    }
+    int version = versionOf(handle, found);
+    if (version > 0) {
+      restore(handle, version);
+    }
+    return version;
+  }
+
+  /** Returns the existing columns that a script has added. The others are the application's. */
+  private Set<TableColumn> knownColumns(Handle handle) throws SQLException {
+    Set<TableColumn> known = scripts.stream().flatMap(Versions::newColumns).collect(toSet());
+    Set<String> names = known.stream().map(TableColumn::table).collect(toSet());
+    known.retainAll(TableCatalog.columns(handle, tables, names));
+    return known;
+  }
+
+  private static Stream<TableColumn> newColumns(Script script) {
+    return Stream.concat(script.createdColumns(), script.addedColumns())
+        .filter(column -> !column.table().equals(TABLE));
+  }
+
+  private Set<TableColumn> columnsOf(int version) {
+    Set<TableColumn> columns = new HashSet<>();
+    for (Script script : scripts) {
+      if (script.version() <= version) {
+        newColumns(script).forEach(columns::add);
+        script.droppedColumns().forEach(columns::remove);
+      }
+    }
+    return columns;
+  }
+
+  /** Returns the last version whose columns all exist. Scripts may run again on empty tables. */
+  private int versionOf(Handle handle, Set<TableColumn> found) {
+    int version = newest();
+    while (version > 0 && !found.containsAll(columnsOf(version))) {
+      version--;
+    }
+    boolean isCertain = columnsOf(Math.max(version, 1)).containsAll(found);
+    if (!isCertain && hasData(handle, found)) {
+      Set<TableColumn> expected = columnsOf(newest());
+      throw new SchemaException(
+          "the tables with the prefix %s hold data, but their version is unknown: %s has no rows, and the columns match no version (compared with version %d, %s are missing and %s are left over). Restore the rows of that table from a backup, or drop all tables if they hold only test data"
+              .formatted(
+                  tables.prefix(),
+                  tables.name(TABLE),
+                  newest(),
+                  difference(expected, found),
+                  difference(found, expected)));
+    }
+    return version;
+  }
+
+  private static String difference(Set<TableColumn> columns, Set<TableColumn> without) {
+    return columns.stream()
+        .filter(column -> !without.contains(column))
+        .map(TableColumn::toString)
+        .sorted()
+        .collect(joining(", ", "[", "]"));
+  }
+
+  private boolean hasData(Handle handle, Set<TableColumn> found) {
+    return Table.ALL.stream()
+        .map(Table::name)
+        .filter(name -> found.stream().anyMatch(column -> column.table().equals(name)))
+        .map(name -> "SELECT COUNT(*) FROM " + tables.name(name))
+        .anyMatch(sql -> handle.createQuery(sql).mapTo(long.class).one() > 0);
+  }
+
+  /** Inserts the highest version first, so that no other process ever reads a lower one. */
+  private void restore(Handle handle, int version) throws SQLException {
+    if (!hasTable(handle)) {
+      scripts.get(0).versionStatements("CREATE", tables.prefix()).forEach(handle::execute);
+    }
+    for (int i = version - 1; i >= 0; i--) {
+      scripts.get(i).versionStatements("INSERT", tables.prefix()).forEach(handle::execute);
+    }
+  }
+}

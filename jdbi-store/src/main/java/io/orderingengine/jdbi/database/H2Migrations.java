@@ -1,0 +1,96 @@
+package io.orderingengine.jdbi.database;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
+
+/** Migrations on H2. */
+final class H2Migrations extends Migrations {
+  /** Triggers and routines are Java code, and H2 hides the query of a materialized view. */
+  private static final List<String> OBJECTS =
+      List.of(
+          "SELECT 'view', TABLE_SCHEMA, TABLE_NAME, NULL, VIEW_DEFINITION FROM INFORMATION_SCHEMA.VIEWS",
+          "SELECT 'synonym', SYNONYM_SCHEMA, SYNONYM_NAME, NULL,"
+              + " CONCAT(QUOTE_IDENT(SYNONYM_FOR_SCHEMA), '.', SYNONYM_FOR) FROM INFORMATION_SCHEMA.SYNONYMS",
+          "SELECT 'check constraint', T.TABLE_SCHEMA, T.CONSTRAINT_NAME, T.TABLE_NAME, C.CHECK_CLAUSE"
+              + " FROM INFORMATION_SCHEMA.CHECK_CONSTRAINTS AS C JOIN INFORMATION_SCHEMA.TABLE_CONSTRAINTS AS T"
+              + " ON T.CONSTRAINT_SCHEMA = C.CONSTRAINT_SCHEMA AND T.CONSTRAINT_NAME = C.CONSTRAINT_NAME",
+          "SELECT 'index', TABLE_SCHEMA, INDEX_NAME, TABLE_NAME, LISTAGG(COLUMN_NAME, ', ')"
+              + " FROM INFORMATION_SCHEMA.%s WHERE TABLE_SCHEMA = ?"
+              + " GROUP BY TABLE_SCHEMA, TABLE_NAME, INDEX_NAME HAVING COUNT(*) > 1");
+
+  private static final String GENERATED_COLUMNS =
+      "SELECT 'generated column', TABLE_SCHEMA, COLUMN_NAME, TABLE_NAME, GENERATION_EXPRESSION"
+          + " FROM INFORMATION_SCHEMA.COLUMNS"
+          + " WHERE TABLE_SCHEMA = ? AND GENERATION_EXPRESSION IS NOT NULL";
+
+  private static final int INTERNAL_ERROR = 50_000;
+
+  /** The old information schema has other names for the columns of the settings. */
+  private static final String SETTINGS = "SELECT * FROM INFORMATION_SCHEMA.SETTINGS";
+
+  @Override
+  public void liftTimeouts(Handle handle, Undo undo) {
+    String found =
+        handle
+            .createQuery(SETTINGS)
+            .map(
+                (row, context) -> row.getString(1).equals("QUERY_TIMEOUT") ? row.getString(2) : "0")
+            .filter(millis -> !millis.equals("0"))
+            .findFirst()
+            .orElse(null);
+    if (found != null) {
+      handle.execute("SET QUERY_TIMEOUT 0");
+      undo.add(() -> handle.execute("SET QUERY_TIMEOUT " + found));
+    }
+  }
+
+  /**
+   * Adds a temporary index for the part that sums the refunds of each order. H2 joins only with
+   * nested loops, and without foreign keys it would read all refunds for each payment.
+   */
+  @Override
+  public void prepare(Handle handle, Prefix prefix, String part, Undo undo) {
+    String refunds = prefix.table("refund");
+    if (part.contains("FROM " + refunds + " GROUP BY order_id")) {
+      handle.execute("CREATE INDEX IF NOT EXISTS %s_upgrade ON %1$s (order_id)".formatted(refunds));
+      undo.add(() -> handle.execute("DROP INDEX IF EXISTS " + refunds + "_upgrade"));
+    }
+  }
+
+  @Override
+  public List<SchemaObject> objects(Handle handle, String schema) {
+    String indexes = hasOldInformationSchema(handle) ? "INDEXES" : "INDEX_COLUMNS";
+    List<SchemaObject> objects = new ArrayList<>();
+    OBJECTS.forEach(sql -> objects.addAll(query(handle, sql.formatted(indexes), schema)));
+    objects.addAll(generatedColumns(handle, schema));
+    return objects;
+  }
+
+  /** Returns none if H2 2.3 or 2.4 has a materialized view, because it then cannot list columns. */
+  private static List<SchemaObject> generatedColumns(Handle handle, String schema) {
+    try {
+      return query(handle, GENERATED_COLUMNS, schema);
+    } catch (UnableToExecuteStatementException failure) {
+      if (failure.getCause() instanceof SQLException error
+          && error.getErrorCode() == INTERNAL_ERROR) {
+        return List.of();
+      }
+      throw failure;
+    }
+  }
+
+  private static boolean hasOldInformationSchema(Handle handle) {
+    return handle
+        .createQuery(SETTINGS)
+        .map((row, context) -> row.getMetaData().getColumnName(1).equalsIgnoreCase("NAME"))
+        .first();
+  }
+
+  @Override
+  public boolean replacesTables() {
+    return true;
+  }
+}

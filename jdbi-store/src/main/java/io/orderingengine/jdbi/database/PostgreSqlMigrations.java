@@ -1,0 +1,90 @@
+package io.orderingengine.jdbi.database;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+
+/** Migrations on PostgreSQL. All settings and locks end with the transaction. */
+final class PostgreSqlMigrations extends Migrations {
+  /**
+   * Replaces the index-only plans of a commit with hash and merge joins, which take linear time
+   * whatever the statistics say. A nested loop is quadratic if the planner underestimates a table,
+   * as it may after a restore. JIT compilation would be triggered by the cost of a disabled plan.
+   */
+  private static final String BULK_PLANS =
+      "SELECT set_config('enable_seqscan', 'on', true), set_config('enable_hashjoin', 'on', true),"
+          + " set_config('enable_mergejoin', 'on', true), set_config('enable_nestloop', 'off', true),"
+          + " set_config('jit', 'off', true)";
+
+  /**
+   * The objects whose dependencies the server tracks, each with the relations and columns that it
+   * uses. A view is represented by its rule. An object that depends automatically on a single
+   * column is dropped with that column.
+   */
+  private static final String TRACKED =
+      """
+      SELECT o.type, o.schema, COALESCE(o.name, o.identity), '',
+        string_agg(CONCAT(t.relnamespace::regnamespace, '.', quote_ident(t.relname), ', ',
+          quote_ident(t.relname) || '.' || quote_ident(a.attname)), ', ')
+      FROM pg_depend AS d
+        JOIN pg_class AS t ON d.refclassid = 'pg_class'::regclass AND t.oid = d.refobjid
+        LEFT JOIN pg_attribute AS a ON a.attrelid = t.oid AND a.attnum = d.refobjsubid
+        LEFT JOIN pg_rewrite AS r ON d.classid = 'pg_rewrite'::regclass AND r.oid = d.objid AND r.rulename = '_RETURN',
+        pg_identify_object(CASE WHEN r.oid IS NULL THEN d.classid ELSE d.refclassid END, COALESCE(r.ev_class, d.objid), d.objsubid) AS o
+      WHERE d.deptype IN ('n', 'a') AND d.classid <> 'pg_statistic_ext'::regclass
+        AND (t.relkind IN ('v', 'm') OR t.relnamespace = (SELECT oid FROM pg_namespace WHERE nspname = ?))
+        AND t.relnamespace::regnamespace::text NOT IN ('pg_catalog', 'information_schema')
+      GROUP BY o.type, o.schema, o.name, o.identity
+      HAVING COUNT(DISTINCT a.attname) <> 1 OR NOT bool_or(d.deptype = 'a' AND a.attname IS NOT NULL)
+      """;
+
+  /** The server does not track what the body of a routine uses. */
+  private static final String BODIES =
+      """
+      SELECT 'routine', n.nspname, p.proname, '', p.prosrc
+      FROM pg_proc AS p JOIN pg_namespace AS n ON n.oid = p.pronamespace
+      WHERE n.nspname NOT IN ('pg_catalog', 'information_schema')
+      UNION ALL
+      SELECT 'trigger', n.nspname, g.tgname, t.relname, p.prosrc
+      FROM pg_trigger AS g JOIN pg_proc AS p ON p.oid = g.tgfoid
+        JOIN pg_class AS t ON t.oid = g.tgrelid JOIN pg_namespace AS n ON n.oid = t.relnamespace
+      WHERE NOT g.tgisinternal
+      """;
+
+  /** Lifts the transaction timeout of version 17 and later. Writes have no statement timeout. */
+  @Override
+  public void liftTimeouts(Handle handle, Undo undo) {
+    handle.execute(
+        "SELECT CASE WHEN current_setting('transaction_timeout', true) IS NOT NULL"
+            + " THEN set_config('transaction_timeout', '0', true) END");
+  }
+
+  /** Ignores the short lock timeout of the transaction: waiting for this lock blocks no order. */
+  @Override
+  public void lock(Handle handle, Prefix prefix, Undo undo) {
+    String lock = "advisory_xact_lock(hashtext(current_schema()), hashtext('" + prefix + "'))";
+    if (handle.select("SELECT pg_try_" + lock + " IS FALSE").mapTo(boolean.class).one()) {
+      logWaiting(prefix);
+      String found =
+          handle.select("SELECT current_setting('lock_timeout')").mapTo(String.class).one();
+      setLockTimeout(handle, String.valueOf(OTHER_PROCESS.toMillis()));
+      handle.execute("SELECT pg_" + lock);
+      setLockTimeout(handle, found);
+    }
+  }
+
+  private static void setLockTimeout(Handle handle, String timeout) {
+    handle.execute("SELECT set_config('lock_timeout', ?, true)", timeout);
+  }
+
+  @Override
+  public void prepare(Handle handle, Prefix prefix, String part, Undo undo) {
+    handle.execute(BULK_PLANS);
+  }
+
+  @Override
+  public List<SchemaObject> objects(Handle handle, String schema) {
+    handle.execute(BULK_PLANS);
+    return Stream.of(TRACKED, BODIES).flatMap(sql -> query(handle, sql, schema).stream()).toList();
+  }
+}

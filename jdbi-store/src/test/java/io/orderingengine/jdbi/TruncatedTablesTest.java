@@ -1,0 +1,155 @@
+package io.orderingengine.jdbi;
+
+import static io.orderingengine.jdbi.EachDatabase.H2;
+import static io.orderingengine.jdbi.EachDatabase.MARIADB;
+import static io.orderingengine.jdbi.EachDatabase.MYSQL;
+import static io.orderingengine.jdbi.EachDatabase.POSTGRESQL;
+import static io.orderingengine.jdbi.SchemaSuite.NEWEST;
+import static io.orderingengine.jdbi.SchemaSuite.execute;
+import static io.orderingengine.jdbi.SchemaSuite.query;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.spi.Table;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+
+/** A test cleaner has emptied the table of versions, with or without the other tables. */
+@Tag("everything")
+class TruncatedTablesTest {
+  private static final String VERSIONS = "SELECT version FROM ordering_schema_version ORDER BY 1";
+  private static final String FORGET = "DELETE FROM ordering_schema_version";
+
+  /** Truncates all tables and restarts their counters, as the usual cleaners do. */
+  private static void truncate(EachDatabase kind, DataSource database) {
+    List<String> tables =
+        Stream.concat(
+                Table.ALL.stream().map(Table::name),
+                Stream.of("commit_marker", "id_block", "schema_version"))
+            .map(name -> "ordering_" + name)
+            .toList();
+    if (kind == POSTGRESQL) {
+      execute(database, "TRUNCATE " + String.join(", ", tables) + " RESTART IDENTITY");
+      return;
+    }
+    String checks = kind == H2 ? "SET REFERENTIAL_INTEGRITY " : "SET foreign_key_checks = ";
+    List<String> statements = new ArrayList<>(List.of(checks + "FALSE"));
+    tables.forEach(
+        table ->
+            statements.add("TRUNCATE TABLE " + table + (kind == H2 ? " RESTART IDENTITY" : "")));
+    statements.add(checks + "TRUE");
+    execute(database, statements.toArray(String[]::new));
+  }
+
+  private static OrderingEngine engine(DataSource database) {
+    return OrderingEngine.builder().store(JdbiStore.of(database).build()).build();
+  }
+
+  private static Checkout sell(OrderingEngine engine) {
+    NewUser ada = NewUser.named("Ada").openingBalance(Money.of(100));
+    UserId user = engine.users().register(ada).orElseThrow().id();
+    NewProduct mug = NewProduct.of("Acme", "Mug").option("red", Money.of(1), 5);
+    ProductOptionId red = engine.catalog().add(mug).orElseThrow().options().get(0).id();
+    Checkout cart = Checkout.by(user).item(red, 1);
+    engine.orders().checkout(cart).orElseThrow();
+    return cart;
+  }
+
+  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  void nextContextStartsAndSellsBesideARunningEngine(EachDatabase kind) {
+    try (var pool = TestDatabase.pool(kind.newDatabase())) {
+      Schema schema = Schema.in(pool);
+      schema.createIfMissing();
+      List<String> versions = query(pool, VERSIONS);
+      try (OrderingEngine running = engine(pool)) {
+        for (Runnable start : List.<Runnable>of(schema::migrate, schema::validate)) {
+          Checkout deleted = sell(running);
+          truncate(kind, pool);
+          assertThat(running.orders().checkout(deleted).isAccepted()).isFalse();
+          start.run();
+          try (OrderingEngine next = engine(pool)) {
+            sell(next);
+            sell(running);
+            sell(next);
+            assertThat(next.audit().drifts()).isEmpty();
+          }
+          assertThat(query(pool, "SELECT id FROM ordering_order")).hasSize(3);
+          assertThat(query(pool, VERSIONS)).isEqualTo(versions);
+        }
+      }
+      schema.validate();
+    }
+  }
+
+  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  void eachVersionIsRecognizedByItsColumns(EachDatabase kind) {
+    DataSource database = kind.newDatabase();
+    for (int version = 1; version <= NEWEST; version++) {
+      OlderShop.create(Schema.in(database), version);
+      List<String> versions = query(database, VERSIONS);
+      execute(
+          database,
+          FORGET,
+          "ALTER TABLE ordering_user ADD COLUMN mine" + version + " INT",
+          "INSERT INTO ordering_user (id, name, created_at, modified_at)"
+              + " VALUES (%s, 'Ada', CURRENT_TIMESTAMP, CURRENT_TIMESTAMP)".formatted(version));
+      assertThatThrownBy(() -> Schema.in(database).scripts(TruncatedTablesTest::andNext).check())
+          .hasMessageContaining("have version " + version + ",");
+      assertThat(query(database, VERSIONS)).isEqualTo(versions);
+    }
+  }
+
+  private static List<Script> andNext(Database database) {
+    var next =
+        new Script(NEWEST + 1, "next.sql", "ALTER TABLE ${prefix}user ADD COLUMN nickname INT;");
+    return Stream.concat(Script.of(database).stream(), Stream.of(next)).toList();
+  }
+
+  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  void storedPaymentsAreNotConvertedAgain(EachDatabase kind) throws SQLException {
+    DataSource database = kind.newDatabase();
+    Schema.in(database).createIfMissing();
+    StoredShop.run(database);
+    String rows = Dump.of(database);
+    for (String loss : List.of(FORGET, "DROP TABLE ordering_schema_version")) {
+      execute(database, loss);
+      Schema.in(database).createIfMissing();
+      assertThat(Dump.of(database)).isEqualTo(rows);
+      assertThat(SchemaSuite.versions(database)).isEqualTo(SchemaSuite.upTo(NEWEST));
+    }
+  }
+
+  @OnEachDatabase({H2, POSTGRESQL})
+  void olderPaymentsAreConverted(EachDatabase kind) {
+    DataSource database = OlderShop.empty(kind, 4);
+    OlderShop.fill(database, 100);
+    execute(database, FORGET);
+    Schema.in(database).migrate();
+    assertThat(query(database, "SELECT id FROM ordering_outside_payment")).hasSize(100);
+  }
+
+  @OnEachDatabase({H2, POSTGRESQL})
+  void dataOfAnUnknownVersionIsRefused(EachDatabase kind) {
+    DataSource database = OlderShop.empty(kind, NEWEST);
+    SchemaSuite.useTables(database, "ordering_");
+    execute(database, FORGET, "ALTER TABLE ordering_order DROP COLUMN kept_amount");
+    TableCatalog before = SchemaSuite.catalog(database);
+    assertThatThrownBy(Schema.in(database)::migrate)
+        .isInstanceOf(SchemaException.class)
+        .hasMessageContainingAll("version is unknown", "[order.kept_amount] are missing");
+    assertThat(SchemaSuite.catalog(database)).isEqualTo(before);
+    assertThat(query(database, VERSIONS)).isEmpty();
+  }
+}

@@ -1,0 +1,39 @@
+package io.orderingengine.jdbi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * Prints how long the upgrade of a version 4 shop takes, for each size in {@code upgrade.orders}.
+ * See docs/upgrades.md for the command.
+ */
+@EnabledIfSystemProperty(named = "upgrade.orders", matches = ".+")
+class UpgradeBenchmark {
+  @OnEachDatabase({
+    EachDatabase.H2,
+    EachDatabase.POSTGRESQL,
+    EachDatabase.MARIADB,
+    EachDatabase.MYSQL
+  })
+  void upgrade(EachDatabase kind) {
+    for (String size : System.getProperty("upgrade.orders").split(",", -1)) {
+      long start = System.nanoTime();
+      DataSource database = OlderShop.empty(kind, 4);
+      OlderShop.fill(database, Integer.parseInt(size));
+      long filled = System.nanoTime();
+      Schema.in(database).migrate();
+      System.out.printf(
+          "%s, %s orders: upgrade %s ms (set-up %s ms)%n",
+          kind, size, millis(System.nanoTime() - filled), millis(filled - start));
+      assertThat(SchemaSuite.query(database, "SELECT COUNT(*) FROM ordering_outside_payment"))
+          .containsExactly(size);
+    }
+  }
+
+  private static long millis(long nanos) {
+    return Duration.ofNanos(nanos).toMillis();
+  }
+}
