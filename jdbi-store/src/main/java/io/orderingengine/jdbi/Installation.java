@@ -105,6 +105,8 @@ final class Installation {
     int version = versions.readOrRestore(handle);
     if (version == 0) {
       execute(handle, scripts.get(0).sql(tables.prefix(), foreignKeys));
+    } else if (version < versions.newest()) {
+      DependentObjects.requireUnharmed(handle, tables, scripts, version);
     }
     return version;
   }

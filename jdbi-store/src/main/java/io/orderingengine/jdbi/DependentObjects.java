@@ -1,0 +1,160 @@
+package io.orderingengine.jdbi;
+
+import static java.util.Comparator.comparing;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+
+import io.orderingengine.jdbi.database.Migrations;
+import io.orderingengine.jdbi.database.SchemaObject;
+import io.orderingengine.jdbi.database.StoreTables;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Finds the application's views, triggers and other objects that an upgrade would break, or that
+ * would make it fail halfway. Only PostgreSQL can roll a failed script back.
+ *
+ * <p>An object is harmed if it uses a column that a pending script drops, or a harmed view. H2 also
+ * fails to replace a table that a synonym or another table's check refers to, and to add a column
+ * that makes a name in a view ambiguous.
+ */
+final class DependentObjects {
+  private final StoreTables tables;
+  private final String schema;
+  private final boolean replacesTables;
+  private final Set<String> checks;
+  private final Set<TableColumn> existing;
+  private final List<TableColumn> dropped;
+  private final List<TableColumn> added;
+
+  private DependentObjects(Handle handle, StoreTables tables, List<Script> scripts, int version)
+      throws SQLException {
+    this.tables = tables;
+    checks = scripts.stream().flatMap(Script::checks).map(tables::name).collect(toSet());
+    schema = Objects.requireNonNullElse(tables.database().schema(handle), "");
+    replacesTables = Migrations.of(tables.database()).replacesTables();
+    List<Script> pending = scripts.stream().filter(each -> each.version() > version).toList();
+    List<TableColumn> drops = pending.stream().flatMap(Script::droppedColumns).toList();
+    List<TableColumn> adds = pending.stream().flatMap(Script::addedColumns).toList();
+    Set<String> altered =
+        Stream.concat(drops.stream(), adds.stream()).map(TableColumn::table).collect(toSet());
+    existing = TableCatalog.columns(handle, tables, altered);
+    dropped =
+        drops.stream().filter(existing::contains).sorted(comparing(TableColumn::name)).toList();
+    added = adds.stream().filter(column -> !existing.contains(column)).toList();
+  }
+
+  /**
+   * Checks that the scripts after a version harm no object.
+   *
+   * @throws SchemaException with each harmed object and the reason
+   */
+  static void requireUnharmed(Handle handle, StoreTables tables, List<Script> scripts, int version)
+      throws SQLException {
+    Map<SchemaObject, String> harmed =
+        new DependentObjects(handle, tables, scripts, version).harmed(handle);
+    if (!harmed.isEmpty()) {
+      String list =
+          harmed.entrySet().stream()
+              .map(each -> each.getKey() + " " + each.getValue())
+              .distinct()
+              .sorted()
+              .collect(joining("; "));
+      throw new SchemaException(
+          "the tables with the prefix %s cannot be upgraded from version %d, because other objects depend on them: %s. Nothing was changed. Drop or change these objects, upgrade, and create them again"
+              .formatted(tables.prefix(), version, list));
+    }
+  }
+
+  private Map<SchemaObject, String> harmed(Handle handle) throws SQLException {
+    Map<SchemaObject, String> harmed = new LinkedHashMap<>();
+    if (dropped.isEmpty() && !replacesTables) {
+      return harmed;
+    }
+    List<Definition> definitions =
+        Migrations.of(tables.database()).objects(handle, schema).stream()
+            .filter(object -> !isOurs(object))
+            .map(Definition::new)
+            .toList();
+    for (Definition each : definitions) {
+      harm(each).ifPresent(reason -> harmed.put(each.object(), reason));
+    }
+    addUsersOfViews(harmed, definitions);
+    return harmed;
+  }
+
+  /** Returns whether a script has created the object: a check, or a part of a dropped column. */
+  private boolean isOurs(SchemaObject object) {
+    String name = object.name().toLowerCase(Locale.ROOT).split(" on ", 2)[0];
+    boolean mayBePart = Set.of(SchemaObject.CHECK, SchemaObject.COLUMN).contains(object.kind());
+    return (mayBePart && dropped.stream().anyMatch(each -> each.name().equals(name)))
+        || checks.contains(name);
+  }
+
+  private Optional<String> harm(Definition definition) {
+    return dropped.stream()
+        .filter(column -> uses(definition, column) && !goesWithColumn(definition, column))
+        .map(column -> "uses the column " + name(column) + ", which the upgrade drops")
+        .findFirst()
+        .or(() -> replacesTables ? harmOfReplacing(definition) : Optional.empty());
+  }
+
+  private boolean uses(Definition definition, TableColumn column) {
+    return definition.usesColumn(schema, tables.name(column.table()), column.name());
+  }
+
+  /** Returns whether the object is a check of this column alone, which every database drops. */
+  private boolean goesWithColumn(Definition definition, TableColumn column) {
+    return definition.object().kind().equals(SchemaObject.CHECK)
+        && existing.stream().noneMatch(other -> !other.equals(column) && uses(definition, other));
+  }
+
+  private Optional<String> harmOfReplacing(Definition definition) {
+    SchemaObject object = definition.object();
+    if (object.isView()) {
+      return added.stream()
+          .filter(each -> definition.hasUnqualified(each.name(), schema, tables.name(each.table())))
+          .map(
+              each ->
+                  "uses "
+                      + each.name()
+                      + " without a table name, and the upgrade adds "
+                      + name(each))
+          .findFirst();
+    }
+    return Stream.concat(dropped.stream(), added.stream())
+        .map(column -> tables.name(column.table()))
+        .filter(table -> definition.mentions(schema, table) && !definition.belongsTo(schema, table))
+        .filter(table -> Set.of(SchemaObject.SYNONYM, SchemaObject.CHECK).contains(object.kind()))
+        .map(table -> "refers to " + table + ", which the upgrade replaces")
+        .findFirst();
+  }
+
+  private static void addUsersOfViews(Map<SchemaObject, String> harmed, List<Definition> all) {
+    Deque<SchemaObject> unvisited = new ArrayDeque<>(harmed.keySet());
+    while (!unvisited.isEmpty()) {
+      SchemaObject used = unvisited.pop();
+      for (Definition each : all) {
+        if (used.isView()
+            && each.mentions(used.schema(), used.name())
+            && harmed.putIfAbsent(each.object(), "uses the " + used) == null) {
+          unvisited.add(each.object());
+        }
+      }
+    }
+  }
+
+  private String name(TableColumn column) {
+    return tables.name(column.toString());
+  }
+}
