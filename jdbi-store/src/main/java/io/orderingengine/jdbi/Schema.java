@@ -6,6 +6,7 @@ import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.database.Prefix;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.database.Timeouts;
+import io.orderingengine.jdbi.pool.DruidWall;
 import io.orderingengine.jdbi.pool.MicronautDataSources;
 import io.orderingengine.jdbi.pool.SpringDataSources;
 import io.orderingengine.jdbi.transaction.Sessions;
@@ -182,11 +183,12 @@ public final class Schema {
   }
 
   private StoreTables tables() {
-    if (dialect != null) {
+    if (dialect != null && !DruidWall.isActive(dataSource)) {
       return new StoreTables(dialect.database(), prefix);
     }
     try (Connection connection = dataSource.getConnection()) {
       Database database = (dialect == null ? Dialect.of(connection) : dialect).database();
+      DruidWall.check(dataSource, database);
       return new StoreTables(database, prefix);
     } catch (SQLException e) {
       throw new StoreUnavailableException("cannot connect to the database: " + e.getMessage(), e);
