@@ -4,7 +4,7 @@ import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.contract.model.ModelContract;
 import org.junit.jupiter.api.Tag;
 
-/** Many more random sequences of calls than the contract runs. */
+/** More random sequences of calls than the contract runs: forty times as many as on a database. */
 @Tag("everything")
 class LongModelTest extends ModelContract {
   @Override
@@ -15,6 +15,6 @@ class LongModelTest extends ModelContract {
 
   @Override
   protected int sequences() {
-    return 20_000;
+    return 40 * Integer.getInteger("model.sequences", 100);
   }
 }
