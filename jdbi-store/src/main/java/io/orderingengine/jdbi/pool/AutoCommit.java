@@ -18,6 +18,7 @@ public final class AutoCommit {
 
   private AutoCommit() {}
 
+  /** Borrows a connection, and returns whether it is in autoCommit mode. */
   public static boolean isOn(DataSource pool) {
     try (Connection connection = pool.getConnection()) {
       return connection.getAutoCommit();
