@@ -722,6 +722,8 @@
                 <configuration>
                   <compilerArgs combine.children="append">
                     <arg>-Xplugin:ErrorProne -XepCompilingTestOnlyCode -Xep:NullAway:OFF</arg>
+                    <!-- Tests also cover the deprecated calls. -->
+                    <arg>-Xlint:-deprecation</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

@@ -20,6 +20,7 @@ module io.orderingengine.core {
   exports io.orderingengine.exception;
   exports io.orderingengine.monitoring;
   exports io.orderingengine.order;
+  exports io.orderingengine.payment;
   exports io.orderingengine.spi;
   exports io.orderingengine.user;
   exports io.orderingengine.value;

@@ -10,6 +10,7 @@ import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Repayments;
+import io.orderingengine.payment.Payments;
 import io.orderingengine.user.Users;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Outcome;
@@ -67,12 +68,19 @@ public interface OrderingEngine extends AutoCloseable {
   /** Checks out, pays and cancels orders. */
   Orders orders();
 
+  /** Records payments through a provider, and sends the refunds that are owed. */
+  default Payments payments() {
+    throw new UnsupportedOperationException("this engine has no payment ledger");
+  }
+
   /**
    * Money that the application must return outside the engine, such as to a card.
    *
    * @throws IllegalStateException if the engine was built without {@link
    *     OrderingEngineBuilder#repayments}
+   * @deprecated Use {@link #payments}.
    */
+  @Deprecated
   default Repayments repayments() {
     throw new IllegalStateException("this engine has no repayments");
   }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Configures an {@link OrderingEngine}. Only the store is required. All engines on the same tables
- * should agree on {@link #events}, {@link #repayments} and {@link #bestSellers}. Not thread-safe.
+ * should agree on {@link #events} and {@link #bestSellers}. Not thread-safe.
  */
 public final class OrderingEngineBuilder {
   private @Nullable OrderingStore store;
@@ -24,7 +24,7 @@ public final class OrderingEngineBuilder {
   Duration unpaidFor = Duration.ofMinutes(30);
   boolean events;
   boolean bestSellers;
-  boolean repayments;
+  @Nullable Boolean repayments;
   boolean sharesRefunds;
   final List<EngineListener> listeners = new ArrayList<>();
 
@@ -93,11 +93,12 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Sets whether the engine remembers money that the application must return outside of it, for
-   * {@link OrderingEngine#repayments}; by default it does not. From then on, each refund and
-   * cancellation of an order that was paid outside the engine, and all money that an order does not
-   * need, leaves a repayment that is due. What was refunded before counts as returned by the
-   * application.
+   * Overrides whether provider refunds are tracked. By default the engine follows the shop, where
+   * the first event in {@link OrderingEngine#payments} turns tracking on.
+   *
+   * <p>{@code true} turns tracking on for the whole shop when the engine is built. A shop needs
+   * that once if it has recorded provider payments without tracking; its earlier refunds then count
+   * as sent. With {@code false}, this engine counts each refund as sent by the application at once.
    */
   public OrderingEngineBuilder repayments(boolean repayments) {
     this.repayments = repayments;

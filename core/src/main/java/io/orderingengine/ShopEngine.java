@@ -13,10 +13,13 @@ import io.orderingengine.internal.EngineCatalog;
 import io.orderingengine.internal.EngineCoupons;
 import io.orderingengine.internal.EngineEvents;
 import io.orderingengine.internal.EngineOrders;
-import io.orderingengine.internal.EngineRepayments;
+import io.orderingengine.internal.EnginePayments;
 import io.orderingengine.internal.EngineUsers;
 import io.orderingengine.internal.IdempotencyKeys;
+import io.orderingengine.internal.OrderCalls;
+import io.orderingengine.internal.ShopSettings;
 import io.orderingengine.internal.audit.Audit;
+import io.orderingengine.internal.command.order.RefundTracking;
 import io.orderingengine.internal.delivery.Outbox;
 import io.orderingengine.internal.execution.CommandContext;
 import io.orderingengine.internal.execution.DirectExecution;
@@ -28,10 +31,13 @@ import io.orderingengine.internal.execution.Lifecycle;
 import io.orderingengine.internal.execution.Listeners;
 import io.orderingengine.internal.execution.ReliableExecutor;
 import io.orderingengine.internal.execution.Retry;
+import io.orderingengine.internal.legacy.LegacyConfirmations;
+import io.orderingengine.internal.legacy.LegacyRepayments;
 import io.orderingengine.internal.sales.SalesLedger;
 import io.orderingengine.internal.sales.SoldUnits;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Repayments;
+import io.orderingengine.payment.Payments;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.Users;
@@ -54,7 +60,8 @@ final class ShopEngine implements OrderingEngine {
   private final Coupons coupons;
   private final Balances balances;
   private final Orders orders;
-  private final @Nullable Repayments repayments;
+  private final Payments payments;
+  private final @Nullable LegacyRepayments repayments;
   private final EngineEvents events;
   private final boolean hasEvents;
   private final IdempotencyKeys keys;
@@ -71,10 +78,7 @@ final class ShopEngine implements OrderingEngine {
         new ReliableExecutor(
             settings.executor == null ? DefaultExecutor.get() : settings.executor, timeout);
     gateway =
-        gateway(
-            new CommandContext(store, clock, ids, settings.events, settings.repayments, sold),
-            executor,
-            settings);
+        gateway(new CommandContext(store, clock, ids, settings.events, sold), executor, settings);
     users = new EngineUsers(gateway);
     catalog =
         new EngineCatalog(
@@ -84,12 +88,25 @@ final class ShopEngine implements OrderingEngine {
                 : new BestSellers(gateway, new SalesLedger(store, () -> ids.take(1, store))));
     coupons = new EngineCoupons(gateway);
     balances = new EngineBalances(gateway);
+    RefundTracking tracking = tracking(settings.repayments);
+    var calls = new OrderCalls(gateway, tracking, null);
     orders =
-        new EngineOrders(gateway, settings.unpaidFor, settings.repayments, settings.sharesRefunds);
-    repayments = settings.repayments ? new EngineRepayments(gateway) : null;
+        new EngineOrders(
+            calls, new LegacyConfirmations(calls), settings.unpaidFor, settings.sharesRefunds);
+    payments = new EnginePayments(calls);
+    repayments = tracking == RefundTracking.ON ? new LegacyRepayments(calls) : null;
     events = new EngineEvents(gateway, new Outbox(store, clock, ids, retry));
     hasEvents = settings.events;
     keys = new IdempotencyKeys(gateway, store, retry);
+    if (tracking == RefundTracking.ON) {
+      ShopSettings.turnOn(RefundTracking.setting(clock.instant()), store);
+    }
+  }
+
+  private static RefundTracking tracking(@Nullable Boolean setting) {
+    return setting == null
+        ? RefundTracking.AS_STORED
+        : setting ? RefundTracking.ON : RefundTracking.OFF;
   }
 
   private static CommandGateway gateway(
@@ -138,6 +155,12 @@ final class ShopEngine implements OrderingEngine {
     return orders;
   }
 
+  @Override
+  public Payments payments() {
+    return payments;
+  }
+
+  @Deprecated
   @Override
   public Repayments repayments() {
     return on(repayments, "repayments");

@@ -60,6 +60,8 @@ class ArchitectureTest {
 
   @ArchTest static final ArchRule order = knowsOnly("order", "value", "user", "catalog", "coupon");
 
+  @ArchTest static final ArchRule payment = knowsOnly("payment", "value", "order");
+
   @ArchTest
   static final ArchRule event =
       knowsOnly("event", "value", "user", "catalog", "coupon", "balance", "order");
@@ -78,6 +80,7 @@ class ArchitectureTest {
           "coupon",
           "balance",
           "order",
+          "payment",
           "event",
           "spi",
           "audit",
@@ -90,7 +93,7 @@ class ArchitectureTest {
   static final ArchRule aCommandKnowsNoStore =
       noClasses()
           .that()
-          .resideInAPackage(ROOT + ".internal.command")
+          .resideInAPackage(ROOT + ".internal.command..")
           .should()
           .dependOnClassesThat()
           .haveFullyQualifiedName(ROOT + ".spi.OrderingStore");
@@ -99,10 +102,19 @@ class ArchitectureTest {
   static final ArchRule aCommandReadsNoClock =
       noClasses()
           .that()
-          .resideInAPackage(ROOT + ".internal.command")
+          .resideInAPackage(ROOT + ".internal.command..")
           .should()
           .dependOnClassesThat()
           .haveNameMatching("java\\.(time\\.Clock|util\\.Random|util\\.concurrent\\..*)");
+
+  @ArchTest
+  static final ArchRule onlyTheEngineKnowsTheDeprecatedAdapters =
+      noClasses()
+          .that(not(resideInAPackage(ROOT + ".internal.legacy")))
+          .and()
+          .doNotHaveFullyQualifiedName(ROOT + ".ShopEngine")
+          .should()
+          .dependOnClassesThat(resideInAPackage(ROOT + ".internal.legacy"));
 
   @ArchTest
   static final ArchRule whatIsNotForExtensionIsFinal =

@@ -29,7 +29,10 @@ public enum EventType {
   COUPON_ISSUED,
   /** An order was placed, to be paid later; the amount is its payment amount. */
   ORDER_PLACED,
-  /** An order was paid, in its checkout or later. */
+  /**
+   * An order was paid, in its checkout or later; the amount is its payment amount, less earlier
+   * refunds.
+   */
   ORDER_PAID,
   /**
    * Units or an amount of an order were refunded, or its coupon was given back; the amount is the

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *     changed, depending on the type
  * @param userId the user concerned, or null
  * @param amount an amount whose meaning depends on the type, or 0
- * @param version the order's version after the change, or 0 if no order changed
+ * @param version the order's version after the change, or 0 if no order changed. Versions can be
+ *     skipped: not every change of a payment ledger has an event
  */
 public record OrderingEvent(
     long id,

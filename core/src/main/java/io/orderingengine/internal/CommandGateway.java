@@ -70,7 +70,7 @@ public final class CommandGateway {
     this.timeout = timeout;
   }
 
-  Instant now() {
+  public Instant now() {
     return context.now();
   }
 
@@ -91,7 +91,7 @@ public final class CommandGateway {
                 : execution().run(command, deadline));
   }
 
-  <T> Outcome<T> run(Lookup<T> lookup) {
+  public <T> Outcome<T> run(Lookup<T> lookup) {
     Deadline deadline = deadline();
     Command<T> command = read(lookup::command, deadline);
     boolean mayBeNewer = command instanceof NotFound && isJoined();
@@ -158,7 +158,7 @@ public final class CommandGateway {
   }
 
   /** Reads for a caller, who learns early that the store is away. */
-  <R> R read(Function<StoreQueries, R> query) {
+  public <R> R read(Function<StoreQueries, R> query) {
     return read(query, Deadline.ofQuery(timeout));
   }
 
@@ -199,7 +199,7 @@ public final class CommandGateway {
   }
 
   /** Reads one page. */
-  <R, T> Page<T> page(
+  public <R, T> Page<T> page(
       PageRequest request,
       PageQuery<R> query,
       Function<R, Position> position,
@@ -227,12 +227,12 @@ public final class CommandGateway {
     return new Page<>(view.apply(rows.subList(0, size)), Optional.of(next));
   }
 
-  static Position position(Row row) {
+  public static Position position(Row row) {
     return new Position(row.createdAt(), row.id());
   }
 
   /** A query for one page. */
-  interface PageQuery<R> {
+  public interface PageQuery<R> {
     List<R> rows(StoreQueries queries, Keyset keyset);
   }
 

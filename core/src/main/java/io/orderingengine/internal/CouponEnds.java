@@ -2,8 +2,8 @@ package io.orderingengine.internal;
 
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
-import io.orderingengine.internal.command.ChangeCouponEnd;
-import io.orderingengine.internal.command.ChangeExpiry;
+import io.orderingengine.internal.command.coupon.ChangeCouponEnd;
+import io.orderingengine.internal.command.coupon.ChangeExpiry;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Table;

@@ -1,21 +1,10 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
-import io.orderingengine.internal.command.AcceptUnpaid;
-import io.orderingengine.internal.command.CancelOrder;
-import io.orderingengine.internal.command.CancelOrder.Reach;
-import io.orderingengine.internal.command.Command;
-import io.orderingengine.internal.command.ConfirmPayment;
-import io.orderingengine.internal.command.ExpireOrders;
-import io.orderingengine.internal.command.FromRows;
-import io.orderingengine.internal.command.KnownOrder;
-import io.orderingengine.internal.command.OnKnownOrders;
-import io.orderingengine.internal.command.PlaceOrder;
-import io.orderingengine.internal.command.RefundItems;
-import io.orderingengine.internal.command.RefundMoney;
-import io.orderingengine.internal.command.ReportPayment;
-import io.orderingengine.internal.command.ReturnCoupon;
-import io.orderingengine.internal.command.ShipOrder;
+import io.orderingengine.internal.command.order.ExpireOrders;
+import io.orderingengine.internal.command.order.KnownOrder;
+import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.internal.command.order.PlaceOrder;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -60,13 +49,16 @@ public final class EngineOrders extends OrderAccess implements Orders {
 
   private final Duration unpaidFor;
 
-  private final boolean repayments;
+  private final PaymentConfirmations confirmations;
   private final boolean sharesRefunds;
 
   public EngineOrders(
-      CommandGateway gateway, Duration unpaidFor, boolean repayments, boolean sharesRefunds) {
-    super(gateway, null);
-    this.repayments = repayments;
+      OrderCalls calls,
+      PaymentConfirmations confirmations,
+      Duration unpaidFor,
+      boolean sharesRefunds) {
+    super(calls);
+    this.confirmations = confirmations;
     this.sharesRefunds = sharesRefunds;
     this.unpaidFor = unpaidFor;
   }
@@ -108,70 +100,45 @@ public final class EngineOrders extends OrderAccess implements Orders {
 
   private PlaceOrder placing(Checkout checkout, @Nullable Duration unpaidFor) {
     Require.positive("items", Require.present("checkout", checkout).items().size());
-    return new PlaceOrder(checkout, unpaidFor, sharesRefunds);
+    return new PlaceOrder(checkout, unpaidFor, sharesRefunds, calls.tracking());
   }
 
+  @Deprecated
   @Override
   public Outcome<Order> confirmPayment(OrderId orderId, String reference) {
-    return confirm(orderId, reference, null);
+    return confirmations.confirm(orderId, reference, null);
   }
 
+  @Deprecated
   @Override
   public Outcome<Order> confirmPayment(OrderId orderId, String reference, Money amount) {
-    Require.notNegative("amount", Require.present("amount", amount).amount());
-    return confirm(orderId, reference, amount);
+    return confirmations.confirm(orderId, reference, Require.present("amount", amount));
   }
 
-  private Outcome<Order> confirm(OrderId orderId, String reference, @Nullable Money amount) {
-    Require.text("reference", reference, Require.TEXT);
-    return run(
-        orderId,
-        ConfirmPayment.KIND,
-        (order, scope) -> new ConfirmPayment(order, reference, amount, repayments),
-        null);
-  }
-
+  @Deprecated
   @Override
   public Outcome<Order> reportPayment(OrderId orderId, String reference, Money amount) {
-    Require.text("reference", reference, Require.TEXT);
-    Require.notNegative("amount", Require.present("amount", amount).amount());
-    if (!repayments) {
-      throw new IllegalStateException(
-          "the engine must remember what has to go back: build it with repayments(true)");
-    }
-    return run(
-        orderId,
-        ReportPayment.KIND,
-        (order, scope) -> new ReportPayment(order, reference, amount.amount()),
-        null);
+    return confirmations.report(orderId, reference, amount);
   }
 
   @Override
   public Outcome<Refund> refundItems(OrderId orderId, List<ReturnedItem> items) {
-    return refund(orderId, returned(items), null);
+    return calls.run(orderId, OrderOperation.refundItems(returned(items)));
   }
 
   @Override
   public Outcome<Refund> refundItems(OrderId orderId, List<ReturnedItem> items, String key) {
-    return refund(orderId, returned(items), Require.key(key));
-  }
-
-  private Outcome<Refund> refund(OrderId orderId, List<ReturnedItem> items, @Nullable String key) {
-    return run(orderId, RefundItems.KIND, (order, scope) -> new RefundItems(order, items), key);
+    return calls.run(orderId, OrderOperation.refundItems(returned(items)), key);
   }
 
   @Override
   public Outcome<Refund> refund(OrderId orderId, Money amount) {
-    return refundMoney(orderId, positive(amount), null);
+    return calls.run(orderId, OrderOperation.refund(positive(amount)));
   }
 
   @Override
   public Outcome<Refund> refund(OrderId orderId, Money amount, String key) {
-    return refundMoney(orderId, positive(amount), Require.key(key));
-  }
-
-  private Outcome<Refund> refundMoney(OrderId orderId, Money amount, @Nullable String key) {
-    return run(orderId, RefundMoney.KIND, (order, scope) -> new RefundMoney(order, amount), key);
+    return calls.run(orderId, OrderOperation.refund(positive(amount)), key);
   }
 
   private static Money positive(Money amount) {
@@ -187,32 +154,29 @@ public final class EngineOrders extends OrderAccess implements Orders {
 
   @Override
   public Outcome<Order> cancelUnpaid(OrderId orderId) {
-    return cancel(orderId, Reach.UNPAID);
+    return calls.run(
+        orderId, OrderOperation.cancel(/* evenIfPaid= */ false, /* evenIfShipped= */ false));
   }
 
   @Override
   public Outcome<Order> returnUnpaid(OrderId orderId) {
-    return cancel(orderId, Reach.REFUSED);
-  }
-
-  private Outcome<Order> cancel(OrderId orderId, Reach reach) {
-    return run(
-        orderId, CancelOrder.KIND, (order, scope) -> new CancelOrder(order, scope, reach), null);
+    return calls.run(
+        orderId, OrderOperation.cancel(/* evenIfPaid= */ false, /* evenIfShipped= */ true));
   }
 
   @Override
   public Outcome<Order> acceptUnpaid(OrderId orderId) {
-    return run(orderId, AcceptUnpaid.KIND, (order, scope) -> new AcceptUnpaid(order.rows()), null);
+    return calls.run(orderId, OrderOperation.acceptUnpaid());
   }
 
   @Override
   public Outcome<Order> ship(OrderId orderId) {
-    return run(orderId, ShipOrder.KIND, (order, scope) -> new ShipOrder(order.rows()), null);
+    return calls.run(orderId, OrderOperation.ship());
   }
 
   @Override
   public Outcome<Order> returnCoupon(OrderId orderId) {
-    return run(orderId, ReturnCoupon.KIND, (order, scope) -> new ReturnCoupon(order.rows()), null);
+    return calls.run(orderId, OrderOperation.returnCoupon());
   }
 
   @Override
@@ -250,7 +214,8 @@ public final class EngineOrders extends OrderAccess implements Orders {
       for (int done = 0; done < over.size(); ) {
         List<KnownOrder> batch = first(over.subList(done, over.size()));
         done += batch.size();
-        ExpireOrders.Result result = gateway.run(expiring(batch)).orElseThrow();
+        ExpireOrders.Result result =
+            gateway.run(new ExpireOrders(batch, calls.tracking())).orElseThrow();
         expired += result.expired();
         broken.addAll(result.broken());
       }
@@ -258,19 +223,12 @@ public final class EngineOrders extends OrderAccess implements Orders {
     return expired;
   }
 
-  private static Command<ExpireOrders.Result> expiring(List<KnownOrder> orders) {
-    return new OnKnownOrders<>(
-        orders,
-        new ExpireOrders(orders),
-        queries -> expiring(orders.stream().map(order -> order.readAgain(queries)).toList()));
-  }
-
   /** Returns expired orders, except those that cannot be cancelled. */
   private List<KnownOrder> over(int most, Set<Long> broken, StoreQueries queries) {
     return queries.expiredOrders(gateway.now(), most + broken.size()).stream()
         .filter(order -> !broken.contains(order.order().id()))
         .limit(most)
-        .map(order -> KnownOrder.of(order, queries))
+        .map(order -> KnownOrder.of(order, false, queries))
         .toList();
   }
 
@@ -297,26 +255,21 @@ public final class EngineOrders extends OrderAccess implements Orders {
   @Override
   public Optional<Order> findByPaymentReference(String reference) {
     Require.text("reference", reference, Require.TEXT);
-    return gateway.find(
-        queries -> {
-          OutsidePaymentRow payment = queries.find(Table.OUTSIDE_PAYMENTS.key(reference));
-          return payment == null || payment.isRefused() ? null : queries.order(payment.orderId());
-        },
-        FromRows::order);
+    return calls.find(
+        queries ->
+            Optional.ofNullable(queries.find(Table.OUTSIDE_PAYMENTS.key(reference)))
+                .filter(payment -> !payment.isRefused())
+                .map(OutsidePaymentRow::orderId));
   }
 
   @Override
   public Page<Order> page(OrderStatus status, PageRequest request) {
     Require.present("status", status);
-    return gateway.page(
-        request,
-        (queries, keyset) -> queries.orders(status, keyset),
-        rows -> CommandGateway.position(rows.order()),
-        FromRows::order);
+    return calls.page(request, (queries, keyset) -> queries.orders(status, keyset));
   }
 
   @Override
   public UserOrders forUser(UserId userId) {
-    return new EngineUserOrders(gateway, Require.present("userId", userId));
+    return new EngineUserOrders(calls, Require.present("userId", userId));
   }
 }

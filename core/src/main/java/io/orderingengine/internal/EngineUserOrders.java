@@ -1,12 +1,14 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
-import io.orderingengine.internal.command.FromRows;
-import io.orderingengine.internal.command.PayOrder;
-import io.orderingengine.internal.command.PlaceOrder;
+import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.internal.command.order.PlaceOrder;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.UserOrders;
+import io.orderingengine.spi.CommandKeyRow;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
@@ -17,32 +19,31 @@ import java.util.concurrent.CompletionStage;
 final class EngineUserOrders extends OrderAccess implements UserOrders {
   private final UserId userId;
 
-  EngineUserOrders(CommandGateway gateway, UserId userId) {
-    super(gateway, userId);
+  EngineUserOrders(OrderCalls shop, UserId userId) {
+    super(new OrderCalls(shop.gateway(), shop.tracking(), userId));
     this.userId = userId;
   }
 
   @Override
   public CompletionStage<Outcome<Order>> payAsync(OrderId orderId) {
-    return gateway.submit(lookup(orderId, PayOrder.KIND, PayOrder::new, null));
+    return gateway.submit(calls.lookup(orderId, OrderOperation.pay(null), null));
   }
 
   @Override
   public CompletionStage<Outcome<Order>> payAsync(OrderId orderId, String key) {
-    return gateway.submit(lookup(orderId, PayOrder.KIND, PayOrder::new, Require.key(key)));
+    return gateway.submit(calls.lookup(orderId, OrderOperation.pay(null), Require.key(key)));
   }
 
   @Override
   public Optional<Order> findByKey(String key) {
-    return find(PlaceOrder.KIND, Require.key(key));
+    UniqueKey<CommandKeyRow> used =
+        Table.COMMAND_KEYS.key(calls.scope(), PlaceOrder.KIND, Require.key(key));
+    return calls.find(
+        queries -> Optional.ofNullable(queries.find(used)).map(CommandKeyRow::resultId));
   }
 
   @Override
   public Page<Order> page(PageRequest request) {
-    return gateway.page(
-        request,
-        (queries, keyset) -> queries.orders(userId.value(), keyset),
-        rows -> CommandGateway.position(rows.order()),
-        FromRows::order);
+    return calls.page(request, (queries, keyset) -> queries.orders(userId.value(), keyset));
   }
 }

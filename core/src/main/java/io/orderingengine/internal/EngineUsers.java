@@ -1,9 +1,9 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
-import io.orderingengine.internal.command.ChangeUser;
 import io.orderingengine.internal.command.FromRows;
-import io.orderingengine.internal.command.RegisterUser;
+import io.orderingengine.internal.command.user.ChangeUser;
+import io.orderingengine.internal.command.user.RegisterUser;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;

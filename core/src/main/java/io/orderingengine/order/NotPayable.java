@@ -19,6 +19,18 @@ public record NotPayable(OrderId orderId, OrderStatus status, Money toReturn) im
     this(orderId, status, Money.ZERO);
   }
 
+  /**
+   * Returns what {@link Orders#confirmPayment} has refused and the application must refund. It is
+   * zero on an engine that follows the shop's refund tracking.
+   *
+   * @deprecated Report payments with {@code engine.payments().record(...)}, which refuses none.
+   */
+  @Deprecated
+  @Override
+  public Money toReturn() {
+    return toReturn;
+  }
+
   @Override
   public String code() {
     return "NOT_PAYABLE";

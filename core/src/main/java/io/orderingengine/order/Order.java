@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *     kept} of returned ones
  * @param toPay what is still to be paid, outside the engine or with {@link Orders#pay}. A paid
  *     order lacks it again if its money has gone back without a refund, as in a dispute
+ * @param toReturn see {@link #toReturn()}
  */
 public record Order(
     OrderId id,
@@ -54,7 +55,8 @@ public record Order(
     Money feeAmount,
     Money balanceAmount,
     Money otherRefunds,
-    Money toPay) {
+    Money toPay,
+    Money toReturn) {
   /**
    * An order with a copy of the items. Amounts that an older JSON text lacks follow from others.
    */
@@ -66,6 +68,57 @@ public record Order(
     if (toPay == null) {
       toPay = status == OrderStatus.PLACED ? paymentAmount.minus(balanceAmount) : Money.ZERO;
     }
+    if (toReturn == null) {
+      Money refunded = refunded(items, otherRefunds, paymentAmount);
+      Money left = paymentAmount.minus(balanceAmount).minus(refunded);
+      boolean isOwed = status == OrderStatus.CANCELLED && payment.reference() != null;
+      toReturn = isOwed && left.isPositive() ? left : Money.ZERO;
+    }
+  }
+
+  /** An order whose refunds have gone to the provider first. */
+  @SuppressWarnings("NullAway") // the last values follow from the others
+  public Order(
+      OrderId id,
+      UserId userId,
+      @Nullable IssuedCouponId issuedCouponId,
+      OrderStatus status,
+      Money totalAmount,
+      Money discountAmount,
+      Money paymentAmount,
+      @Nullable String externalId,
+      @Nullable Instant expiresAt,
+      long version,
+      Instant createdAt,
+      Instant modifiedAt,
+      List<OrderItem> items,
+      Payment payment,
+      @Nullable Instant shippedAt,
+      Money feeAmount,
+      Money balanceAmount,
+      Money otherRefunds,
+      Money toPay) {
+    this(
+        id,
+        userId,
+        issuedCouponId,
+        status,
+        totalAmount,
+        discountAmount,
+        paymentAmount,
+        externalId,
+        expiresAt,
+        version,
+        createdAt,
+        modifiedAt,
+        items,
+        payment,
+        shippedAt,
+        feeAmount,
+        balanceAmount,
+        otherRefunds,
+        toPay,
+        null);
   }
 
   /** An order whose {@code toPay} follows from its status: zero unless it is unpaid. */
@@ -108,6 +161,7 @@ public record Order(
         feeAmount,
         balanceAmount,
         otherRefunds,
+        null,
         null);
   }
 
@@ -209,26 +263,29 @@ public record Order(
   }
 
   /**
-   * The money that the application must return to the payer of a cancelled order that was paid
-   * outside the engine: the payment less earlier refunds. Zero for every other order.
+   * Returns what the application must refund to the payer of a cancelled order that was paid
+   * through a provider: the provider's part of the payment, less its part of earlier refunds. It is
+   * zero for every other order, and on an engine that follows the shop's refund tracking.
    *
-   * <p>If the engine remembers {@link Repayments}, return money only by them, as you must with
-   * {@code sharedRefunds(true)}. Otherwise it does not know whether this was returned: a retried
-   * cancellation shows the same amount again. So return it under an idempotency key of the payment
-   * provider, made from the order's id.
+   * <p>An engine with {@code repayments(true)} tracks this refund, so do not send it yourself.
+   * Without tracking, a retried cancellation shows the same amount again, so send it under an
+   * idempotency key made from the order's id.
+   *
+   * @deprecated Let {@code engine.payments().sendRefunds(...)} send what is owed.
    */
+  @Deprecated
+  @Override
   public Money toReturn() {
-    if (status != OrderStatus.CANCELLED || payment.reference() == null) {
-      return Money.ZERO;
-    }
-    Money left = paymentAmount.minus(balanceAmount).minus(refundedAmount());
-    return left.isNegative() ? Money.ZERO : left;
+    return toReturn;
   }
 
   /** The money refunded so far, for units and without, at most the payment. */
   public Money refundedAmount() {
+    return refunded(items, otherRefunds, paymentAmount);
+  }
+
+  private static Money refunded(List<OrderItem> items, Money others, Money payment) {
     Money ofUnits = items.stream().map(OrderItem::refundedAmount).reduce(Money.ZERO, Money::plus);
-    Money left = paymentAmount.minus(ofUnits);
-    return otherRefunds.compareTo(left) > 0 ? paymentAmount : ofUnits.plus(otherRefunds);
+    return others.compareTo(payment.minus(ofUnits)) > 0 ? payment : ofUnits.plus(others);
   }
 }

@@ -72,7 +72,9 @@ public interface Orders {
   Outcome<Order> place(Checkout checkout, String key);
 
   /**
-   * Pays a placed order from its user's balance.
+   * Pays a placed order from its user's balance. For a paid order whose money was taken back, such
+   * as by a chargeback, it takes the {@linkplain Order#toPay amount due}; the balance gets that
+   * back first if the money returns.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotPayable}, {@link InsufficientBalance}.
@@ -89,8 +91,13 @@ public interface Orders {
    * is none, the order is paid. A card payment for the earlier rest may still be under way, so
    * report each payment with its amount.
    *
+   * <p>Once the order was {@linkplain #acceptUnpaid accepted}, the part cannot be lowered. For a
+   * paid order with an amount due, the call does the same as {@link #pay}, and the amount must
+   * cover all that is due.
+   *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
-   * NotPayable}, {@link InsufficientBalance}, {@link AmountOutOfRange}.
+   * NotPayable}, {@link AlreadyAccepted}, {@link WrongPaymentAmount}, {@link InsufficientBalance},
+   * {@link AmountOutOfRange}.
    *
    * @param amount zero or more; what exceeds the payment stays in the balance
    */
@@ -108,7 +115,9 @@ public interface Orders {
    *
    * @param reference the provider's id of a payment of all that is {@linkplain Order#toPay to pay};
    *     1 to 255 characters, unique among all providers
+   * @deprecated Use {@code engine.payments().record(orderId, PaymentEvent.received(...))}.
    */
+  @Deprecated
   Outcome<Order> confirmPayment(OrderId orderId, String reference);
 
   /**
@@ -118,7 +127,9 @@ public interface Orders {
    * reports the whole amount.
    *
    * @param amount all that was paid under this reference, zero or more
+   * @deprecated Use {@code engine.payments().record(orderId, PaymentEvent.received(...))}.
    */
+  @Deprecated
   Outcome<Order> confirmPayment(OrderId orderId, String reference, Money amount);
 
   /**
@@ -136,15 +147,20 @@ public interface Orders {
    *     providers
    * @param amount all that has come under this reference so far, zero or more
    * @throws IllegalStateException if the engine was built without {@code repayments(true)}
+   * @deprecated Use {@code engine.payments().record(orderId, PaymentEvent.received(...))}.
    */
+  @Deprecated
   Outcome<Order> reportPayment(OrderId orderId, String reference, Money amount);
 
   /**
    * Refunds individual units of a paid order. Each unit returns what was paid for it, so all
-   * refunds of an order add up to its payment. The money goes back to the user's balance; if the
-   * order was paid outside the engine, the application must return it (see {@link Refund}). The
-   * coupon stays used until the order is cancelled, or {@link #returnCoupon} gives it back. The
-   * shop can {@linkplain ReturnedItem#keep keep} a part, such as for the return label.
+   * refunds of an order add up to its payment. The balance's part goes back at once; the provider's
+   * part becomes a refund that {@code engine.payments()} owes. The coupon stays used until the
+   * order is cancelled, or {@link #returnCoupon} gives it back. The shop can {@linkplain
+   * ReturnedItem#keep keep} a part, such as for the return label.
+   *
+   * <p>If the order was {@linkplain #acceptUnpaid accepted unpaid} and is not paid yet, the refund
+   * lowers the {@linkplain Order#toPay amount due} instead. Once nothing is due, the order is paid.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotRefundable}, {@link TooManyReturned}, {@link AmountOutOfRange}.
@@ -161,7 +177,8 @@ public interface Orders {
 
   /**
    * Refunds an amount of a paid order without taking back units, such as the fee, or as a gesture
-   * of goodwill. If units come back later, all refunds together are at most the payment.
+   * of goodwill. If units come back later, all refunds together are at most the payment. Like
+   * {@link #refundItems}, it lowers the amount due of an order that was accepted unpaid.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotRefundable}, {@link TooMuchRefunded}, {@link AmountOutOfRange}.
@@ -175,8 +192,7 @@ public interface Orders {
 
   /**
    * Cancels an order, paid or not, and returns its stock, its coupon and the money that is not
-   * refunded yet. If it was paid outside the engine, {@link Order#toReturn} says how much the
-   * application must return.
+   * refunded yet. The provider's part becomes a refund that {@code engine.payments()} owes.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotCancellable}, {@link AlreadyShipped}, {@link AmountOutOfRange}.
@@ -258,7 +274,10 @@ public interface Orders {
   /** The order with this external id. */
   Optional<Order> findByExternalId(String externalId);
 
-  /** The order that {@link #confirmPayment} has marked as paid with this reference. */
+  /**
+   * Returns the order for which a payment with this provider's id was recorded, unless it was
+   * refused.
+   */
   Optional<Order> findByPaymentReference(String reference);
 
   /** One page of all orders in a status, ordered by creation time. */

@@ -8,15 +8,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A refund for a part of an order. Immutable.
  *
- * @param id the refund's number, unique among all refunds. If the application returns the money
- *     without {@link Repayments}, make the payment provider's idempotency key from it
+ * @param id the refund's number, unique among all refunds
  * @param orderId the order
  * @param amount the money that goes back: for units their price and charge, less their share of the
  *     discount
- * @param reference the reference of the payment through which the application must return the
- *     money, or null if it went back to the user's balance
+ * @param reference the provider's id of the order's payment, or null if the order was paid from the
+ *     balance or not yet
  * @param createdAt when the refund was made
  * @param toBalance the part of the amount that went back to the user's balance
+ * @param deducted the part of the amount that lowered the amount due, because the order was not
+ *     paid yet
+ * @param toReturn see {@link #toReturn()}
  */
 public record Refund(
     long id,
@@ -24,10 +26,26 @@ public record Refund(
     Money amount,
     @Nullable String reference,
     Instant createdAt,
-    Money toBalance) {
+    Money toBalance,
+    Money deducted,
+    Money toReturn) {
   /** A refund. An older JSON text lacks the part, because all went one way. */
   public Refund {
     toBalance = Objects.requireNonNullElse(toBalance, reference == null ? amount : Money.ZERO);
+    deducted = Objects.requireNonNullElse(deducted, Money.ZERO);
+    toReturn = Objects.requireNonNullElse(toReturn, amount.minus(toBalance).minus(deducted));
+  }
+
+  /** A refund of a paid order. */
+  @SuppressWarnings("NullAway") // the last values follow from the others
+  public Refund(
+      long id,
+      OrderId orderId,
+      Money amount,
+      @Nullable String reference,
+      Instant createdAt,
+      Money toBalance) {
+    this(id, orderId, amount, reference, createdAt, toBalance, Money.ZERO, null);
   }
 
   /** A refund that went one way: to the balance if it has no reference. */
@@ -36,8 +54,16 @@ public record Refund(
     this(id, orderId, amount, reference, createdAt, reference == null ? amount : Money.ZERO);
   }
 
-  /** The part of the amount that the application must return outside the engine. */
+  /**
+   * Returns the part of the amount that goes back through the provider. It is zero on an engine
+   * that follows the shop's refund tracking. Without tracking, send it under an idempotency key
+   * made from the refund's id.
+   *
+   * @deprecated Let {@code engine.payments().sendRefunds(...)} send what is owed.
+   */
+  @Deprecated
+  @Override
   public Money toReturn() {
-    return amount.minus(toBalance);
+    return toReturn;
   }
 }

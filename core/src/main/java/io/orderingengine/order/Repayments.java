@@ -22,7 +22,11 @@ import java.util.Optional;
  *
  * <p>If the application crashes between the two calls, the repayment is still due, and the provider
  * recognises its key. So several processes may do this at once. Thread-safe.
+ *
+ * @deprecated Use {@code engine.payments()}, which tells refunds from chargebacks and sends each
+ *     refund exactly once.
  */
+@Deprecated
 public interface Repayments {
   /** One page of the money to return, ordered by the time since when it is owed. */
   Page<Repayment> due(PageRequest request);
@@ -38,7 +42,8 @@ public interface Repayments {
   boolean claim(long repaymentId, Duration time);
 
   /**
-   * Records that the money was returned. Repeating it changes nothing.
+   * Records that the money was returned, also if the repayment was withdrawn while you were sending
+   * it. Repeating it changes nothing.
    *
    * <p>Rejections: {@link RepaymentNotFound}.
    */
@@ -68,7 +73,8 @@ public interface Repayments {
    *
    * @param reference the payment
    * @param movement what the provider calls the refund or dispute
-   * @param amount the money that came back, above zero
+   * @param amount the money that came back, above zero; less than went back if a dispute is won in
+   *     part
    */
   Outcome<Order> failed(String reference, String movement, Money amount);
 

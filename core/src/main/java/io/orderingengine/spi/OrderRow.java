@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param version incremented with each change of the order, its items or its payment
  * @param shippedAt when it was shipped, or null
  * @param feeAmount the fee on the whole order, a part of the total, or null
- * @param expiresAt when it expires unless it is paid, or null if it was paid at once; see {@link
- *     #end}
+ * @param expiresAt when it expires unless it is paid, or null if it was paid at once; it does not
+ *     expire once it has {@code acceptedAt}
  * @param balanceAmount the part of the payment that was taken from the balance when it was placed,
- *     or null; see {@link #fromBalance}
+ *     or null
  * @param otherRefunds the money that was refunded without units, or null
  * @param moneyVersion retired: always equal to {@code version}
  * @param outsideAmount the money from outside the engine that it holds; null if that follows from
@@ -30,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  * @param keptAmount what the shop has kept of the money of returned units, or null
  * @param chosenBalanceAmount the part from the balance that was chosen later, in place of {@code
  *     balanceAmount}, or null
+ * @param deductedAmount the part of the refunds that lowered the amount due before the order was
+ *     paid, or null
+ * @param settledAmount what the balance has paid in place of provider money that was taken back, or
+ *     null
  */
 public record OrderRow(
     long id,
@@ -54,11 +58,66 @@ public record OrderRow(
     boolean isShared,
     @Column(STATE) @Nullable Instant acceptedAt,
     @Column(STATE) @Nullable Long keptAmount,
-    @Column(STATE) @Nullable Long chosenBalanceAmount)
+    @Column(STATE) @Nullable Long chosenBalanceAmount,
+    @Column(STATE) @Nullable Long deductedAmount,
+    @Column(STATE) @Nullable Long settledAmount)
     implements Row {
   /** Any {@code moneyVersion} will do. */
   public OrderRow {
     moneyVersion = version;
+  }
+
+  /** An order without returns before its payment, whose balance has covered no chargeback. */
+  public OrderRow(
+      long id,
+      long userId,
+      @Nullable Long issuedCouponId,
+      Instant orderDate,
+      OrderStatus status,
+      long totalAmount,
+      long discountAmount,
+      long paymentAmount,
+      @Nullable String externalId,
+      @Nullable Instant expiresAt,
+      long version,
+      Instant createdAt,
+      Instant modifiedAt,
+      @Nullable Instant shippedAt,
+      @Nullable Long feeAmount,
+      @Nullable Long balanceAmount,
+      @Nullable Long otherRefunds,
+      @Nullable Long moneyVersion,
+      @Nullable Long outsideAmount,
+      boolean isShared,
+      @Nullable Instant acceptedAt,
+      @Nullable Long keptAmount,
+      @Nullable Long chosenBalanceAmount) {
+    this(
+        id,
+        userId,
+        issuedCouponId,
+        orderDate,
+        status,
+        totalAmount,
+        discountAmount,
+        paymentAmount,
+        externalId,
+        expiresAt,
+        version,
+        createdAt,
+        modifiedAt,
+        shippedAt,
+        feeAmount,
+        balanceAmount,
+        otherRefunds,
+        moneyVersion,
+        outsideAmount,
+        isShared,
+        acceptedAt,
+        keptAmount,
+        chosenBalanceAmount,
+        null,
+        null);
   }
 
   /** An order that was paid with one payment, or not at all. */
@@ -176,33 +235,69 @@ public record OrderRow(
         null);
   }
 
-  /** When it expires unless it is paid, or null: it was accepted unpaid, or paid at once. */
+  /**
+   * When it expires unless it is paid, or null: it was accepted unpaid, or paid at once.
+   *
+   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
+   *     the components.
+   */
+  @Deprecated
   public @Nullable Instant end() {
     return acceptedAt == null ? expiresAt : null;
   }
 
-  /** The part of the payment that was taken from the balance before the rest is paid. */
+  /**
+   * The part of the payment that was taken from the balance before the rest is paid.
+   *
+   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
+   *     the components.
+   */
+  @Deprecated
   public long fromBalance() {
     Long part = chosenBalanceAmount == null ? balanceAmount : chosenBalanceAmount;
     return part == null ? 0 : part;
   }
 
-  /** The next version of the row, in this status. */
+  /**
+   * The next version of the row, in this status.
+   *
+   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
+   *     the components.
+   */
+  @Deprecated
   public OrderRow next(OrderStatus next, Instant at) {
     return next(next, issuedCouponId, shippedAt, acceptedAt, at);
   }
 
-  /** The next version of the row, accepted unpaid now. */
+  /**
+   * The next version of the row, accepted unpaid now.
+   *
+   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
+   *     the components.
+   */
+  @Deprecated
   public OrderRow accepted(Instant at) {
     return next(status, issuedCouponId, shippedAt, at, at);
   }
 
-  /** The next version of the row, shipped now. */
+  /**
+   * The next version of the row, shipped now.
+   *
+   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
+   *     the components.
+   */
+  @Deprecated
   public OrderRow shipped(Instant at) {
     return next(status, issuedCouponId, at, acceptedAt, at);
   }
 
-  /** The next version of the row, which no longer uses its coupon. */
+  /**
+   * The next version of the row, which no longer uses its coupon.
+   *
+   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
+   *     the components.
+   */
+  @Deprecated
   public OrderRow withoutCoupon(Instant at) {
     return next(status, null, shippedAt, acceptedAt, at);
   }
@@ -236,17 +331,31 @@ public record OrderRow(
         isShared,
         accepted,
         keptAmount,
-        chosenBalanceAmount);
+        chosenBalanceAmount,
+        deductedAmount,
+        settledAmount);
   }
 
-  /** The row with other money from outside the engine. */
+  /**
+   * The row with other money from outside the engine.
+   *
+   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
+   *     the components.
+   */
+  @Deprecated
   public OrderRow with(@Nullable Long outside) {
     return Objects.equals(outside, outsideAmount)
         ? this
         : with(chosenBalanceAmount, otherRefunds, outside, keptAmount);
   }
 
-  /** The row with another part of the payment from the balance. */
+  /**
+   * The row with another part of the payment from the balance.
+   *
+   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
+   *     the components.
+   */
+  @Deprecated
   public OrderRow withBalance(long part) {
     return with(part, otherRefunds, outsideAmount, keptAmount);
   }
@@ -254,7 +363,11 @@ public record OrderRow(
   /**
    * The next version of the row, with more money refunded without units. What was kept of returned
    * ones goes back first.
+   *
+   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
+   *     the components.
    */
+  @Deprecated
   public OrderRow refunded(long amount, Instant at) {
     long kept = keptAmount == null ? 0 : keptAmount;
     long others = otherRefunds == null ? 0 : otherRefunds;
@@ -267,7 +380,13 @@ public record OrderRow(
         .next(status, at);
   }
 
-  /** The row with more money kept of returned units. */
+  /**
+   * The row with more money kept of returned units.
+   *
+   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
+   *     the components.
+   */
+  @Deprecated
   public OrderRow kept(long amount) {
     long kept = amount + (keptAmount == null ? 0 : keptAmount);
     return with(chosenBalanceAmount, otherRefunds, outsideAmount, positive(kept));
@@ -302,6 +421,8 @@ public record OrderRow(
         isShared,
         acceptedAt,
         kept,
-        chosen);
+        chosen,
+        deductedAmount,
+        settledAmount);
   }
 }

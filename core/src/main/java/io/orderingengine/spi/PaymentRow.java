@@ -24,7 +24,13 @@ public record PaymentRow(
         id, orderId, next, amount, paidAt, reference, createdAt, Table.later(modifiedAt, at));
   }
 
-  /** The row, paid outside the engine under this reference. */
+  /**
+   * The row, paid outside the engine under this reference.
+   *
+   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
+   *     the components.
+   */
+  @Deprecated
   public PaymentRow paid(String outside, Instant at) {
     return new PaymentRow(
         id,

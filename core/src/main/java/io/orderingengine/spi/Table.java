@@ -82,9 +82,12 @@ public final class Table<R> {
   public static final Table<OutsidePaymentRow> OUTSIDE_PAYMENTS =
       new Table<>(18, "outside_payment", OutsidePaymentRow.class);
 
+  /** Features that are on for the whole shop. Its ids are constants, and are never reserved. */
+  public static final Table<SettingRow> SETTINGS = new Table<>(19, "setting", SettingRow.class);
+
   /** Used idempotency keys, the one table whose rows have no id. */
   public static final Table<CommandKeyRow> COMMAND_KEYS =
-      new Table<>(19, "command_key", CommandKeyRow.class);
+      new Table<>(20, "command_key", CommandKeyRow.class);
 
   /** Every table whose rows have an id, each after the tables that it references. */
   public static final List<Table<? extends Row>> WITH_ID =
@@ -107,7 +110,8 @@ public final class Table<R> {
           SALES,
           CUSTOMER_LIMITS,
           REPAYMENTS,
-          OUTSIDE_PAYMENTS);
+          OUTSIDE_PAYMENTS,
+          SETTINGS);
 
   /** Every table, by its ordinal. */
   public static final List<Table<?>> ALL =

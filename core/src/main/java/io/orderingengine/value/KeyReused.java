@@ -18,7 +18,7 @@ public record KeyReused(String key) implements Rejection {
 
   @Override
   public String message() {
-    return "Key '%s' was already used with other arguments; use a new key for each command."
+    return "The key or payment reference '%s' was already used for a different request."
         .formatted(key);
   }
 }

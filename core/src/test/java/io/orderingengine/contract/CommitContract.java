@@ -24,6 +24,7 @@ import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.Table;
@@ -222,6 +223,12 @@ public abstract class CommitContract extends StoreContract {
     List<ReturnedItem> returned = List.of(ReturnedItem.discarded(option, 1));
     engine.orders().refundItems(order, returned).orElseThrow();
     owe(order);
+    store.commit(
+        changes()
+            .insert(
+                Table.SETTINGS,
+                new SettingRow(SettingRow.REFUND_TRACKING, "refund tracking", START))
+            .build());
     delayEvents();
     return ada;
   }

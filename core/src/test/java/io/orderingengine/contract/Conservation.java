@@ -3,18 +3,21 @@ package io.orderingengine.contract;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 
 /** What must be true of the rows of every idle store. */
@@ -46,7 +49,8 @@ public final class Conservation {
 
   /**
    * An order's events number its versions, up to the present one; the first may be delivered. An
-   * engine may have written none at all.
+   * engine may have written none at all. A change of the refunds that an order owes may have no
+   * event.
    */
   private static void assertEvents(StoreQueries queries) {
     List<EventRow> events = rows(queries, Table.EVENTS);
@@ -55,8 +59,16 @@ public final class Conservation {
         events.stream()
             .filter(event -> event.version() > 0)
             .collect(groupingBy(EventRow::subjectId, mapping(EventRow::version, toList())));
+    Set<Long> owing =
+        rows(queries, Table.REPAYMENTS).stream().map(RepaymentRow::orderId).collect(toSet());
     for (OrderRow order : events.isEmpty() ? List.<OrderRow>of() : rows(queries, Table.ORDERS)) {
       List<Long> numbered = versions.getOrDefault(order.id(), List.of());
+      if (owing.contains(order.id())) {
+        assertThat(numbered)
+            .doesNotHaveDuplicates()
+            .allMatch(version -> version <= order.version());
+        continue;
+      }
       long first = isDelivered ? order.version() - numbered.size() + 1 : 1;
       assertThat(numbered)
           .as("versions in the events of order " + order.id())

@@ -369,12 +369,15 @@ public abstract class OrderMoneyContract extends StoreContract {
 
   @Test
   void nothingIsOwedIfNobodyAskedForIt() {
-    Order order = engine.orders().place(cart()).orElseThrow();
-    engine.orders().confirmPayment(order.id(), CARD).orElseThrow();
-    assertThat(engine.orders().cancel(order.id()).orElseThrow().toReturn())
-        .isEqualTo(order.paymentAmount());
-    assertThat(engine.orders().confirmPayment(order.id(), "late").rejection())
-        .contains(new NotPayable(order.id(), OrderStatus.CANCELLED, order.paymentAmount()));
+    try (OrderingEngine off =
+        OrderingEngine.builder().store(store).clock(clock).events(true).repayments(false).build()) {
+      Order order = off.orders().place(cart()).orElseThrow();
+      off.orders().confirmPayment(order.id(), CARD).orElseThrow();
+      assertThat(off.orders().cancel(order.id()).orElseThrow().toReturn())
+          .isEqualTo(order.paymentAmount());
+      assertThat(off.orders().confirmPayment(order.id(), "late").rejection())
+          .contains(new NotPayable(order.id(), OrderStatus.CANCELLED, order.paymentAmount()));
+    }
     assertThat(owed()).isEmpty();
     assertThatThrownBy(engine::repayments).isInstanceOf(IllegalStateException.class);
   }

@@ -11,6 +11,7 @@ import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentNotFound;
 import io.orderingengine.order.Repayment;
+import io.orderingengine.order.RepaymentStatus;
 import io.orderingengine.value.Money;
 import java.util.HashSet;
 import java.util.Set;
@@ -147,11 +148,14 @@ public abstract class RepaymentsContract extends CardShopContract {
   void moneyIsReturnedByHandWhileARefundIsUnderWay() {
     pay("c", PRICE);
     refund(300);
+    Repayment underWay = owed().get(0);
     returned("r1", 100);
-    assertThat(due()).containsExactly("c 300");
+    assertThat(due()).containsExactly("c 200");
+    assertThat(shop.repayments().done(underWay.id()).orElseThrow().status())
+        .isEqualTo(RepaymentStatus.DONE);
+    assertThat(due()).isEmpty();
     refund(100);
-    assertThat(due()).containsExactly("c 300");
-    send();
+    assertThat(due()).isEmpty();
     cancel();
     assertThat(due()).containsExactly("c 600");
   }

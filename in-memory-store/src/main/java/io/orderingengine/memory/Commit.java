@@ -161,8 +161,8 @@ final class Commit {
     }
     if (row instanceof OrderRow) {
       OrderRow before = tables.find(Table.ORDERS, row.id());
-      if (before != null && before.end() != null) {
-        tables.expiring.remove(new Expiry(before.end(), row.id()));
+      if (before != null && before.expiresAt() != null) {
+        tables.expiring.remove(new Expiry(before.expiresAt(), row.id()));
       }
     }
     tables.rows().put(updated.table(), row);
@@ -178,8 +178,9 @@ final class Commit {
       tables.sales.add(sales);
     } else if (row instanceof OrderRow order
         && order.status() == OrderStatus.PLACED
-        && order.end() != null) {
-      tables.expiring.add(new Expiry(order.end(), order.id()));
+        && order.acceptedAt() == null
+        && order.expiresAt() != null) {
+      tables.expiring.add(new Expiry(order.expiresAt(), order.id()));
     }
   }
 

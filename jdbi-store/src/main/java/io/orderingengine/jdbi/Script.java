@@ -24,7 +24,8 @@ record Script(int version, String name, String text) {
           "V2__coupon_terms_and_limits.sql",
           "V3__fees_and_repayments.sql",
           "V4__limits_and_ends_that_change.sql",
-          "V5__one_form.sql");
+          "V5__one_form.sql",
+          "V6__payment_ledger.sql");
   private static final Pattern FOREIGN_KEY =
       Pattern.compile(",\\s+CONSTRAINT \\S+ FOREIGN KEY .* REFERENCES .*\\(id\\)");
   private static final Pattern CREATE_TABLE =

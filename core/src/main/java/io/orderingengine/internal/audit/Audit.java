@@ -80,6 +80,13 @@ public final class Audit {
     chunk.forEach(order -> rules.whole.expected(order.id(), 1));
     List<OrderRows> whole = queries.orderChunk(chunk.get(0).id() - 1, chunk.size());
     whole.forEach(rules::order);
+    for (OrderRows order : whole) {
+      // For any other order, the sums of its rows prove the same.
+      long id = order.order().id();
+      if (order.order().outsideAmount() != null) {
+        rules.ledger(order, queries.outsidePayments(id), queries.repayments(id));
+      }
+    }
     rows += whole.stream().mapToLong(order -> order.items().size() + 1).sum();
   }
 

@@ -3,8 +3,10 @@ package io.orderingengine.internal.audit;
 import io.orderingengine.audit.Drift;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.internal.command.OutsideMoney;
-import io.orderingengine.internal.command.SplitAmount;
+import io.orderingengine.internal.command.ledger.LedgerEntry;
+import io.orderingengine.internal.command.ledger.PaymentLedger;
+import io.orderingengine.internal.command.ledger.ProviderEvents;
+import io.orderingengine.internal.command.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.BalanceHistoryRow;
@@ -42,12 +44,18 @@ final class AuditRules {
   final SumComparison refunds = new SumComparison("refunds of order");
   final SumComparison toBalance = new SumComparison("amount refunded to the balance for order");
   final SumComparison outside = new SumComparison("money from outside of order");
+  final SumComparison deducted = new SumComparison("refunds before the payment of order");
+  final SumComparison owed = new SumComparison("pending refunds of order");
+  final SumComparison uncovered =
+      new SumComparison("pending refunds beyond their payment of order");
+  final SumComparison reversals = new SumComparison("reversed money of order");
   final SumComparison limits = new SumComparison("units left in customer limit");
 
   private final List<SumComparison> all =
       List.of(
           balances, balance, spent, stock, quantity, uses, usedAt, whole, total, discount, payable,
-          payment, status, paidAt, refunds, toBalance, outside, limits);
+          payment, status, paidAt, refunds, toBalance, outside, deducted, owed, uncovered,
+          reversals, limits);
 
   /** Prepares the second pass; false if it is not needed, because everything adds up. */
   boolean look() {
@@ -98,6 +106,7 @@ final class AuditRules {
   /** It says what went to the balance only if the order was paid outside the engine too. */
   void refund(RefundRow row) {
     refunds.actual(row.orderId(), row.amount());
+    deducted.actual(row.orderId(), row.deductedAmount() == null ? 0 : row.deductedAmount());
     toBalance.actual(row.orderId(), row.balanceAmount() == null ? 0 : row.balanceAmount());
   }
 
@@ -106,7 +115,7 @@ final class AuditRules {
   }
 
   void repayment(RepaymentRow row) {
-    outside.actual(row.orderId(), row.isCounted() ? -row.amount() : 0);
+    outside.actual(row.orderId(), row.failedAt() == null ? -row.amount() : 0);
   }
 
   void order(OrderRows rows) {
@@ -129,23 +138,21 @@ final class AuditRules {
         limits.expected(item.customerLimitId(), item.refunded() - item.quantity());
       }
     }
-    SplitAmount returned = SplitAmount.soFar(rows);
-    refunds.expected(id, returned.outside() + returned.balance());
-    toBalance.expected(id, rows.payment().reference() == null ? 0 : returned.balance());
-    outside.expected(id, OutsideMoney.amount(rows));
+    var state = new OrderState(rows);
+    refunds.expected(id, state.refunded());
+    deducted.expected(id, state.deducted());
+    toBalance.expected(id, rows.payment().reference() == null ? 0 : state.balanceRefunds());
+    outside.expected(id, state.held());
+    spent.expected(order.userId(), state.takenFromBalance());
     if (order.issuedCouponId() != null && isLive) {
       uses.expected(order.issuedCouponId(), 1);
     }
-    if (isLive) {
-      spent.expected(order.userId(), SplitAmount.paid(rows).balance() - returned.balance());
-    }
-    payment(rows);
+    payment(rows, state.paymentStatus());
   }
 
-  private void payment(OrderRows rows) {
+  private void payment(OrderRows rows, PaymentStatus fitting) {
     PaymentRow row = rows.payment();
     long id = row.orderId();
-    PaymentStatus fitting = fitting(rows);
     payment.actual(id, row.amount());
     payment.expected(id, rows.order().paymentAmount());
     status.actual(id, row.status() == fitting ? 1 : 0);
@@ -155,12 +162,21 @@ final class AuditRules {
     paidAt.expected(id, isUnpaid ? 0 : 1);
   }
 
-  private static PaymentStatus fitting(OrderRows rows) {
-    return switch (rows.order().status()) {
-      case PLACED -> PaymentStatus.PENDING;
-      case CANCELLED ->
-          rows.payment().paidAt() == null ? PaymentStatus.CANCELLED : PaymentStatus.REFUNDED;
-      case PAID -> SplitAmount.status(rows);
-    };
+  /** Recomputes a ledger: what its events add up to, and the refund that is owed. */
+  void ledger(OrderRows rows, List<OutsidePaymentRow> payments, List<RepaymentRow> repayments) {
+    long id = rows.order().id();
+    var ledger = PaymentLedger.readOnly(rows, payments, repayments);
+    var events = new ProviderEvents(ledger);
+    long refused = 0;
+    for (String payment : ledger.paymentIds()) {
+      long open = PaymentLedger.sum(ledger.entries(payment).filter(LedgerEntry::isOpen));
+      long held = Math.max(0, ledger.available(payment) + open);
+      refused += ledger.isRefused(payment) ? held : 0;
+      owed.actual(id, open);
+      uncovered.actual(id, Math.max(0, open - held));
+      reversals.actual(id, PaymentLedger.sum(events.countedReversals(payment)));
+      reversals.expected(id, events.netReversal(payment));
+    }
+    owed.expected(id, refused + Math.max(0, ledger.held() - new OrderState(rows).entitled()));
   }
 }

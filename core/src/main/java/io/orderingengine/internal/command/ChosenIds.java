@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id 0 if the engine chooses it
  */
-record ChosenIds(Table<? extends Row> table, long id, @Nullable String externalId) {
+public record ChosenIds(Table<? extends Row> table, long id, @Nullable String externalId) {
   /** Adds the id. Without one, the content is that of earlier versions. */
-  void describe(Content content) {
+  public void describe(Content content) {
     if (id != 0) {
       content.text("id").number(id);
     }
   }
 
   /** Names the rows that may have them already. */
-  RowKeys.Builder name(RowKeys.Builder keys) {
+  public RowKeys.Builder name(RowKeys.Builder keys) {
     if (id != 0) {
       keys.row(table, id);
     }
@@ -30,7 +30,7 @@ record ChosenIds(Table<? extends Row> table, long id, @Nullable String externalI
   }
 
   /** The reason why the new row cannot have them, or null if it can. */
-  @Nullable Rejection taken(Rows rows) {
+  public @Nullable Rejection taken(Rows rows) {
     if (id != 0 && rows.find(table, id) != null) {
       return new ExternalIdTaken(Long.toString(id), type(), id);
     }
@@ -42,8 +42,8 @@ record ChosenIds(Table<? extends Row> table, long id, @Nullable String externalI
   }
 
   /** The id of the new row. */
-  long idOr(Ids ids) {
-    return id == 0 ? ids.next() : id;
+  public long idOr(DecisionContext context) {
+    return id == 0 ? context.nextId() : id;
   }
 
   /** The name of the table's rows in the API. */

@@ -37,21 +37,21 @@ public final class Content {
     }
   }
 
-  Content number(long value) {
+  public Content number(long value) {
     canonical.append('n').append(value).append(';');
     return this;
   }
 
-  Content number(@Nullable Long value) {
+  public Content number(@Nullable Long value) {
     return value == null ? none() : number(value.longValue());
   }
 
-  Content flag(boolean value) {
+  public Content flag(boolean value) {
     canonical.append(value ? "t;" : "f;");
     return this;
   }
 
-  Content text(@Nullable String value) {
+  public Content text(@Nullable String value) {
     if (value == null) {
       return none();
     }
@@ -59,7 +59,7 @@ public final class Content {
     return this;
   }
 
-  Content time(@Nullable Instant value) {
+  public Content time(@Nullable Instant value) {
     return value == null ? none() : text(value.toString());
   }
 

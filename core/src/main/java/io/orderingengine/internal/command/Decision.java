@@ -111,20 +111,8 @@ public sealed interface Decision<T> {
     return new More<>(queries -> command);
   }
 
-  static <T> Decision<T> accept(T value, long resultId, Changes changes) {
-    return new Accept<>(value, resultId, changes);
-  }
-
-  static <T> Decision<T> read(RepeatableCommand<T> command, long resultId, Changes changes) {
-    return new Read<>(command, resultId, changes);
-  }
-
+  /** Rejects the command, and discards the changes of its context. */
   static <T> Decision<T> reject(Rejection reason) {
-    return reject(reason, Changes.none());
-  }
-
-  /** A rejection that the store remembers in some way. */
-  static <T> Decision<T> reject(Rejection reason, Changes changes) {
-    return new Reject<>(reason, null, changes);
+    return new Reject<>(reason, null, Changes.none());
   }
 }

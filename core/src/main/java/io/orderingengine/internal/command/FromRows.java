@@ -13,24 +13,15 @@ import io.orderingengine.coupon.CouponTerms;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderItem;
-import io.orderingengine.order.Payment;
-import io.orderingengine.order.Repayment;
-import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OrderItemRow;
-import io.orderingengine.spi.OrderRow;
-import io.orderingengine.spi.OrderRows;
-import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
-import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.UserRow;
 import io.orderingengine.user.User;
@@ -39,7 +30,6 @@ import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Converts rows to the types of the public API. */
@@ -126,7 +116,7 @@ public final class FromRows {
         row.usableUntil());
   }
 
-  static CouponTerms terms(CouponRow row) {
+  public static CouponTerms terms(CouponRow row) {
     Money highest = row.highestDiscount() == null ? null : Money.of(row.highestDiscount());
     Money minimum = Money.of(row.minimumOrder());
     return row.percent() > 0
@@ -152,97 +142,17 @@ public final class FromRows {
   }
 
   /** When an issued coupon expires: as it was issued, but not after its coupon has ended. */
-  static Instant end(Instant expiresAt, CouponRow coupon) {
+  public static Instant end(Instant expiresAt, CouponRow coupon) {
     Instant last = coupon.usableUntil();
     return last != null && last.isBefore(expiresAt) ? last : expiresAt;
   }
 
   /** Whether an end time has been reached; null means no end. */
-  static boolean isOver(@Nullable Instant end, Instant now) {
+  public static boolean isOver(@Nullable Instant end, Instant now) {
     return end != null && !now.isBefore(end);
   }
 
-  public static Order order(OrderRows rows) {
-    OrderRow row = rows.order();
-    return new Order(
-        OrderId.of(row.id()),
-        UserId.of(row.userId()),
-        issuedCouponId(row.issuedCouponId()),
-        row.status(),
-        Money.of(row.totalAmount()),
-        Money.of(row.discountAmount()),
-        Money.of(row.paymentAmount()),
-        row.externalId(),
-        row.end(),
-        row.version(),
-        row.createdAt(),
-        row.modifiedAt(),
-        orderItems(rows.items()),
-        payment(rows.payment()),
-        row.shippedAt(),
-        money(row.feeAmount()),
-        fromBalance(rows),
-        Money.of(SplitAmount.withoutUnits(rows)),
-        Money.of(OutsideMoney.missing(rows)));
-  }
-
-  /** What a placed order costs outside the engine: all but what was taken from the balance. */
-  static long toPay(OrderRow order) {
-    return order.paymentAmount() - order.fromBalance();
-  }
-
-  /** What has come from the balance so far. */
-  private static Money fromBalance(OrderRows rows) {
-    boolean isPaidByIt = rows.payment().paidAt() != null && rows.payment().reference() == null;
-    return isPaidByIt
-        ? Money.of(rows.order().paymentAmount())
-        : Money.of(rows.order().fromBalance());
-  }
-
-  private static Money money(@Nullable Long amount) {
-    return amount == null ? Money.ZERO : Money.of(amount);
-  }
-
-  public static Repayment repayment(RepaymentRow row) {
-    return new Repayment(
-        row.id(),
-        OrderId.of(row.orderId()),
-        RepaymentReason.valueOf(row.reason()),
-        row.reference(),
-        Money.of(row.amount()),
-        row.createdAt(),
-        row.doneAt(),
-        row.idempotencyKey() == null ? "repayment-" + row.id() : row.idempotencyKey(),
-        row.failedAt());
-  }
-
-  private static List<OrderItem> orderItems(List<OrderItemRow> rows) {
-    OrderItem[] items = new OrderItem[rows.size()];
-    for (int i = 0; i < items.length; i++) {
-      items[i] = orderItem(rows.get(i));
-    }
-    return List.of(items);
-  }
-
-  private static OrderItem orderItem(OrderItemRow row) {
-    return new OrderItem(
-        row.id(),
-        ProductOptionId.of(row.productDetailId()),
-        Money.of(row.unitPrice()),
-        row.quantity(),
-        Money.of(row.discountShare()),
-        row.refunded(),
-        Money.of(row.refundFor(row.refunded())),
-        row.name(),
-        money(row.charge()));
-  }
-
-  private static Payment payment(PaymentRow row) {
-    return new Payment(
-        row.id(), row.status(), Money.of(row.amount()), row.paidAt(), row.reference());
-  }
-
-  private static @Nullable IssuedCouponId issuedCouponId(@Nullable Long id) {
+  public static @Nullable IssuedCouponId issuedCouponId(@Nullable Long id) {
     return id == null ? null : IssuedCouponId.of(id);
   }
 }

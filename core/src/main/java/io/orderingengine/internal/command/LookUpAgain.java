@@ -1,8 +1,6 @@
 package io.orderingengine.internal.command;
 
 import io.orderingengine.spi.RowKeys;
-import io.orderingengine.spi.Rows;
-import java.time.Instant;
 
 /** Repeats a lookup on the latest rows, after it has found nothing in a transaction's snapshot. */
 public record LookUpAgain<T>(String kind, Lookup<T> lookup) implements Command<T> {
@@ -17,7 +15,7 @@ public record LookUpAgain<T>(String kind, Lookup<T> lookup) implements Command<T
   }
 
   @Override
-  public Decision<T> decide(Rows rows, Instant now, Ids ids) {
+  public Decision<T> decide(DecisionContext context) {
     return new Decision.More<>(lookup);
   }
 }

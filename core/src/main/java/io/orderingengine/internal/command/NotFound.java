@@ -3,10 +3,8 @@ package io.orderingengine.internal.command;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.RowKeys;
-import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.value.Rejection;
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +20,7 @@ public record NotFound<T>(String kind, Rejection reason, @Nullable UniqueKey<Com
   }
 
   @Override
-  public Decision<T> decide(Rows rows, Instant now, Ids ids) {
+  public Decision<T> decide(DecisionContext context) {
     return new Decision.Reject<>(reason, key, Changes.none());
   }
 }

@@ -2,11 +2,9 @@ package io.orderingengine.internal.delivery;
 
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.Ids;
-import io.orderingengine.spi.Changes;
+import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.RowKeys;
-import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
 import java.util.List;
@@ -26,16 +24,16 @@ public record RetryDelays(List<EventDelayRow> seen) implements Command<Integer> 
   }
 
   @Override
-  public Decision<Integer> decide(Rows rows, Instant now, Ids ids) {
-    var changes = Changes.builder();
+  public Decision<Integer> decide(DecisionContext context) {
+    Instant now = context.now();
     int retried = 0;
     for (EventDelayRow each : seen) {
-      EventDelayRow delay = rows.find(Table.EVENT_DELAYS, each.id());
+      EventDelayRow delay = context.find(Table.EVENT_DELAYS, each.id());
       if (delay != null && !Outbox.isLeased(delay, now)) {
-        changes.update(Table.EVENT_DELAYS, delay, delay.afresh(now));
+        context.update(Table.EVENT_DELAYS, delay, delay.afresh(now));
         retried++;
       }
     }
-    return Decision.accept(retried, 0, changes.build());
+    return context.accept(retried, 0);
   }
 }

@@ -218,7 +218,7 @@ final class GroupCommit {
       List<QueuedCommand<?>> decided = new ArrayList<>(members.size());
       List<QueuedCommand<?>> aside = new ArrayList<>(0);
       for (QueuedCommand<?> member : members) {
-        Changes changes = member.decide(rows, now, context.ids());
+        Changes changes = member.decide(context.decision(rows, now));
         if (!changes.isEmpty() && locked.areWantedBy(member)) {
           aside.add(member);
         } else {

@@ -70,7 +70,7 @@ public final class JoinedExecution extends DirectExecution {
         rows.refreshKnown();
         rows.refreshUniqueKeys();
       }
-      Decision<T> decision = command.decide(rows, context.now(), context.ids());
+      Decision<T> decision = command.decide(context.decision(rows, context.now()));
       if (decision.changes().isEmpty() ? confirm(decision, rows) : commit(decision, rows)) {
         return decision;
       }

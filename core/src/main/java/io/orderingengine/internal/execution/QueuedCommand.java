@@ -5,12 +5,10 @@ import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.Ids;
+import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.RowKeys;
-import io.orderingengine.spi.Rows;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -74,11 +72,11 @@ final class QueuedCommand<T> {
    *
    * @return the changes to write
    */
-  Changes decide(Rows rows, Instant now, Ids ids) {
+  Changes decide(DecisionContext context) {
     decision = null;
     failure = null;
     try {
-      decision = command.decide(rows, now, ids);
+      decision = command.decide(context);
       return decision.changes();
     } catch (StoreException noIds) {
       throw noIds;

@@ -13,17 +13,20 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A command's rows from a snapshot, which locking reads replace step by step. Each refresh returns
  * whether a row has changed, and skips rows that are locked already. Used by one thread.
  *
- * <p>A checkout only refers to its user and coupon, so these are locked only if the snapshot is
- * known to be wrong about them. Locking them after a product option would reverse the order of
- * other transactions.
+ * <p>Commands only refer to users, settings and the coupon of an issued coupon, so these are locked
+ * only if the snapshot is known to be wrong about them. Locking them after a product option would
+ * reverse the order of other transactions.
  */
 final class RefreshedRows implements Rows {
+  private static final Set<Table<?>> ONLY_READ = Set.of(Table.USERS, Table.SETTINGS);
+
   private final TransactionSnapshot snapshot;
   private final RowKeys keys;
   private final Rows first;
@@ -64,7 +67,7 @@ final class RefreshedRows implements Rows {
     keys.uniqueKeys().stream().filter(key -> find(key) != null).forEach(key -> add(key, wanted));
     for (Table<? extends Row> table : keys.tables()) {
       for (long id : keys.ids(table).toArray()) {
-        if (table != Table.USERS || find(table, id) == null) {
+        if (!ONLY_READ.contains(table) || find(table, id) == null) {
           add(table, id, wanted);
         }
       }

@@ -1,22 +1,16 @@
 package io.orderingengine.internal.sales;
 
-import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.Changes;
-import io.orderingengine.spi.Changes.Update;
 import io.orderingengine.spi.OrderItemRow;
-import io.orderingengine.spi.OrderRow;
-import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.SalesRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -45,16 +39,28 @@ public final class SoldUnits {
     this.started = started;
   }
 
-  /** The rows to add to the commit: none, one or a few. */
-  public List<SalesRow> of(Changes changes, StoreQueries queries, LongSupplier ids) {
-    List<SalesRow> rows = new ArrayList<>();
-    sales(changes, since(changes, queries))
-        .forEach(
-            (quarter, tally) ->
-                tally
-                    .texts()
-                    .forEach(units -> rows.add(new SalesRow(ids.getAsLong(), units, quarter))));
-    return rows;
+  /**
+   * Replaces the counts of a commit's decisions with one tally for each quarter of an hour in which
+   * their orders were placed.
+   */
+  public Changes merge(Changes changes, StoreQueries queries, LongSupplier ids) {
+    List<SalesRow> counts = changes.inserts(Table.SALES);
+    Instant begin = since(changes, queries);
+    Map<Instant, List<SalesRow>> quarters =
+        counts.stream()
+            .filter(count -> !count.createdAt().isBefore(begin))
+            .collect(
+                Collectors.groupingBy(
+                    count -> SalesRow.periodOf(count.createdAt()),
+                    TreeMap::new,
+                    Collectors.toList()));
+    Changes merged = changes.withoutInserts(Table.SALES);
+    for (Map.Entry<Instant, List<SalesRow>> quarter : quarters.entrySet()) {
+      for (String units : Tally.of(quarter.getValue()).texts()) {
+        merged = merged.with(Table.SALES, new SalesRow(ids.getAsLong(), units, quarter.getKey()));
+      }
+    }
+    return merged;
   }
 
   private Instant since(Changes changes, StoreQueries queries) {
@@ -70,41 +76,5 @@ public final class SoldUnits {
             .orElse(started);
     return Objects.requireNonNull(
         since.accumulateAndGet(earliest, (one, other) -> other.isBefore(one) ? other : one));
-  }
-
-  /** Units by product, for each quarter of an hour in which their orders were placed. */
-  private static Map<Instant, Tally> sales(Changes changes, Instant since) {
-    Map<Instant, Tally> quarters = new TreeMap<>();
-    Map<Long, Long> products =
-        changes.updates(Table.PRODUCT_OPTIONS).stream()
-            .map(Update::after)
-            .collect(Collectors.toMap(ProductOptionRow::id, ProductOptionRow::productId));
-    for (OrderItemRow item : changes.inserts(Table.ORDER_ITEMS)) {
-      add(item, item.quantity(), products, quarters);
-    }
-    Set<Long> cancelled =
-        changes.updates(Table.ORDERS).stream()
-            .map(Update::after)
-            .filter(order -> order.status() == OrderStatus.CANCELLED)
-            .map(OrderRow::id)
-            .collect(Collectors.toSet());
-    for (Update<OrderItemRow> update : changes.updates(Table.ORDER_ITEMS)) {
-      OrderItemRow item = update.after();
-      if (item.createdAt().isBefore(since)) {
-        continue;
-      }
-      long left = cancelled.contains(item.orderId()) ? 0 : item.quantity() - item.refunded();
-      long before = item.quantity() - update.before().refunded();
-      add(item, left - before, products, quarters);
-    }
-    return quarters;
-  }
-
-  private static void add(
-      OrderItemRow item, long units, Map<Long, Long> products, Map<Instant, Tally> quarters) {
-    long product = Objects.requireNonNull(products.get(item.productDetailId()));
-    quarters
-        .computeIfAbsent(SalesRow.periodOf(item.createdAt()), none -> new Tally())
-        .add(product, units);
   }
 }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.internal.command.order.PlaceOrder;
+import io.orderingengine.internal.command.order.RefundTracking;
+import io.orderingengine.internal.command.user.RegisterUser;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
@@ -26,13 +29,13 @@ class ContentTest {
   void differentArgumentsHaveDifferentDigests() {
     List<RepeatableCommand<?>> commands =
         List.of(
-            new PlaceOrder(CART, null, false),
-            new PlaceOrder(CART, Duration.ofMinutes(1), false),
-            new PlaceOrder(CART.item(ONE, 1), null, false),
-            new PlaceOrder(CART.item(TWO, 1), null, false),
-            new PlaceOrder(CART.coupon(IssuedCouponId.of(3)), null, false),
-            new PlaceOrder(CART.expectTotal(Money.of(3)), null, false),
-            new PlaceOrder(CART.externalId("3"), null, false),
+            new PlaceOrder(CART, null, false, RefundTracking.OFF),
+            new PlaceOrder(CART, Duration.ofMinutes(1), false, RefundTracking.OFF),
+            new PlaceOrder(CART.item(ONE, 1), null, false, RefundTracking.OFF),
+            new PlaceOrder(CART.item(TWO, 1), null, false, RefundTracking.OFF),
+            new PlaceOrder(CART.coupon(IssuedCouponId.of(3)), null, false, RefundTracking.OFF),
+            new PlaceOrder(CART.expectTotal(Money.of(3)), null, false, RefundTracking.OFF),
+            new PlaceOrder(CART.externalId("3"), null, false, RefundTracking.OFF),
             new RegisterUser(NewUser.named("a").email("b")),
             new RegisterUser(NewUser.named("a").externalId("b")),
             new RegisterUser(NewUser.named("a;s1:b")),
@@ -44,19 +47,25 @@ class ContentTest {
 
   @Test
   void theTimeToPayAndTheOrderOfItemsDoNotChangeTheDigest() {
-    assertThat(Content.digest(new PlaceOrder(CART.item(TWO, 1), null, false)))
+    assertThat(Content.digest(new PlaceOrder(CART.item(TWO, 1), null, false, RefundTracking.OFF)))
         .isEqualTo(
             Content.digest(
-                new PlaceOrder(Checkout.by(UserId.of(7)).item(TWO, 1).item(ONE, 2), null, false)));
-    assertThat(Content.digest(new PlaceOrder(CART, Duration.ofMinutes(1), false)))
-        .isEqualTo(Content.digest(new PlaceOrder(CART, Duration.ofMinutes(2), false)));
+                new PlaceOrder(
+                    Checkout.by(UserId.of(7)).item(TWO, 1).item(ONE, 2),
+                    null,
+                    false,
+                    RefundTracking.OFF)));
+    assertThat(
+            Content.digest(new PlaceOrder(CART, Duration.ofMinutes(1), false, RefundTracking.OFF)))
+        .isEqualTo(
+            Content.digest(new PlaceOrder(CART, Duration.ofMinutes(2), false, RefundTracking.OFF)));
   }
 
   @Test
   void theCanonicalFormIsTheOneThatIsStored() throws Exception {
     byte[] canonical = "s5:order;t;-;-;-;n1;n2;".getBytes(StandardCharsets.UTF_8);
     byte[] digest = MessageDigest.getInstance("SHA-256").digest(canonical);
-    String stored = Content.digest(new PlaceOrder(CART, null, false));
+    String stored = Content.digest(new PlaceOrder(CART, null, false, RefundTracking.OFF));
     assertThat(stored).hasSize(43);
     assertThat(Base64.getDecoder().decode(stored)).isEqualTo(digest);
   }

@@ -100,11 +100,14 @@ class OrderingEngineAutoConfiguration {
             .store(new RetryableStore(store))
             .clock(clock.getIfUnique(Clock::systemUTC))
             .events(isOn(properties.events(), OrderingEventHandler.class, beans))
-            .repayments(isOn(properties.repayments(), RepaymentHandler.class, beans))
             .sharedRefunds(properties.sharedRefunds())
             .bestSellers(properties.bestSellers())
             .commandTimeout(properties.commandTimeout())
             .unpaidOrdersExpireAfter(properties.unpaidOrdersExpireAfter());
+    Boolean repayments = properties.repayments();
+    if (repayments != null || isOn(null, RepaymentHandler.class, beans)) {
+      builder.repayments(!Boolean.FALSE.equals(repayments));
+    }
     listeners.orderedStream().forEach(builder::listener);
     return builder;
   }

@@ -45,7 +45,9 @@ public final class IdTable {
     table = tables.name("id_block");
     largest =
         Stream.concat(
-                Table.WITH_ID.stream().filter(each -> each != Table.BALANCES).map(Table::name),
+                Table.WITH_ID.stream()
+                    .filter(each -> each != Table.BALANCES && each != Table.SETTINGS)
+                    .map(Table::name),
                 Stream.of("commit_marker"))
             .map(
                 name ->

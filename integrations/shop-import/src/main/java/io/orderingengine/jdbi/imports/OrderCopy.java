@@ -54,7 +54,7 @@ final class OrderCopy {
     }
     OrderRow row = row(userId, coupon);
     if (reference != null) {
-      long due = row.paymentAmount() - row.fromBalance();
+      long due = row.paymentAmount() - Objects.requireNonNullElse(row.balanceAmount(), 0L);
       boolean isPaid = order.status() != OrderStatus.PLACED;
       long came = isPaid ? due : order.money().received();
       long gone = isPaid ? refunded : order.payments().refunded();

@@ -55,9 +55,11 @@ final class OutsidePayments {
           Table.OUTSIDE_PAYMENTS,
           new OutsidePaymentRow(ids.next(), id, name, part.kept + part.back, false, at, at));
       if (part.back > 0) {
+        long refund = ids.next();
         rows.insert(
             Table.REPAYMENTS,
-            RepaymentRow.due(ids.next(), id, reason.name(), name, part.back, at).done(at));
+            new RepaymentRow(
+                refund, id, reason.name(), Long.toString(refund), name, part.back, at, at, at));
       }
     }
     return parts.size() == 1 && parts.get(0).reference.equals(reference);

@@ -60,7 +60,9 @@ final class TargetStore {
 
   /** Whether an engine changes a table's rows even if it receives no command. */
   private static boolean isHousekeeping(Table<?> table) {
-    return table == Table.EVENT_BUCKETS || Table.SHRINKING.contains(table);
+    return table == Table.EVENT_BUCKETS
+        || table == Table.SETTINGS
+        || Table.SHRINKING.contains(table);
   }
 
   /** Compares units with the store, without writing. */

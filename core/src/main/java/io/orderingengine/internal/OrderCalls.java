@@ -1,0 +1,112 @@
+package io.orderingengine.internal;
+
+import io.orderingengine.check.Require;
+import io.orderingengine.internal.command.KeyedCommand;
+import io.orderingengine.internal.command.Lookup;
+import io.orderingengine.internal.command.NotFound;
+import io.orderingengine.internal.command.order.KnownOrder;
+import io.orderingengine.internal.command.order.OrderCommand;
+import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.internal.command.order.OrderViews;
+import io.orderingengine.internal.command.order.RefundTracking;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderNotFound;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.Position;
+import io.orderingengine.value.Rejection;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs operations on existing orders. Thread-safe.
+ *
+ * @param caller the user, who cannot see other users' orders, or null for the shop
+ */
+public record OrderCalls(CommandGateway gateway, RefundTracking tracking, @Nullable UserId caller) {
+  public <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation) {
+    return gateway.run(lookup(orderId, operation, null));
+  }
+
+  <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation, String key) {
+    return gateway.run(lookup(orderId, operation, Require.key(key)));
+  }
+
+  /**
+   * Runs an operation on the order that another row belongs to.
+   *
+   * @param owner looks up the order's id, or returns empty to reject the call
+   */
+  public <T> Outcome<T> runOnOwner(
+      Function<StoreQueries, Optional<Long>> owner,
+      Rejection notFound,
+      OrderOperation<T> operation) {
+    Lookup<T> lookup =
+        queries ->
+            owner
+                .apply(queries)
+                .map(id -> lookup(OrderId.of(id), operation, null).command(queries))
+                .orElseGet(() -> new NotFound<>(operation.kind(), notFound, null));
+    return gateway.run(lookup);
+  }
+
+  /** Returns the lookup of the order that owes a refund. */
+  public static Function<StoreQueries, Optional<Long>> ownerOfRefund(long id) {
+    return queries ->
+        Optional.ofNullable(queries.find(Table.REPAYMENTS, id)).map(RepaymentRow::orderId);
+  }
+
+  <T> Lookup<T> lookup(OrderId orderId, OrderOperation<T> operation, @Nullable String key) {
+    Require.present("orderId", orderId);
+    return queries -> {
+      OrderRows rows = visible(orderId.value(), queries);
+      if (rows == null) {
+        return new NotFound<>(
+            operation.kind(),
+            new OrderNotFound(orderId),
+            key == null ? null : Table.COMMAND_KEYS.key(scope(), operation.kind(), key));
+      }
+      var command =
+          new OrderCommand<>(
+              KnownOrder.of(rows, operation.needsLedger(), queries), operation, scope(), tracking);
+      return key == null ? command : new KeyedCommand<>(command, key);
+    };
+  }
+
+  /** Finds the order whose id a query returns, if the caller can see it. */
+  Optional<Order> find(Function<StoreQueries, Optional<Long>> id) {
+    return gateway.read(
+        queries ->
+            id.apply(queries)
+                .map(found -> visible(found, queries))
+                .map(rows -> OrderViews.order(rows, tracking, queries)));
+  }
+
+  Page<Order> page(PageRequest request, CommandGateway.PageQuery<OrderRows> query) {
+    return gateway.page(
+        request,
+        (queries, keyset) -> OrderViews.orders(query.rows(queries, keyset), tracking, queries),
+        order -> new Position(order.createdAt(), order.id().value()),
+        Function.identity());
+  }
+
+  /** Returns whose idempotency keys these calls use: the user's, or 0 for the shop's. */
+  long scope() {
+    return caller == null ? 0 : caller.value();
+  }
+
+  private @Nullable OrderRows visible(long orderId, StoreQueries queries) {
+    OrderRows rows = queries.order(orderId);
+    return rows != null && (caller == null || rows.order().userId() == caller.value())
+        ? rows
+        : null;
+  }
+}

@@ -1,0 +1,20 @@
+package io.orderingengine.internal;
+
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import org.jspecify.annotations.Nullable;
+
+/** The deprecated calls of {@link Orders} that record a provider payment. Thread-safe. */
+public interface PaymentConfirmations {
+  /**
+   * Pays a placed order with exactly the amount due, and refuses any other payment.
+   *
+   * @param amount the money that was paid, or null if it is known to be what was due
+   */
+  Outcome<Order> confirm(OrderId orderId, String reference, @Nullable Money amount);
+
+  Outcome<Order> report(OrderId orderId, String reference, Money amount);
+}

@@ -1,0 +1,39 @@
+package io.orderingengine.internal;
+
+import io.orderingengine.exception.StoreException;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.SettingRow;
+import io.orderingengine.spi.StoreGuardException;
+import io.orderingengine.spi.Table;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+
+/** Stores the features that are on for the whole shop. */
+public final class ShopSettings {
+  private static final Logger LOGGER = System.getLogger("io.orderingengine");
+
+  private ShopSettings() {}
+
+  /** Stores a setting unless the shop has it. An engine on a replica, for example, only warns. */
+  public static void turnOn(SettingRow setting, OrderingStore store) {
+    try {
+      if (store
+              .read(RowKeys.builder().row(Table.SETTINGS, setting.id()).build())
+              .find(Table.SETTINGS, setting.id())
+          == null) {
+        store.commit(Changes.none().with(Table.SETTINGS, setting));
+      }
+    } catch (StoreGuardException storedByAnotherEngine) {
+      LOGGER.log(Level.DEBUG, "another engine has turned on {0}", setting.name());
+    } catch (StoreException failure) {
+      LOGGER.log(
+          Level.WARNING,
+          "cannot turn on "
+              + setting.name()
+              + " for the shop, so other engines do not follow this one",
+          failure);
+    }
+  }
+}

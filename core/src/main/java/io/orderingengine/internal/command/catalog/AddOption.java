@@ -1,0 +1,59 @@
+package io.orderingengine.internal.command.catalog;
+
+import io.orderingengine.catalog.NewProductOption;
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductNotFound;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.internal.command.Content;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.ProductRow;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Rejection;
+import java.time.Instant;
+
+/** Adds an option to a product. */
+public record AddOption(ProductId productId, NewProductOption option)
+    implements RepeatableCommand<ProductOption> {
+  @Override
+  public String kind() {
+    return "add-option";
+  }
+
+  @Override
+  public void describe(Content content) {
+    content.number(productId.value());
+    OptionRows.describe(option, content);
+  }
+
+  @Override
+  public RowKeys keys() {
+    RowKeys.Builder keys = RowKeys.builder().row(Table.PRODUCTS, productId.value());
+    return OptionRows.chosen(option).name(keys).build();
+  }
+
+  @Override
+  public Decision<ProductOption> decide(DecisionContext context) {
+    ProductRow product = context.find(Table.PRODUCTS, productId.value());
+    if (product == null) {
+      return Decision.reject(new ProductNotFound(productId));
+    }
+    Rejection taken = OptionRows.chosen(option).taken(context);
+    if (taken != null) {
+      return Decision.reject(taken);
+    }
+    context.guard(Table.PRODUCTS, product); // the option copies its name
+    ProductOptionRow row = OptionRows.insert(product, option, context);
+    return context.accept(FromRows.productOption(row), row.id());
+  }
+
+  @Override
+  public ProductOption read(StoreQueries queries, long resultId, Instant now) {
+    return FromRows.productOption(visible(queries.find(Table.PRODUCT_OPTIONS, resultId)));
+  }
+}

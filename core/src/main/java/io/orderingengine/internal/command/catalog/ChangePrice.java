@@ -1,0 +1,32 @@
+package io.orderingengine.internal.command.catalog;
+
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.Content;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.value.Money;
+
+/** Sets the price of one unit. Setting the current price changes nothing. */
+public record ChangePrice(ProductOptionId id, Money price) implements ProductOptionCommand {
+  @Override
+  public String kind() {
+    return "change-price";
+  }
+
+  @Override
+  public void describe(Content content) {
+    content.number(id.value()).number(price.amount());
+  }
+
+  @Override
+  public Decision<ProductOption> decide(ProductOptionRow row, DecisionContext context) {
+    long amount = price.amount();
+    return row.price() == amount
+        ? unchanged(row, context)
+        : update(
+            row, row.withPrice(amount, context.now()), EventType.PRICE_CHANGED, amount, context);
+  }
+}

@@ -1,0 +1,63 @@
+package io.orderingengine.internal.command.catalog;
+
+import io.orderingengine.catalog.NewProductOption;
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.ChosenIds;
+import io.orderingengine.internal.command.Content;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.ProductRow;
+import io.orderingengine.spi.StockAdjustmentRow;
+import io.orderingengine.spi.Table;
+import java.time.Instant;
+
+/**
+ * Inserts the rows of a new option: the option, its opening stock as the first adjustment, and its
+ * event.
+ */
+final class OptionRows {
+  /** The number of rows that an option needs. */
+  static final int COUNT = 3;
+
+  private OptionRows() {}
+
+  static void describe(NewProductOption option, Content content) {
+    content.text(option.value()).number(option.price().amount());
+    content.number(option.stock()).text(option.externalId());
+    if (option.perCustomer() != null) {
+      content.text("perCustomer").number(option.perCustomer());
+    }
+    chosen(option).describe(content);
+  }
+
+  static ChosenIds chosen(NewProductOption option) {
+    long id = option.id() == null ? 0 : option.id().value();
+    return new ChosenIds(Table.PRODUCT_OPTIONS, id, option.externalId());
+  }
+
+  static ProductOptionRow insert(
+      ProductRow product, NewProductOption option, DecisionContext context) {
+    Instant now = context.now();
+    long id = chosen(option).idOr(context);
+    long stock = option.stock();
+    var row =
+        new ProductOptionRow(
+            id,
+            product.id(),
+            option.value(),
+            option.price().amount(),
+            stock,
+            true,
+            option.externalId(),
+            now,
+            now,
+            product.itemName(option.value()),
+            option.perCustomer(),
+            false);
+    context.insert(Table.PRODUCT_OPTIONS, row);
+    context.insert(
+        Table.STOCK_ADJUSTMENTS, new StockAdjustmentRow(context.nextId(), id, stock, now));
+    context.emit(EventType.OPTION_ADDED, id, 0, stock);
+    return row;
+  }
+}

@@ -1,0 +1,57 @@
+package io.orderingengine.internal.command.catalog;
+
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductOptionNotFound;
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import java.time.Instant;
+
+/** A command that changes an option, and is rejected if the option does not exist. */
+interface ProductOptionCommand extends RepeatableCommand<ProductOption> {
+  ProductOptionId id();
+
+  /** Decides for an option that exists. */
+  Decision<ProductOption> decide(ProductOptionRow row, DecisionContext context);
+
+  @Override
+  default RowKeys keys() {
+    return RowKeys.builder().row(Table.PRODUCT_OPTIONS, id().value()).build();
+  }
+
+  @Override
+  default Decision<ProductOption> decide(DecisionContext context) {
+    ProductOptionRow row = context.find(Table.PRODUCT_OPTIONS, id().value());
+    return row == null ? Decision.reject(new ProductOptionNotFound(id())) : decide(row, context);
+  }
+
+  @Override
+  default ProductOption read(StoreQueries queries, long resultId, Instant now) {
+    return FromRows.productOption(visible(queries.find(Table.PRODUCT_OPTIONS, resultId)));
+  }
+
+  /** Accepts the update of an option, with its event. */
+  default Decision<ProductOption> update(
+      ProductOptionRow before,
+      ProductOptionRow after,
+      EventType type,
+      long amount,
+      DecisionContext context) {
+    context.update(Table.PRODUCT_OPTIONS, before, after);
+    context.emit(type, before.id(), 0, amount);
+    return context.acceptAndRead(this, before.id());
+  }
+
+  /** Accepts a command that finds the option as it should be. */
+  default Decision<ProductOption> unchanged(ProductOptionRow row, DecisionContext context) {
+    context.guard(Table.PRODUCT_OPTIONS, row);
+    return context.acceptAndRead(this, row.id());
+  }
+}

@@ -1,0 +1,68 @@
+package io.orderingengine.internal.command.catalog;
+
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductOptionNotFound;
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.Content;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.ProductRow;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the text of an option, also in the name that orders remember.
+ *
+ * @param productId the option's product, or null until the option was read
+ */
+public record RenameOption(ProductOptionId id, String value, @Nullable Long productId)
+    implements RepeatableCommand<ProductOption> {
+  @Override
+  public String kind() {
+    return "rename-option";
+  }
+
+  @Override
+  public void describe(Content content) {
+    content.number(id.value()).text(value);
+  }
+
+  @Override
+  public RowKeys keys() {
+    RowKeys.Builder keys = RowKeys.builder().row(Table.PRODUCT_OPTIONS, id.value());
+    return (productId == null ? keys : keys.row(Table.PRODUCTS, productId)).build();
+  }
+
+  @Override
+  public Decision<ProductOption> decide(DecisionContext context) {
+    ProductOptionRow option = context.find(Table.PRODUCT_OPTIONS, id.value());
+    if (option == null) {
+      return Decision.reject(new ProductOptionNotFound(id));
+    }
+    if (productId == null) {
+      return Decision.more(new RenameOption(id, value, option.productId()));
+    }
+    ProductRow product = context.get(Table.PRODUCTS, productId);
+    context.guard(Table.PRODUCTS, product); // the option copies its name
+    if (option.optionValue().equals(value)) {
+      context.guard(Table.PRODUCT_OPTIONS, option);
+    } else {
+      ProductOptionRow after = option.withValue(value, product.itemName(value), context.now());
+      context.update(Table.PRODUCT_OPTIONS, option, after);
+      context.emit(EventType.PRODUCT_RENAMED, product.id(), 0, 0);
+    }
+    return context.acceptAndRead(this, option.id());
+  }
+
+  @Override
+  public ProductOption read(StoreQueries queries, long resultId, Instant now) {
+    return FromRows.productOption(visible(queries.find(Table.PRODUCT_OPTIONS, resultId)));
+  }
+}

@@ -1,0 +1,85 @@
+package io.orderingengine.internal.command.catalog;
+
+import io.orderingengine.catalog.Product;
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.Content;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.ProductRow;
+import io.orderingengine.spi.ProductRows;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renames a product, also in its options, from which orders take the name.
+ *
+ * @param known the product with its options, as read beforehand. An option that was added since
+ *     keeps the old name: then the command must run again.
+ * @param name the new name, or null to keep the old one
+ * @param brand the new brand, or null to keep the old one
+ */
+public record RenameProduct(ProductRows known, @Nullable String name, @Nullable String brand)
+    implements RepeatableCommand<Product> {
+  @Override
+  public String kind() {
+    return "rename-product";
+  }
+
+  @Override
+  public void describe(Content content) {
+    content.number(known.product().id()).text(name);
+    if (brand != null) {
+      content.text("brand").text(brand);
+    }
+  }
+
+  @Override
+  public boolean needsFreshRows() {
+    return true;
+  }
+
+  @Override
+  public RowKeys keys() {
+    return RowKeys.builder()
+        .row(Table.PRODUCTS, known.product().id())
+        .rows(Table.PRODUCT_OPTIONS, RowIds.of(known.options(), ProductOptionRow::id))
+        .build();
+  }
+
+  @Override
+  public Decision<Product> decide(DecisionContext context) {
+    long id = known.product().id();
+    ProductRow before = context.get(Table.PRODUCTS, id);
+    String nextName = name == null ? before.name() : name;
+    String nextBrand = brand == null ? before.brand() : brand;
+    ProductRow after = before.renamed(nextBrand, nextName, context.now());
+    if (before.name().equals(nextName) && before.brand().equals(nextBrand)) {
+      context.guard(Table.PRODUCTS, before);
+    } else {
+      context.update(Table.PRODUCTS, before, after);
+      context.emit(EventType.PRODUCT_RENAMED, id, 0, 0);
+    }
+    for (ProductOptionRow each : known.options()) {
+      ProductOptionRow option = context.get(Table.PRODUCT_OPTIONS, each.id());
+      String next = after.itemName(option.optionValue());
+      if (next.equals(option.itemName())) {
+        context.guard(Table.PRODUCT_OPTIONS, option);
+      } else {
+        context.update(Table.PRODUCT_OPTIONS, option, option.withItemName(next, context.now()));
+      }
+    }
+    return context.acceptAndRead(this, id);
+  }
+
+  @Override
+  public Product read(StoreQueries queries, long resultId, Instant now) {
+    return FromRows.product(visible(queries.product(resultId)));
+  }
+}

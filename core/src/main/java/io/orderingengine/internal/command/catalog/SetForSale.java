@@ -1,0 +1,30 @@
+package io.orderingengine.internal.command.catalog;
+
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.Content;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.spi.ProductOptionRow;
+
+/** Puts an option on sale, or takes it off sale. Setting the current value changes nothing. */
+public record SetForSale(ProductOptionId id, boolean forSale) implements ProductOptionCommand {
+  @Override
+  public String kind() {
+    return "set-on-sale";
+  }
+
+  @Override
+  public void describe(Content content) {
+    content.number(id.value()).flag(forSale);
+  }
+
+  @Override
+  public Decision<ProductOption> decide(ProductOptionRow row, DecisionContext context) {
+    EventType type = forSale ? EventType.SALE_OPENED : EventType.SALE_CLOSED;
+    return row.onSale() == forSale
+        ? unchanged(row, context)
+        : update(row, row.withOnSale(forSale, context.now()), type, 0, context);
+  }
+}

@@ -1,0 +1,5 @@
+/** Commands on products and their options. */
+@NullMarked
+package io.orderingengine.internal.command.catalog;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,114 @@
+package io.orderingengine.internal.command.coupon;
+
+import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.CouponTerms;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.ChosenIds;
+import io.orderingengine.internal.command.Content;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.spi.CouponRow;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Creates a coupon. */
+public record CreateCoupon(NewCoupon coupon) implements RepeatableCommand<Coupon> {
+  @Override
+  public String kind() {
+    return "create-coupon";
+  }
+
+  @Override
+  public void describe(Content content) {
+    content.number(coupon.discount().amount()).number(coupon.quantity());
+    content.text(coupon.validity().toString());
+    content.time(coupon.issueFrom()).time(coupon.issueUntil()).text(coupon.externalId());
+    CouponTerms terms = coupon.terms();
+    if (coupon.name() != null) {
+      content.text("name").text(coupon.name());
+    }
+    if (coupon.usableUntil() != null) {
+      content.text("usableUntil").time(coupon.usableUntil());
+    }
+    if (terms.dependsOnOrder()) {
+      content.text("terms").number(terms.percent()).number(terms.minimumOrder().amount());
+      content.number(terms.atMost() == null ? null : terms.atMost().amount());
+    }
+    chosen().describe(content);
+  }
+
+  private ChosenIds chosen() {
+    long id = coupon.id() == null ? 0 : coupon.id().value();
+    return new ChosenIds(Table.COUPONS, id, coupon.externalId());
+  }
+
+  @Override
+  public RowKeys keys() {
+    return chosen().name(RowKeys.builder()).build();
+  }
+
+  @Override
+  public Decision<Coupon> decide(DecisionContext context) {
+    Rejection taken = chosen().taken(context);
+    if (taken != null) {
+      return Decision.reject(taken);
+    }
+    CouponRow row = row(chosen().idOr(context), context.now());
+    context.insert(Table.COUPONS, row);
+    context.emit(EventType.COUPON_CREATED, row.id(), 0, row.openingQuantity());
+    return context.accept(FromRows.coupon(row), row.id());
+  }
+
+  /**
+   * The row. Processes that do not know terms look at the discount price alone, so it is only what
+   * every order gets.
+   */
+  private CouponRow row(long id, Instant now) {
+    CouponTerms terms = coupon.terms();
+    Money highest = terms.percent() == 0 ? terms.amount() : terms.atMost();
+    return new CouponRow(
+        id,
+        terms.dependsOnOrder() ? 0 : terms.amount().amount(),
+        coupon.quantity(),
+        coupon.quantity(),
+        validity(now).dividedBy(ChronoUnit.MICROS.getDuration()),
+        coupon.issueFrom(),
+        earlier(coupon.issueUntil(), coupon.usableUntil()),
+        coupon.externalId(),
+        now,
+        now,
+        coupon.name(),
+        terms.percent(),
+        terms.dependsOnOrder() && highest != null ? (Long) highest.amount() : null,
+        terms.minimumOrder().amount(),
+        coupon.usableUntil());
+  }
+
+  /** Processes that do not know {@code usableUntil} go by the validity alone. */
+  private Duration validity(Instant now) {
+    Instant end = coupon.usableUntil();
+    Duration validity = coupon.validity();
+    return end != null && end.isAfter(now) && end.isBefore(now.plus(validity))
+        ? Duration.between(now, end)
+        : validity;
+  }
+
+  private static @Nullable Instant earlier(@Nullable Instant one, @Nullable Instant other) {
+    return one == null || (other != null && other.isBefore(one)) ? other : one;
+  }
+
+  @Override
+  public Coupon read(StoreQueries queries, long resultId, Instant now) {
+    return FromRows.coupon(visible(queries.find(Table.COUPONS, resultId)));
+  }
+}

@@ -1,0 +1,29 @@
+package io.orderingengine.internal.command.coupon;
+
+import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.Content;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.spi.CouponRow;
+
+/** Renames a coupon. Giving it the name that it has changes nothing. */
+public record RenameCoupon(CouponId id, String name) implements CouponCommand {
+  @Override
+  public String kind() {
+    return "rename-coupon";
+  }
+
+  @Override
+  public void describe(Content content) {
+    content.number(id.value()).text(name);
+  }
+
+  @Override
+  public Decision<Coupon> decide(CouponRow row, DecisionContext context) {
+    return name.equals(row.name())
+        ? unchanged(row, context)
+        : update(row, row.renamed(name, context.now()), EventType.COUPON_EXTENDED, 0, context);
+  }
+}

@@ -1,0 +1,5 @@
+/** Commands on coupons. */
+@NullMarked
+package io.orderingengine.internal.command.coupon;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,127 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.catalog.CustomerLimitReached;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.spi.CustomerLimitRow;
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Rejection;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How many units of limited options a customer can still buy. Orders take them from counters that
+ * never fall below zero, and give back what is returned. Options that share a limit share the
+ * counter of one of them. If a limit changes, the next order adjusts the counter.
+ */
+final class CustomerLimits {
+  private CustomerLimits() {}
+
+  /** Names the row that counts what the customer buys of an option, if it has a limit. */
+  static void name(UserId user, ProductOptionRow option, RowKeys.Builder keys) {
+    if (option.limitCounterId() != null) {
+      keys.row(key(user, option.limitCounterId()));
+    }
+  }
+
+  private static UniqueKey<CustomerLimitRow> key(UserId user, long counter) {
+    return Table.CUSTOMER_LIMITS.key(user.value(), counter);
+  }
+
+  /**
+   * What an order wants of one counter.
+   *
+   * @param option the option, or that with the lowest limit of those that share the counter
+   */
+  private record Wanted(ProductOptionRow option, long units) {
+    long limit() {
+      return Objects.requireNonNull(option.perCustomer());
+    }
+
+    Wanted and(Wanted other) {
+      return new Wanted(other.limit() < limit() ? other.option : option, units + other.units);
+    }
+
+    /** What is left for the order. There is no row before the customer's first one. */
+    long left(@Nullable CustomerLimitRow row) {
+      return row == null ? limit() : Math.max(0, row.leftUnder(limit()));
+    }
+
+    /** The row of the customer's first order. */
+    CustomerLimitRow first(long id, UserId user, long counter, Instant now) {
+      return new CustomerLimitRow(id, user.value(), counter, limit(), limit() - units, now, now);
+    }
+  }
+
+  private static Map<Long, Wanted> wanted(Checkout order, ProductOptionRow[] options) {
+    Map<Long, Wanted> wanted = Map.of();
+    for (int i = 0; i < options.length; i++) {
+      Long counter = options[i].limitCounterId();
+      if (counter != null) {
+        wanted = wanted.isEmpty() ? new LinkedHashMap<>() : wanted;
+        wanted.merge(counter, new Wanted(options[i], order.items().get(i).quantity()), Wanted::and);
+      }
+    }
+    return wanted;
+  }
+
+  /** Rejects an order that wants more than is left. */
+  static @Nullable Rejection check(Checkout order, ProductOptionRow[] options, Rows rows) {
+    for (Map.Entry<Long, Wanted> each : wanted(order, options).entrySet()) {
+      Wanted wanted = each.getValue();
+      long left = wanted.left(rows.find(key(order.userId(), each.getKey())));
+      if (wanted.units > left) {
+        var option = ProductOptionId.of(wanted.option.id());
+        return new CustomerLimitReached(option, wanted.units, left);
+      }
+    }
+    return null;
+  }
+
+  /** Takes the units, and returns the id of each counter's row. */
+  static Map<Long, Long> take(Checkout order, ProductOptionRow[] options, DecisionContext context) {
+    Instant now = context.now();
+    Map<Long, Wanted> all = wanted(order, options);
+    Map<Long, Long> taken = all.isEmpty() ? Map.of() : new HashMap<>();
+    all.forEach(
+        (counter, wanted) -> {
+          CustomerLimitRow row = context.find(key(order.userId(), counter));
+          long id = row == null ? context.nextId() : row.id();
+          if (row == null) {
+            context.insert(Table.CUSTOMER_LIMITS, wanted.first(id, order.userId(), counter, now));
+          } else {
+            CustomerLimitRow after = row.taken(wanted.units, wanted.limit(), now);
+            context.update(Table.CUSTOMER_LIMITS, row, after);
+          }
+          taken.put(counter, id);
+        });
+    return taken;
+  }
+
+  /** Names the rows from which the units of these items were taken. */
+  static void name(List<OrderItemRow> items, RowKeys.Builder keys) {
+    List<Long> ids =
+        items.stream().map(OrderItemRow::customerLimitId).filter(Objects::nonNull).toList();
+    keys.rows(Table.CUSTOMER_LIMITS, RowIds.of(ids, Long::longValue));
+  }
+
+  static void giveBack(OrderItemRow item, long units, DecisionContext context) {
+    if (item.customerLimitId() != null) {
+      CustomerLimitRow limit = context.get(Table.CUSTOMER_LIMITS, item.customerLimitId());
+      context.update(Table.CUSTOMER_LIMITS, limit, limit.plus(units, context.now()));
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.Command;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Table;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Cancels expired orders. Orders that were paid or cancelled since they were found stay unchanged.
+ */
+public record ExpireOrders(List<KnownOrder> orders, RefundTracking tracking)
+    implements Command<ExpireOrders.Result> {
+  /**
+   * What has become of the orders.
+   *
+   * @param expired the number of cancelled orders
+   * @param broken the ids of those that stay unchanged, because they refer to rows that are gone or
+   *     their money does not fit into the balance
+   */
+  public record Result(int expired, List<Long> broken) {}
+
+  @Override
+  public String kind() {
+    return "expire";
+  }
+
+  @Override
+  public RowKeys keys() {
+    RowKeys.Builder keys = RowKeys.builder();
+    orders.forEach(known -> OrderOperation.nameForCancellation(known.rows(), known.name(keys)));
+    return keys.build();
+  }
+
+  @Override
+  public Decision<Result> decide(DecisionContext context) {
+    if (!orders.stream().allMatch(known -> known.isCurrent(context))) {
+      return new Decision.More<>(
+          queries ->
+              new ExpireOrders(
+                  orders.stream().map(known -> known.readAgain(queries)).toList(), tracking));
+    }
+    int expired = 0;
+    List<Long> broken = new ArrayList<>();
+    for (KnownOrder known : orders) {
+      var order = new OrderAggregate(known, tracking, context);
+      if (order.isExpired() && isBroken(order.state(), context)) {
+        broken.add(order.state().id());
+      } else if (order.isExpired()) {
+        order.cancel(false, true, EventType.ORDER_EXPIRED);
+        order.save();
+        expired++;
+      }
+    }
+    return context.accept(new Result(expired, broken), 0);
+  }
+
+  private static boolean isBroken(OrderState order, DecisionContext context) {
+    long points = order.takenFromBalance();
+    return order.items.stream()
+            .anyMatch(item -> context.find(Table.PRODUCT_OPTIONS, item.productDetailId()) == null)
+        || (order.couponId != null && context.find(Table.ISSUED_COUPONS, order.couponId) == null)
+        || (points > 0
+            && !OrderAggregate.fits(
+                context.get(Table.BALANCES, order.rows.order().userId()), points));
+  }
+}

@@ -1,0 +1,69 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.internal.command.Content;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Rejected;
+import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.value.AmountOutOfRange;
+import io.orderingengine.value.Money;
+import java.time.Instant;
+
+/**
+ * Runs an operation on an order that was looked up.
+ *
+ * @param scope the scope of its idempotency keys: the user's id, or 0 for the shop
+ */
+public record OrderCommand<T>(
+    KnownOrder known, OrderOperation<T> operation, long scope, RefundTracking tracking)
+    implements RepeatableCommand<T> {
+  @Override
+  public String kind() {
+    return operation.kind();
+  }
+
+  @Override
+  public void describe(Content content) {
+    operation.arguments().accept(content.number(known.rows().order().id()));
+  }
+
+  @Override
+  public RowKeys keys() {
+    RowKeys.Builder keys = known.name(RowKeys.builder());
+    operation.rows().accept(known.rows(), keys);
+    return keys.build();
+  }
+
+  @Override
+  public Decision<T> decide(DecisionContext context) {
+    if (!known.isCurrent(context) || hasUnknownPayment(context)) {
+      return new Decision.More<>(
+          queries -> new OrderCommand<>(known.readAgain(queries), operation, scope, tracking));
+    }
+    try {
+      return operation.body().apply(new OrderAggregate(known, tracking, context));
+    } catch (Rejected rejected) {
+      return Decision.reject(rejected.reason());
+    } catch (ArithmeticException beyond64Bits) {
+      return Decision.reject(new AmountOutOfRange("money of the order", Money.of(Long.MAX_VALUE)));
+    }
+  }
+
+  /** A process of version 5 adds a surplus payment without a new version of the order. */
+  private boolean hasUnknownPayment(DecisionContext context) {
+    return keys().uniqueKeys().stream()
+        .anyMatch(
+            key ->
+                context.find(key) instanceof OutsidePaymentRow payment
+                    && payment.orderId() == known.rows().order().id()
+                    && !known.payments().contains(payment));
+  }
+
+  @Override
+  public T read(StoreQueries queries, long resultId, Instant now) {
+    return visible(operation.reader().read(resultId, tracking, queries));
+  }
+}

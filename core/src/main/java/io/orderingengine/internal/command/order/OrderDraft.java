@@ -1,0 +1,271 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.balance.InsufficientBalance;
+import io.orderingengine.catalog.NotForSale;
+import io.orderingengine.catalog.OutOfStock;
+import io.orderingengine.catalog.ProductOptionNotFound;
+import io.orderingengine.coupon.BelowMinimumOrder;
+import io.orderingengine.coupon.CouponAlreadyUsed;
+import io.orderingengine.coupon.CouponExpired;
+import io.orderingengine.coupon.CouponTerms;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.coupon.IssuedCouponNotFound;
+import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.CheckoutItem;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.PaymentStatus;
+import io.orderingengine.order.TotalChanged;
+import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.CouponRow;
+import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.PaymentRow;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Table;
+import io.orderingengine.user.UserNotFound;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An order that is being placed. Each step checks one rule and returns whether it holds; {@link
+ * #accept} writes the rows. Used for one decision, on one thread.
+ */
+final class OrderDraft {
+  private final PlaceOrder command;
+  private final Checkout checkout;
+  private final DecisionContext context;
+  private final Instant now;
+  private final ProductOptionRow[] options;
+  private final Bill bill;
+
+  private @Nullable Rejection rejection;
+  private @Nullable BalanceRow balance;
+  private @Nullable IssuedCouponRow coupon;
+  private long fromBalance;
+
+  OrderDraft(PlaceOrder command, DecisionContext context) {
+    this.command = command;
+    this.context = context;
+    checkout = command.checkout();
+    now = context.now();
+    options = new ProductOptionRow[checkout.items().size()];
+    bill = new Bill(checkout);
+  }
+
+  /** Returns whether there is no reason to reject the order, and keeps the reason otherwise. */
+  boolean passes(@Nullable Rejection reason) {
+    rejection = reason;
+    return reason == null;
+  }
+
+  private boolean fail(Rejection reason) {
+    return passes(reason);
+  }
+
+  /** Returns the rejection of the step that has failed. */
+  Decision<Order> rejection() {
+    return Decision.reject(Objects.requireNonNull(rejection));
+  }
+
+  boolean findUser(boolean withBalance) {
+    long user = checkout.userId().value();
+    balance = withBalance ? context.find(Table.BALANCES, user) : null;
+    return (withBalance ? balance : context.find(Table.USERS, user)) != null
+        || fail(new UserNotFound(checkout.userId()));
+  }
+
+  boolean takeStock() {
+    for (int i = 0; i < options.length; i++) {
+      CheckoutItem item = checkout.items().get(i);
+      ProductOptionRow option = context.find(Table.PRODUCT_OPTIONS, item.optionId().value());
+      if (option == null) {
+        return fail(new ProductOptionNotFound(item.optionId()));
+      }
+      if (!option.onSale()) {
+        return fail(new NotForSale(item.optionId()));
+      }
+      if (option.stock() < item.quantity()) {
+        return fail(new OutOfStock(item.optionId(), item.quantity(), option.stock()));
+      }
+      options[i] = option;
+    }
+    return true;
+  }
+
+  /** Returns the keys of what the customer has left of the options with a limit. */
+  RowKeys limits() {
+    RowKeys.Builder limits = null;
+    for (ProductOptionRow option : options) {
+      if (option.perCustomer() != null) {
+        limits = limits == null ? RowKeys.builder() : limits;
+        CustomerLimits.name(checkout.userId(), option, limits);
+      }
+    }
+    return limits == null ? PlaceOrder.NO_LIMITS : limits.build();
+  }
+
+  boolean checkLimits() {
+    return passes(CustomerLimits.check(checkout, options, context));
+  }
+
+  boolean sumUp() {
+    Money expected = checkout.expectedTotal();
+    return passes(bill.sumUp(options))
+        && (expected == null
+            || expected.amount() == bill.total()
+            || fail(new TotalChanged(expected, Money.of(bill.total()))));
+  }
+
+  boolean applyCoupon() {
+    IssuedCouponId id = checkout.issuedCouponId();
+    if (id == null) {
+      return true;
+    }
+    coupon = context.find(Table.ISSUED_COUPONS, id.value());
+    if (coupon == null || coupon.userId() != checkout.userId().value()) {
+      return fail(new IssuedCouponNotFound(id));
+    }
+    if (coupon.status() == IssuedCouponStatus.USED) {
+      return fail(new CouponAlreadyUsed(id));
+    }
+    CouponRow row = context.get(Table.COUPONS, coupon.couponId());
+    Instant end = FromRows.end(coupon.expiredAt(), row);
+    if (FromRows.isOver(end, now)) {
+      return fail(new CouponExpired(id, end));
+    }
+    CouponTerms terms = FromRows.terms(row);
+    if (bill.goods().amount() < terms.minimumOrder().amount()) {
+      return fail(new BelowMinimumOrder(id, terms.minimumOrder(), bill.goods()));
+    }
+    bill.takeOff(terms.discountOn(bill.goods()));
+    return true;
+  }
+
+  /** Takes all of the payment from the balance, or the part that the checkout names. */
+  boolean debit() {
+    if (balance == null) {
+      return true;
+    }
+    fromBalance =
+        command.paysNow()
+            ? bill.payment()
+            : Math.min(bill.payment(), checkout.fromBalance().amount());
+    return balance.balance() >= fromBalance
+        || fail(
+            new InsufficientBalance(
+                checkout.userId(), Money.of(fromBalance), Money.of(balance.balance())));
+  }
+
+  /** Writes the order's rows. If there is nothing left to pay, the order is paid from the start. */
+  Decision<Order> accept() {
+    boolean paid = fromBalance == bill.payment();
+    long orderId = context.nextId();
+    List<OrderItemRow> items = items(orderId);
+    OrderRow order = order(orderId, paid);
+    PaymentStatus status = paid ? PaymentStatus.PAID : PaymentStatus.PENDING;
+    var payment =
+        new PaymentRow(
+            context.nextId(), orderId, status, bill.payment(), paid ? now : null, null, now, now);
+    context.insert(Table.ORDERS, order);
+    context.insert(Table.PAYMENTS, payment);
+    if (coupon != null) {
+      context.update(Table.ISSUED_COUPONS, coupon, coupon.with(IssuedCouponStatus.USED, now));
+    }
+    if (balance != null) {
+      context.update(Table.BALANCES, balance, balance.plus(-fromBalance, now));
+      context.insert(
+          Table.BALANCE_HISTORIES,
+          new BalanceHistoryRow(
+              context.nextId(),
+              balance.id(),
+              order.issuedCouponId(),
+              -fromBalance,
+              BalanceEntryType.USE,
+              now,
+              orderId));
+    }
+    context.emit(paid ? EventType.ORDER_PAID : EventType.ORDER_PLACED, order, bill.payment());
+    return context.accept(
+        OrderViews.order(new OrderState(new OrderRows(order, items, payment)), false), orderId);
+  }
+
+  private List<OrderItemRow> items(long orderId) {
+    long[] shares = bill.discountShares();
+    Map<Long, Long> limits = CustomerLimits.take(checkout, options, context);
+    List<OrderItemRow> items = new ArrayList<>(shares.length);
+    for (int i = 0; i < shares.length; i++) {
+      ProductOptionRow option = options[i];
+      CheckoutItem wanted = checkout.items().get(i);
+      Long limit = option.limitCounterId() == null ? null : limits.get(option.limitCounterId());
+      Long charge = OrderState.nullIfZero(checkout.charge(wanted.optionId()).amount());
+      var item =
+          new OrderItemRow(
+              context.nextId(),
+              orderId,
+              option.id(),
+              option.price(),
+              wanted.quantity(),
+              shares[i],
+              0,
+              0,
+              now,
+              now,
+              option.itemName(),
+              limit,
+              charge);
+      items.add(item);
+      context.insert(Table.ORDER_ITEMS, item);
+      context.update(Table.PRODUCT_OPTIONS, option, option.plus(-wanted.quantity(), now));
+      context.countSold(option.productId(), wanted.quantity(), now);
+    }
+    return items;
+  }
+
+  private OrderRow order(long id, boolean paid) {
+    Duration unpaidFor = command.unpaidFor();
+    return new OrderRow(
+        id,
+        checkout.userId().value(),
+        coupon == null ? null : (Long) coupon.id(),
+        now,
+        paid ? OrderStatus.PAID : OrderStatus.PLACED,
+        bill.total(),
+        bill.discount(),
+        bill.payment(),
+        checkout.externalId(),
+        paid || unpaidFor == null ? null : now.plus(unpaidFor),
+        1,
+        now,
+        now,
+        null,
+        OrderState.nullIfZero(checkout.fee().amount()),
+        paid ? null : OrderState.nullIfZero(fromBalance),
+        null,
+        null,
+        null,
+        command.isShared(),
+        null,
+        null,
+        null,
+        null,
+        null);
+  }
+}

@@ -1,0 +1,241 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.PaymentStatus;
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.PaymentRow;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An order's rows with all nulls normalised, and the amounts that follow from them. Only {@link
+ * OrderAggregate} changes it.
+ *
+ * <pre>
+ * price - deducted = balance part + provider part
+ * refunded - deducted = balance refunds + provider refunds
+ * amount due = provider part - provider refunds - held - settled
+ * </pre>
+ *
+ * <p>Refunds go to the provider first and then to the balance, or to both in proportion. They are
+ * split as one running total, so refunds of any kind and in any order add up to what was paid.
+ */
+public final class OrderState {
+  final OrderRows rows;
+  OrderStatus status;
+  List<OrderItemRow> items;
+  @Nullable Long couponId;
+  @Nullable Instant acceptedAt;
+  @Nullable Instant shippedAt;
+  @Nullable Instant paidAt;
+
+  /** The provider payment that paid the order, or null. */
+  @Nullable String paymentId;
+
+  long balancePart;
+
+  /** The money refunded without units. */
+  long otherRefunds;
+
+  /** What the shop has kept of the worth of returned units. */
+  long kept;
+
+  /** The refunds that lowered the amount due before the order was paid. */
+  long deducted;
+
+  /** What the balance has paid in place of provider money that was taken back. */
+  long settled;
+
+  /** The provider money that stays with the order once its open refunds are sent. */
+  long held;
+
+  public OrderState(OrderRows rows) {
+    OrderRow row = rows.order();
+    this.rows = rows;
+    status = row.status();
+    items = rows.items();
+    couponId = row.issuedCouponId();
+    acceptedAt = row.acceptedAt();
+    shippedAt = row.shippedAt();
+    paidAt = rows.payment().paidAt();
+    paymentId = rows.payment().reference();
+    otherRefunds = zeroIfNull(row.otherRefunds());
+    kept = zeroIfNull(row.keptAmount());
+    deducted = zeroIfNull(row.deductedAmount());
+    settled = zeroIfNull(row.settledAmount());
+    balancePart = isPaidFromBalance() ? payable() : chosenBalancePart();
+    held = row.outsideAmount() == null ? impliedHeld() : row.outsideAmount();
+  }
+
+  static long zeroIfNull(@Nullable Long amount) {
+    return amount == null ? 0 : amount;
+  }
+
+  static @Nullable Long nullIfZero(long amount) {
+    return amount == 0 ? null : amount;
+  }
+
+  public long id() {
+    return rows.order().id();
+  }
+
+  public OrderStatus status() {
+    return status;
+  }
+
+  public long held() {
+    return held;
+  }
+
+  public long deducted() {
+    return deducted;
+  }
+
+  /** Returns when it expires unless it is paid, or null. */
+  @Nullable Instant expiresAt() {
+    return acceptedAt == null ? rows.order().expiresAt() : null;
+  }
+
+  public boolean wasPaidAtCheckout() {
+    return status != OrderStatus.PLACED && rows.order().expiresAt() == null;
+  }
+
+  boolean isPaidFromBalance() {
+    return paymentId == null && (paidAt != null || status == OrderStatus.PAID);
+  }
+
+  /** Returns the balance's part as it was chosen before the order was paid. */
+  public long chosenBalancePart() {
+    Long chosen = rows.order().chosenBalanceAmount();
+    return chosen == null ? zeroIfNull(rows.order().balanceAmount()) : chosen;
+  }
+
+  long price() {
+    return rows.order().paymentAmount();
+  }
+
+  public long payable() {
+    return price() - deducted;
+  }
+
+  long providerPart() {
+    return payable() - balancePart;
+  }
+
+  long worthOfReturnedUnits() {
+    long sum = 0;
+    for (OrderItemRow item : items) {
+      sum += item.refundFor(item.refunded());
+    }
+    return sum;
+  }
+
+  long unreturnedUnits() {
+    return items.stream().mapToLong(item -> item.quantity() - item.refunded()).sum();
+  }
+
+  /** Returns all refunds, capped at the price, less what the shop has kept. */
+  public long refunded() {
+    return otherRefunds + Math.min(price() - otherRefunds, worthOfReturnedUnits()) - kept;
+  }
+
+  long providerRefunds() {
+    long refunds = refunded() - deducted;
+    return rows.order().isShared() && refunds > 0
+        ? BigInteger.valueOf(refunds)
+            .multiply(BigInteger.valueOf(providerPart()))
+            .divide(BigInteger.valueOf(payable()))
+            .longValueExact()
+        : Math.min(refunds, providerPart());
+  }
+
+  public long balanceRefunds() {
+    return refunded() - deducted - providerRefunds();
+  }
+
+  /** Returns the provider money that the shop may keep. */
+  public long entitled() {
+    return status == OrderStatus.CANCELLED ? 0 : providerPart() - providerRefunds();
+  }
+
+  public long amountDue() {
+    return Math.max(0, Math.subtractExact(entitled() - settled, held));
+  }
+
+  /** Returns the money from the user's balance that the order holds. */
+  public long takenFromBalance() {
+    return (status == OrderStatus.CANCELLED ? 0 : balancePart - balanceRefunds()) + settled;
+  }
+
+  /** Returns what an order holds whose row does not store it. */
+  private long impliedHeld() {
+    return status == OrderStatus.PAID ? entitled() : 0;
+  }
+
+  public PaymentStatus paymentStatus() {
+    if (status != OrderStatus.PAID) {
+      PaymentStatus cancelled = paidAt == null ? PaymentStatus.CANCELLED : PaymentStatus.REFUNDED;
+      return status == OrderStatus.PLACED ? PaymentStatus.PENDING : cancelled;
+    }
+    if (otherRefunds == 0 && items.stream().allMatch(item -> item.refunded() == 0)) {
+      return PaymentStatus.PAID;
+    }
+    return (otherRefunds > 0 || unreturnedUnits() == 0) && refunded() == price()
+        ? PaymentStatus.REFUNDED
+        : PaymentStatus.PARTLY_REFUNDED;
+  }
+
+  /**
+   * Returns the order's row.
+   *
+   * @param isInOnePayment whether all provider money of a paid order is in the payment that paid
+   *     it. Only then may processes of version 5 infer the amount
+   */
+  OrderRow toRow(boolean isInOnePayment, long version, Instant modifiedAt) {
+    OrderRow row = rows.order();
+    boolean keepsChoice = isPaidFromBalance() || balancePart == chosenBalancePart();
+    return new OrderRow(
+        row.id(),
+        row.userId(),
+        couponId,
+        row.orderDate(),
+        status,
+        row.totalAmount(),
+        row.discountAmount(),
+        row.paymentAmount(),
+        row.externalId(),
+        row.expiresAt(),
+        version,
+        row.createdAt(),
+        modifiedAt,
+        shippedAt,
+        row.feeAmount(),
+        row.balanceAmount(),
+        nullIfZero(otherRefunds),
+        null,
+        isInOnePayment && held == impliedHeld() ? null : (Long) held,
+        row.isShared(),
+        acceptedAt,
+        nullIfZero(kept),
+        keepsChoice ? row.chosenBalanceAmount() : (Long) balancePart,
+        nullIfZero(deducted),
+        nullIfZero(settled));
+  }
+
+  PaymentRow toPaymentRow(Instant modifiedAt) {
+    PaymentRow row = rows.payment();
+    return new PaymentRow(
+        row.id(),
+        row.orderId(),
+        paymentStatus(),
+        row.amount(),
+        paidAt,
+        paymentId,
+        row.createdAt(),
+        modifiedAt);
+  }
+}

@@ -1,0 +1,118 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Payment;
+import io.orderingengine.order.Refund;
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.PaymentRow;
+import io.orderingengine.spi.RefundRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the rows of orders and refunds to what the API returns. */
+public final class OrderViews {
+  private OrderViews() {}
+
+  /** Converts stored orders, and reads the shop's refund tracking only if one of them needs it. */
+  public static List<Order> orders(
+      List<OrderRows> stored, RefundTracking tracking, StoreQueries queries) {
+    List<OrderState> states = stored.stream().map(OrderState::new).toList();
+    Instant since =
+        states.stream().anyMatch(order -> toReturn(order) > 0)
+            ? tracking.hiddenSince(queries)
+            : Instant.MAX;
+    return states.stream()
+        .map(order -> order(order, !order.rows.payment().modifiedAt().isBefore(since)))
+        .toList();
+  }
+
+  public static Order order(OrderRows stored, RefundTracking tracking, StoreQueries queries) {
+    return orders(List.of(stored), tracking, queries).get(0);
+  }
+
+  static Order order(OrderState order, boolean hidesToReturn) {
+    OrderRow row = order.rows.order();
+    PaymentRow payment = order.rows.payment();
+    OrderItem[] items = new OrderItem[order.items.size()];
+    Arrays.setAll(items, i -> item(order.items.get(i)));
+    return new Order(
+        OrderId.of(row.id()),
+        UserId.of(row.userId()),
+        FromRows.issuedCouponId(order.couponId),
+        order.status,
+        Money.of(row.totalAmount()),
+        Money.of(row.discountAmount()),
+        Money.of(row.paymentAmount()),
+        row.externalId(),
+        order.expiresAt(),
+        row.version(),
+        row.createdAt(),
+        row.modifiedAt(),
+        List.of(items),
+        new Payment(
+            payment.id(),
+            payment.status(),
+            Money.of(payment.amount()),
+            payment.paidAt(),
+            payment.reference()),
+        order.shippedAt,
+        money(row.feeAmount()),
+        Money.of(order.balancePart + order.settled),
+        Money.of(
+            order.kept == 0 ? order.otherRefunds : order.refunded() - order.worthOfReturnedUnits()),
+        Money.of(order.amountDue()),
+        Money.of(hidesToReturn ? 0 : toReturn(order)));
+  }
+
+  private static long toReturn(OrderState order) {
+    return order.status == OrderStatus.CANCELLED && order.paymentId != null
+        ? order.providerPart() - order.providerRefunds()
+        : 0;
+  }
+
+  private static OrderItem item(OrderItemRow row) {
+    return new OrderItem(
+        row.id(),
+        ProductOptionId.of(row.productDetailId()),
+        Money.of(row.unitPrice()),
+        row.quantity(),
+        Money.of(row.discountShare()),
+        row.refunded(),
+        Money.of(row.refundFor(row.refunded())),
+        row.name(),
+        money(row.charge()));
+  }
+
+  static Refund refund(RefundRow row, PaymentRow payment, boolean hidesToReturn) {
+    Money deducted = money(row.deductedAmount());
+    Money paidBack = Money.of(row.amount()).minus(deducted);
+    String paymentId = deducted.isPositive() ? null : payment.reference();
+    Money toBalance =
+        paymentId == null ? paidBack : money(row.balanceAmount()).plus(money(row.releasedAmount()));
+    return new Refund(
+        row.id(),
+        OrderId.of(row.orderId()),
+        Money.of(row.amount()),
+        paymentId,
+        row.createdAt(),
+        toBalance,
+        deducted,
+        hidesToReturn ? Money.ZERO : paidBack.minus(toBalance));
+  }
+
+  private static Money money(@Nullable Long amount) {
+    return amount == null ? Money.ZERO : Money.of(amount);
+  }
+}

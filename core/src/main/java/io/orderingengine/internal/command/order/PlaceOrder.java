@@ -1,0 +1,151 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.internal.command.ChosenIds;
+import io.orderingengine.internal.command.Content;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.CheckoutItem;
+import io.orderingengine.order.Order;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Money;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Places an order, and pays it in the same step or leaves the payment pending. Both share one kind,
+ * so a key that was used for one cannot create a second order with the other.
+ *
+ * @param unpaidFor how long the order may stay unpaid, or null to pay it now
+ * @param isShared whether refunds go back to the balance and outside the engine in proportion
+ * @param limits what the customer has left of options with a limit, once these are known
+ */
+public record PlaceOrder(
+    Checkout checkout,
+    @Nullable Duration unpaidFor,
+    boolean isShared,
+    RefundTracking tracking,
+    RowKeys limits)
+    implements RepeatableCommand<Order> {
+  /** The kind, stored with its idempotency keys. */
+  public static final String KIND = "order";
+
+  static final RowKeys NO_LIMITS = RowKeys.builder().build();
+
+  private static final Comparator<CheckoutItem> BY_OPTION =
+      Comparator.comparingLong(item -> item.optionId().value());
+
+  /** An order whose options have not been read. */
+  public PlaceOrder(
+      Checkout checkout, @Nullable Duration unpaidFor, boolean isShared, RefundTracking tracking) {
+    this(checkout, unpaidFor, isShared, tracking, NO_LIMITS);
+  }
+
+  @Override
+  public String kind() {
+    return KIND;
+  }
+
+  @Override
+  public long scope() {
+    return checkout.userId().value();
+  }
+
+  @Override
+  public void describe(Content content) {
+    IssuedCouponId coupon = checkout.issuedCouponId();
+    Money expected = checkout.expectedTotal();
+    content.flag(paysNow()).number(coupon == null ? null : coupon.value());
+    content.number(expected == null ? null : expected.amount()).text(checkout.externalId());
+    CheckoutItem[] items = checkout.items().toArray(CheckoutItem[]::new);
+    Arrays.sort(items, BY_OPTION);
+    for (CheckoutItem item : items) {
+      content.number(item.optionId().value()).number(item.quantity());
+    }
+    if (checkout.payWithin() != null) {
+      content.text(checkout.payWithin().toString());
+    }
+    if (checkout.discount().isPositive()) {
+      content.text("discount").number(checkout.discount().amount());
+    }
+    describe("charge", items, checkout::charge, content);
+    describe("item discount", items, checkout::discount, content);
+    if (checkout.fee().isPositive()) {
+      content.text("fee").number(checkout.fee().amount());
+    }
+    if (paysPart()) {
+      content.text("from balance").number(checkout.fromBalance().amount());
+    }
+  }
+
+  private static void describe(
+      String what, CheckoutItem[] items, Function<ProductOptionId, Money> of, Content content) {
+    for (CheckoutItem item : items) {
+      Money amount = of.apply(item.optionId());
+      if (amount.isPositive()) {
+        content.text(what).number(item.optionId().value()).number(amount.amount());
+      }
+    }
+  }
+
+  boolean paysNow() {
+    return unpaidFor == null;
+  }
+
+  /** Whether a part is taken from the balance now, and the rest is paid later. */
+  private boolean paysPart() {
+    return !paysNow() && checkout.fromBalance().isPositive();
+  }
+
+  private boolean debits() {
+    return paysNow() || paysPart();
+  }
+
+  @Override
+  public RowKeys keys() {
+    IssuedCouponId coupon = checkout.issuedCouponId();
+    RowKeys.Builder keys = RowKeys.builder();
+    keys.row(debits() ? Table.BALANCES : Table.USERS, checkout.userId().value());
+    if (coupon != null) {
+      keys.row(Table.ISSUED_COUPONS, coupon.value());
+    }
+    keys.rows(Table.PRODUCT_OPTIONS, RowIds.of(checkout.items(), item -> item.optionId().value()));
+    RowKeys own = chosen().name(keys).build();
+    return limits.size() == 0 ? own : RowKeys.union(List.of(own, limits));
+  }
+
+  private ChosenIds chosen() {
+    return new ChosenIds(Table.ORDERS, 0, checkout.externalId());
+  }
+
+  @Override
+  public Decision<Order> decide(DecisionContext context) {
+    var draft = new OrderDraft(this, context);
+    if (!(draft.findUser(debits()) && draft.passes(chosen().taken(context)) && draft.takeStock())) {
+      return draft.rejection();
+    }
+    RowKeys needed = draft.limits();
+    if (!needed.uniqueKeys().equals(limits.uniqueKeys())) {
+      return Decision.more(new PlaceOrder(checkout, unpaidFor, isShared, tracking, needed));
+    }
+    return draft.checkLimits() && draft.sumUp() && draft.applyCoupon() && draft.debit()
+        ? draft.accept()
+        : draft.rejection();
+  }
+
+  @Override
+  public Order read(StoreQueries queries, long resultId, Instant now) {
+    return OrderViews.order(visible(queries.order(resultId)), tracking, queries);
+  }
+}

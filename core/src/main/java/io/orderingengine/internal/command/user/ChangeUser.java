@@ -1,0 +1,57 @@
+package io.orderingengine.internal.command.user;
+
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.Command;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UserRow;
+import io.orderingengine.user.User;
+import io.orderingengine.user.UserId;
+import io.orderingengine.user.UserNotFound;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes a user's name and email address, or erases all personal data. Writes nothing if the row
+ * is already like that.
+ *
+ * @param name the new name, or null to erase the data
+ */
+public record ChangeUser(UserId id, @Nullable String name, @Nullable String email)
+    implements Command<User> {
+  @Override
+  public String kind() {
+    return name == null ? "erase-user" : "change-user";
+  }
+
+  @Override
+  public RowKeys keys() {
+    return RowKeys.builder().row(Table.USERS, id.value()).build();
+  }
+
+  @Override
+  public Decision<User> decide(DecisionContext context) {
+    UserRow row = context.find(Table.USERS, id.value());
+    if (row == null) {
+      return Decision.reject(new UserNotFound(id));
+    }
+    UserRow after = name == null ? row.erased(context.now()) : row.with(name, email, context.now());
+    if (isSame(row, after)) {
+      context.guard(Table.USERS, row);
+      return context.accept(FromRows.user(row), row.id());
+    }
+    context.update(Table.USERS, row, after);
+    context.emit(
+        name == null ? EventType.USER_ERASED : EventType.USER_CHANGED, row.id(), row.id(), 0);
+    return context.accept(FromRows.user(after), row.id());
+  }
+
+  private static boolean isSame(UserRow row, UserRow other) {
+    return row.name().equals(other.name())
+        && Objects.equals(row.email(), other.email())
+        && Objects.equals(row.externalId(), other.externalId());
+  }
+}

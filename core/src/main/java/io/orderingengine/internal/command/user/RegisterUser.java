@@ -1,0 +1,85 @@
+package io.orderingengine.internal.command.user;
+
+import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.ChosenIds;
+import io.orderingengine.internal.command.Content;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UserRow;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.User;
+import io.orderingengine.value.ExternalIdTaken;
+import java.time.Instant;
+import java.util.Objects;
+
+/** Registers a user and opens a balance with the same id. */
+public record RegisterUser(NewUser user) implements RepeatableCommand<User> {
+  @Override
+  public String kind() {
+    return "register";
+  }
+
+  @Override
+  public void describe(Content content) {
+    content.text(user.name()).text(user.email()).text(user.externalId());
+    content.number(user.openingBalance().amount());
+    chosen().describe(content);
+  }
+
+  private ChosenIds chosen() {
+    long id = user.id() == null ? 0 : user.id().value();
+    return new ChosenIds(Table.USERS, id, user.externalId());
+  }
+
+  @Override
+  public RowKeys keys() {
+    return chosen().name(RowKeys.builder()).build();
+  }
+
+  @Override
+  public Decision<User> decide(DecisionContext context) {
+    long id = chosen().id();
+    UserRow taken = id == 0 ? null : context.find(Table.USERS, id);
+    if (taken != null && !isSame(taken)) {
+      return Decision.reject(new ExternalIdTaken(Long.toString(id), "user", id));
+    }
+    String externalId = user.externalId();
+    UserRow known =
+        taken != null || externalId == null ? taken : context.find(Table.USERS.key(externalId));
+    return known == null ? open(context) : context.acceptAndRead(this, known.id());
+  }
+
+  /** Whether a user with the same id is the same: nobody gets the account of another. */
+  private boolean isSame(UserRow known) {
+    return known.name().equals(user.name())
+        && Objects.equals(known.email(), user.email())
+        && Objects.equals(known.externalId(), user.externalId());
+  }
+
+  private Decision<User> open(DecisionContext context) {
+    Instant now = context.now();
+    long id = chosen().idOr(context);
+    long amount = user.openingBalance().amount();
+    var row = new UserRow(id, user.name(), user.email(), user.externalId(), now, now);
+    context.insert(Table.USERS, row);
+    context.insert(Table.BALANCES, new BalanceRow(id, id, amount, now, now));
+    context.insert(
+        Table.BALANCE_HISTORIES,
+        new BalanceHistoryRow(context.nextId(), id, null, amount, BalanceEntryType.TOP_UP, now));
+    context.emit(EventType.USER_REGISTERED, id, id, amount);
+    return context.accept(FromRows.user(row), id);
+  }
+
+  @Override
+  public User read(StoreQueries queries, long resultId, Instant now) {
+    return FromRows.user(visible(queries.find(Table.USERS, resultId)));
+  }
+}

@@ -1,0 +1,29 @@
+package io.orderingengine.payment;
+
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
+
+/**
+ * An event with the same identity was recorded with another amount.
+ *
+ * @param event the event that was rejected
+ * @param recordedAmount the amount in the ledger
+ */
+public record ConflictingPaymentEvent(PaymentEvent event, Money recordedAmount)
+    implements Rejection {
+  @Override
+  public String code() {
+    return "CONFLICTING_PAYMENT_EVENT";
+  }
+
+  @Override
+  public Kind kind() {
+    return Kind.CONFLICT;
+  }
+
+  @Override
+  public String message() {
+    return "Event '%s' of payment '%s' was recorded with the amount %s, not %s."
+        .formatted(event.id(), event.paymentId(), recordedAmount, event.amount());
+  }
+}

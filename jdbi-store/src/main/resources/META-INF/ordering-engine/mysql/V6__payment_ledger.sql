@@ -1,0 +1,38 @@
+-- The payment ledger, and settings of the whole shop. It only adds, so processes of version 5 keep running.
+-- No row is rewritten. MySQL has no ADD COLUMN IF NOT EXISTS, so the script first looks for the columns.
+
+CREATE TABLE IF NOT EXISTS ${prefix}setting (
+  id BIGINT NOT NULL,
+  name VARCHAR(255) NOT NULL,
+  created_at DATETIME(6) NOT NULL,
+  CONSTRAINT ${prefix}setting_pk PRIMARY KEY (id)
+) ENGINE = InnoDB, CHARACTER SET = utf8mb4, COLLATE = utf8mb4_0900_bin;
+
+SET @change = IF(
+  EXISTS (SELECT 1 FROM INFORMATION_SCHEMA.COLUMNS
+    WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = '${prefix}order' AND COLUMN_NAME = 'deducted_amount'),
+  'DO 0',
+  'ALTER TABLE ${prefix}order ADD COLUMN deducted_amount BIGINT, ADD COLUMN settled_amount BIGINT');
+PREPARE change_table FROM @change;
+EXECUTE change_table;
+DEALLOCATE PREPARE change_table;
+
+SET @change = IF(
+  EXISTS (SELECT 1 FROM INFORMATION_SCHEMA.COLUMNS
+    WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = '${prefix}refund' AND COLUMN_NAME = 'deducted_amount'),
+  'DO 0',
+  'ALTER TABLE ${prefix}refund ADD COLUMN deducted_amount BIGINT, ADD COLUMN released_amount BIGINT');
+PREPARE change_table FROM @change;
+EXECUTE change_table;
+DEALLOCATE PREPARE change_table;
+
+SET @change = IF(
+  EXISTS (SELECT 1 FROM INFORMATION_SCHEMA.COLUMNS
+    WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = '${prefix}repayment' AND COLUMN_NAME = 'kind'),
+  'DO 0',
+  'ALTER TABLE ${prefix}repayment ADD COLUMN kind VARCHAR(20), ADD COLUMN matched_amount BIGINT, ADD COLUMN attempts BIGINT, ADD COLUMN attempted_at DATETIME(6), ADD COLUMN retry_at DATETIME(6), ADD COLUMN last_error VARCHAR(255)');
+PREPARE change_table FROM @change;
+EXECUTE change_table;
+DEALLOCATE PREPARE change_table;
+
+INSERT IGNORE INTO ${prefix}schema_version (version, installed_at) VALUES (-6, UTC_TIMESTAMP(6));
