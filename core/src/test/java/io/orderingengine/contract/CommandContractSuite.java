@@ -134,6 +134,30 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class Ledger extends LedgerContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class RefundSending extends RefundSendingContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class AmountDue extends AmountDueContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class Repayments extends RepaymentsContract {
     @Override
     protected StoreFixture newFixture() {

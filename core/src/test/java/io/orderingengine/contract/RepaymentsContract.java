@@ -12,8 +12,11 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentNotFound;
 import io.orderingengine.order.Repayment;
 import io.orderingengine.order.RepaymentStatus;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
+import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -158,6 +161,55 @@ public abstract class RepaymentsContract extends CardShopContract {
     assertThat(due()).isEmpty();
     cancel();
     assertThat(due()).containsExactly("c 600");
+  }
+
+  @Test
+  void disputeThatIsWonInPartLeavesTheRestDue() {
+    pay("c", PRICE);
+    refund(300);
+    send();
+    returned("dp", 1_000);
+    assertThat(failed("dp", 300).toPay()).isEqualTo(Money.of(700));
+    assertThat(failed("dp", 300).toPay()).isEqualTo(Money.of(700));
+    assertThat(returned("dp", 1_000).awaitsShipping()).isFalse();
+  }
+
+  @Test
+  void disputeIsOneEventInBothKindsOfCall() {
+    pay("c", PRICE);
+    failed("dp", 300);
+    assertThat(returned("dp", 1_000).toPay()).isEqualTo(Money.of(700));
+    for (PaymentEvent event :
+        List.of(
+            PaymentEvent.reversed("c", "dp", Money.of(1_000)),
+            PaymentEvent.reinstated("c", "dp", Money.of(300)))) {
+      assertThat(shop.payments().record(order, event).orElseThrow().toPay())
+          .isEqualTo(Money.of(700));
+    }
+  }
+
+  /** The second refund comes from a process whose clock is behind, and whose ids are lower. */
+  @Test
+  void reportOfALostResponseMatchesTheRefundThatWasSent() {
+    pay("c", PRICE);
+    refund(300);
+    Repayment sent = owed().get(0);
+    clock.advance(Duration.ofSeconds(-2));
+    engine.orders().refund(order, Money.of(300)).orElseThrow();
+    returned("r1", 300);
+    assertThat(owed()).singleElement().extracting(Repayment::key).isNotEqualTo(sent.key());
+  }
+
+  @Test
+  void statusTellsWhetherMoneyWentBack() {
+    pay("c", PRICE);
+    refund(300);
+    returned("r1", 300);
+    failed("r1", 300);
+    returned("dp", 1_000);
+    assertThat(shop.repayments().of(order))
+        .extracting(Repayment::status)
+        .containsExactly(RepaymentStatus.FAILED, RepaymentStatus.WITHDRAWN, RepaymentStatus.DONE);
   }
 
   @Test

@@ -1,0 +1,160 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.AlreadyAccepted;
+import io.orderingengine.order.NotRefundable;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.PaymentStatus;
+import io.orderingengine.order.Refund;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.UserOrders;
+import io.orderingengine.order.WrongPaymentAmount;
+import io.orderingengine.value.Money;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Returns before the payment, and payments from the balance that change the amount due. */
+public abstract class AmountDueContract extends LedgerShopContract {
+  private void shipOnInvoice(long points) {
+    order = place(points);
+    engine.orders().acceptUnpaid(order).orElseThrow();
+    engine.orders().ship(order).orElseThrow();
+  }
+
+  private Refund returnMugs(long mugs) {
+    return engine
+        .orders()
+        .refundItems(order, List.of(ReturnedItem.toStock(mug, mugs)))
+        .orElseThrow();
+  }
+
+  @Test
+  void returnBeforeThePaymentLowersTheAmountDue() {
+    shipOnInvoice(0);
+    long stock = stock(mug);
+    List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug, 1));
+    Refund refund = engine.orders().refundItems(order, one, "return").orElseThrow();
+    assertThat(List.of(refund.amount(), refund.deducted(), refund.toBalance(), refund.toReturn()))
+        .extracting(Money::amount)
+        .containsExactly(500L, 500L, 0L, 0L);
+    assertThat(due()).isEqualTo(500);
+    assertThat(stock(mug)).isEqualTo(stock + 1);
+    Order paid = received("c", 500);
+    assertThat(paid.payment().status()).isEqualTo(PaymentStatus.PARTLY_REFUNDED);
+    assertThat(engine.orders().refundItems(order, one, "return").orElseThrow()).isEqualTo(refund);
+    assertThat(owed()).isEmpty();
+    returnMugs(1);
+    assertThat(owed()).containsExactly("c 500");
+    assertThat(balance(ada)).isEqualTo(5_000);
+  }
+
+  @Test
+  void balancePaysOnlyWhatWasKept() {
+    shipOnInvoice(100);
+    returnMugs(1);
+    assertThat(engine.orders().pay(order).orElseThrow().balanceAmount()).isEqualTo(Money.of(500));
+    assertThat(balance(ada)).isEqualTo(4_500);
+    assertThat(returnMugs(1).toBalance()).isEqualTo(Money.of(500));
+    assertThat(balance(ada)).isEqualTo(5_000);
+  }
+
+  @Test
+  void returnBeyondTheAmountDueGoesToTheBalanceAndPaysTheOrder() {
+    shipOnInvoice(600);
+    Refund refund = returnMugs(1);
+    assertThat(List.of(refund.deducted(), refund.toBalance()))
+        .containsExactly(Money.of(400), Money.of(100));
+    assertThat(current().status()).isEqualTo(OrderStatus.PAID);
+    assertThat(balance(ada)).isEqualTo(4_500);
+  }
+
+  @Test
+  void returnMakesAPartialPaymentTooMuch() {
+    shipOnInvoice(0);
+    received("c", 700);
+    returnMugs(1);
+    assertThat(current().status()).isEqualTo(OrderStatus.PAID);
+    assertThat(owed()).containsExactly("c 200");
+  }
+
+  @Test
+  void refusedRestGivesAllPointsAndUnitsBack() {
+    long stock = stock(mug);
+    shipOnInvoice(300);
+    returnMugs(1);
+    engine.orders().returnUnpaid(order).orElseThrow();
+    assertThat(List.of(stock(mug), balance(ada))).containsExactly(stock, 5_000L);
+  }
+
+  @Test
+  void orderThatWasNotAcceptedIsNotRefundable() {
+    assertRejected(
+        () -> engine.orders().refund(order, Money.of(1)),
+        new NotRefundable(order, OrderStatus.PLACED));
+  }
+
+  @Test
+  void customerCannotTakeBackThePointsOfAnAcceptedOrder() {
+    shipOnInvoice(600);
+    UserOrders own = engine.orders().forUser(ada);
+    assertRejected(
+        () -> own.payFromBalance(order, Money.ZERO), new AlreadyAccepted(order, Money.of(600)));
+    assertThat(own.payFromBalance(order, Money.of(700)).orElseThrow().toPay())
+        .isEqualTo(Money.of(300));
+  }
+
+  @Test
+  void balanceSettlesAChargebackInOneCall() {
+    order = place(200);
+    received("c", 800);
+    Money due = reversed("dp", 800).toPay();
+    assertRejected(
+        () -> engine.orders().payFromBalance(order, Money.of(799)),
+        new WrongPaymentAmount(order, due, Money.of(799)));
+    Order settled = engine.orders().payFromBalance(order, due).orElseThrow();
+    assertThat(settled.awaitsShipping()).isTrue();
+    assertThat(settled.balanceAmount()).isEqualTo(Money.of(1_000));
+    assertThat(engine.orders().payFromBalance(order, due).orElseThrow()).isEqualTo(settled);
+    assertThat(balance(ada)).isEqualTo(4_000);
+  }
+
+  @Test
+  void balanceGetsBackFirstWhatItHasSettled() {
+    received("c", 1_000);
+    reversed("dp", 1_000);
+    engine.orders().pay(order).orElseThrow();
+    assertThat(refund(100).toBalance()).isEqualTo(Money.of(100));
+    reinstated("dp", 300);
+    assertThat(balance(ada)).isEqualTo(4_400);
+    cancel();
+    assertThat(balance(ada)).isEqualTo(5_000);
+    assertThat(owed()).containsExactly("c 300");
+  }
+
+  @Test
+  void keptAmountIsLimitedToItsOwnLine() {
+    ProductOptionId socks = option(100, 1);
+    OrderId both = engine.orders().checkout(cart(ada, mug, 2).item(socks, 1)).orElseThrow().id();
+    List<ReturnedItem> all =
+        List.of(ReturnedItem.toStock(socks, 1).keep(Money.of(500)), ReturnedItem.toStock(mug, 2));
+    assertThat(engine.orders().refundItems(both, all).orElseThrow().amount())
+        .isEqualTo(Money.of(1_000));
+  }
+
+  @Test
+  void sharedRefundsWithoutTrackingGiveTheCardItsWholePart() {
+    try (OrderingEngine shared = anotherEngine().sharedRefunds(true).build()) {
+      OrderId id =
+          shared.orders().place(cart(ada, mug, 2).fromBalance(Money.of(500))).orElseThrow().id();
+      shared.orders().confirmPayment(id, "c").orElseThrow();
+      Money first = shared.orders().refund(id, Money.of(400)).orElseThrow().toReturn();
+      assertThat(first.plus(shared.orders().cancel(id).orElseThrow().toReturn()))
+          .isEqualTo(Money.of(500));
+    }
+  }
+}

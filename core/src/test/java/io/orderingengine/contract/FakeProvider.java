@@ -1,0 +1,85 @@
+package io.orderingengine.contract;
+
+
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.value.Money;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A payment provider with books of its own. Thread-safe. */
+final class FakeProvider implements RefundHandler {
+  private final List<PaymentEvent> log = new ArrayList<>();
+  private final Map<String, String> keys = new HashMap<>();
+  private final List<RefundRequest> requests = new ArrayList<>();
+
+  volatile boolean lists = true;
+  volatile boolean isDown;
+  volatile int responsesToLose;
+
+  /** Runs after a refund was made, before the response. */
+  volatile Consumer<PaymentEvent> beforeResponse = refund -> {};
+
+  /** Makes a refund without the engine, and returns its event. */
+  synchronized PaymentEvent refund(String paymentId, long amount) {
+    var refund = PaymentEvent.refunded(paymentId, "re_" + (log.size() + 1), Money.of(amount));
+    log.add(refund);
+    return refund;
+  }
+
+  @Override
+  public String refund(RefundRequest request) throws IOException {
+    PaymentEvent made = make(request);
+    beforeResponse.accept(made);
+    synchronized (this) {
+      if (responsesToLose > 0) {
+        responsesToLose--;
+        throw new IOException("timeout");
+      }
+    }
+    return made.id();
+  }
+
+  private synchronized PaymentEvent make(RefundRequest request) throws IOException {
+    requests.add(request);
+    if (isDown) {
+      throw new IOException("the provider is down");
+    }
+    String id =
+        keys.computeIfAbsent(
+            request.key(), key -> refund(request.paymentId(), request.amount().amount()).id());
+    return PaymentEvent.refunded(request.paymentId(), id, request.amount());
+  }
+
+  @Override
+  public synchronized Optional<List<PaymentEvent>> events(String paymentId) {
+    return lists
+        ? Optional.of(log.stream().filter(event -> event.paymentId().equals(paymentId)).toList())
+        : Optional.empty();
+  }
+
+  @Override
+  public Duration keyLifetime() {
+    return Duration.ofHours(1);
+  }
+
+  synchronized void forgetKeys() {
+    keys.clear();
+  }
+
+  synchronized List<RefundRequest> requests() {
+    return List.copyOf(requests);
+  }
+
+  /** Returns each refund that was made, as its payment and amount. */
+  synchronized List<String> refunds() {
+    return log.stream().map(event -> event.paymentId() + " " + event.amount()).toList();
+  }
+}

@@ -1,0 +1,315 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.audit.Drift;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Refund;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.ConflictingPaymentEvent;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PaymentOfAnotherOrder;
+import io.orderingengine.payment.RecordedPaymentEvent;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.AmountOutOfRange;
+import io.orderingengine.value.KeyReused;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Provider events, and the amounts that follow from them. */
+public abstract class LedgerContract extends LedgerShopContract {
+  @Test
+  void paymentsInPartsPayTheOrder() {
+    assertThat(received("a", 300).toPay()).isEqualTo(Money.of(700));
+    assertThat(received("a", 100).toPay()).isEqualTo(Money.of(700));
+    Order paid = received("b", 900);
+    assertThat(paid.awaitsShipping()).isTrue();
+    assertThat(owed()).containsExactly("b 200");
+    assertThat(received("b", 900)).isEqualTo(paid);
+  }
+
+  @Test
+  void everyChangeIncrementsTheVersion() {
+    long paid = received("a", 1_000).version();
+    assertThat(received("b", 1_000).version()).isEqualTo(paid + 1);
+    send();
+    assertThat(current().version()).isGreaterThan(paid + 1);
+  }
+
+  @Test
+  void partialReinstatementLeavesTheRestDue() {
+    received("c", 1_000);
+    refund(300);
+    send();
+    reversed("dp", 1_000);
+    Order reinstated = reinstated("dp", 300);
+    assertThat(reinstated.toPay()).isEqualTo(Money.of(700));
+    assertThat(reinstated.awaitsShipping()).isFalse();
+  }
+
+  @Test
+  void secondChargebackLeavesNothingOwed() {
+    received("c", 1_000);
+    reversed("dp", 1_000);
+    reinstated("dp", 1_000);
+    reversed("dp SECOND_CHARGEBACK", 1_000);
+    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 2))).orElseThrow();
+    assertThat(owed()).isEmpty();
+    assertThat(due()).isZero();
+  }
+
+  @Test
+  void refundIsOwedThroughThePaymentThatHoldsTheMoney() {
+    received("a", 600);
+    cancel();
+    record(PaymentEvent.refunded("a", "re", Money.of(1_000)));
+    received("b", 400);
+    received("a", 1_000);
+    assertThat(owed()).containsExactly("b 400");
+  }
+
+  @Test
+  void clerksRefundOfTheOtherPaymentSettlesADoublePayment() {
+    received("a", 1_000);
+    received("b", 1_000);
+    provider.refund("a", 1_000);
+    send();
+    assertThat(provider.refunds()).containsExactly("a 1000");
+    assertThat(owed()).isEmpty();
+    assertThat(due()).isZero();
+  }
+
+  @Test
+  void paymentOfAnotherOrderNamesThatOrder() {
+    received("c", 1_000);
+    OrderId other = place(0);
+    assertRejected(
+        () -> engine.payments().record(other, PaymentEvent.received("c", Money.of(1_000))),
+        new PaymentOfAnotherOrder("c", order));
+    assertThat(engine.orders().confirmPayment(other, "c").rejection()).contains(new KeyReused("c"));
+    assertThat(new KeyReused("c").message()).doesNotContain("new key");
+  }
+
+  @Test
+  void sameIdentityWithAnotherAmountIsRejected() {
+    received("c", 1_000);
+    record(PaymentEvent.refunded("c", "re", Money.of(300)));
+    reversed("dp", 300);
+    reinstated("dp", 300);
+    for (PaymentEvent event :
+        List.of(
+            PaymentEvent.refunded("c", "re", Money.of(200)),
+            PaymentEvent.refundFailed("c", "re", Money.of(200)),
+            PaymentEvent.reversed("c", "dp", Money.of(200)),
+            PaymentEvent.reinstated("c", "dp", Money.of(200)))) {
+      assertRejected(
+          () -> engine.payments().record(order, event),
+          new ConflictingPaymentEvent(event, Money.of(300)));
+    }
+  }
+
+  @Test
+  void amountsThatOverflowAreRejected() {
+    received("c", 1_000);
+    Money huge = Money.of(Long.MAX_VALUE);
+    record(PaymentEvent.refunded("c", "one", huge));
+    List<Row> before = rows();
+    for (PaymentEvent event :
+        List.of(PaymentEvent.refunded("c", "two", huge), PaymentEvent.reversed("d", "two", huge))) {
+      assertThat(engine.payments().record(order, event).rejection())
+          .containsInstanceOf(AmountOutOfRange.class);
+    }
+    assertThat(rows()).isEqualTo(before);
+  }
+
+  @Test
+  void historyHasEachEventOnce() {
+    List<PaymentEvent> events =
+        List.of(
+            PaymentEvent.received("c", Money.of(1_000)),
+            PaymentEvent.refunded("c", "re", Money.of(100)),
+            PaymentEvent.refundFailed("c", "re", Money.of(100)),
+            PaymentEvent.reversed("c", "dp", Money.of(1_000)),
+            PaymentEvent.reinstated("c", "dp", Money.of(300)));
+    for (PaymentEvent event : events) {
+      clock.advance(Duration.ofSeconds(1));
+      record(event);
+    }
+    events.forEach(this::record);
+    assertThat(engine.payments().history(order))
+        .extracting(RecordedPaymentEvent::event)
+        .isEqualTo(events);
+    assertThat(engine.payments().history(OrderId.of(987_654_321))).isEmpty();
+  }
+
+  @Test
+  void defaultEngineFollowsTheShopsTracking() {
+    OrderId late = place(0);
+    try (OrderingEngine second = anotherEngine().build()) {
+      received("c", 1_000);
+      engine.payments().record(late, PaymentEvent.received("part", Money.of(400))).orElseThrow();
+      Refund refund = second.orders().refund(order, Money.of(100), "refund").orElseThrow();
+      Order cancelled = second.orders().cancel(order, "cancel").orElseThrow();
+      assertThat(List.of(refund.toReturn(), cancelled.toReturn())).containsOnly(Money.ZERO);
+      assertThat(second.orders().refund(order, Money.of(100), "refund").orElseThrow())
+          .isEqualTo(refund);
+      assertThat(second.orders().cancel(order, "cancel").orElseThrow()).isEqualTo(cancelled);
+      assertThat(second.orders().page(OrderStatus.CANCELLED, PageRequest.oldestFirst(9)).items())
+          .containsExactly(cancelled);
+      clock.advance(UNPAID_FOR);
+      assertThat(second.orders().expireUnpaid(10)).isOne();
+    }
+    send();
+    assertThat(provider.refunds()).containsExactlyInAnyOrder("c 100", "c 900", "part 400");
+  }
+
+  @Test
+  void shopWithUntrackedPaymentsMustTurnTrackingOn() {
+    engine.orders().confirmPayment(order, "c").orElseThrow();
+    assertThat(refund(100).toReturn()).isEqualTo(Money.of(100));
+    assertThatThrownBy(() -> received("c", 1_000))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining("repayments(true)");
+    anotherEngine().repayments(true).build().close();
+    cancel();
+    assertThat(owed()).containsExactly("c 900");
+    try (OrderingEngine off = anotherEngine().repayments(false).build()) {
+      assertThatThrownBy(() -> off.payments().pendingRefunds(order))
+          .hasMessageContaining("repayments(false)");
+    }
+  }
+
+  @Test
+  void firstEventsOfManyCallersTurnTrackingOnOnce() {
+    List<OrderId> orders = Stream.generate(() -> place(0)).limit(20).toList();
+    assertThat(
+            Crowd.of(
+                40,
+                i ->
+                    engine
+                        .payments()
+                        .record(
+                            orders.get(i / 2),
+                            PaymentEvent.received("pi_" + i / 2, Money.of(1_000)))
+                        .orElseThrow()
+                        .status()))
+        .containsOnly(OrderStatus.PAID);
+    assertThat(engine.payments().pendingRefunds(PageRequest.oldestFirst(10)).items()).isEmpty();
+  }
+
+  /**
+   * The expected amounts come from the formulas of the ledger, computed here on the set of events.
+   */
+  @Test
+  void anyOrderAndDuplicationOfEventsGivesTheSameAmounts() {
+    for (int seed = 1; seed <= Integer.getInteger("ledger.seeds", 12); seed++) {
+      var random = new Random(seed);
+      long granted = random.nextInt(3) * 500L;
+      long eventSeed = random.nextLong();
+      for (int round = 0; round < 2; round++) {
+        order = place(0);
+        engine.orders().acceptUnpaid(order).orElseThrow();
+        List<PaymentEvent> events = events(new Random(eventSeed), order + "-");
+        long held = held(events);
+        List<Runnable> steps = new ArrayList<>();
+        events.forEach(
+            event -> steps.addAll(Collections.nCopies(1 + random.nextInt(2), () -> record(event))));
+        steps.add(granted == 1_000 ? this::cancel : granted == 500 ? () -> refund(500) : () -> {});
+        Collections.shuffle(steps, random);
+        steps.forEach(Runnable::run);
+        long entitled = 1_000 - granted;
+        long owed = pending().stream().mapToLong(refund -> refund.amount().amount()).sum();
+        assertThat(List.of(due(), owed))
+            .as("due and owed for seed %s: %s", seed, events)
+            .containsExactly(Math.max(0, entitled - held), Math.max(0, held - entitled));
+      }
+    }
+  }
+
+  private static List<PaymentEvent> events(Random random, String prefix) {
+    List<PaymentEvent> events = new ArrayList<>();
+    for (int i = 0; i < 8; i++) {
+      String payment = prefix + random.nextInt(2);
+      Money amount = Money.of(List.of(100, 300, 300, 700, 1_000).get(random.nextInt(5)));
+      switch (random.nextInt(8)) {
+        case 0 -> events.add(PaymentEvent.refunded(payment, "re" + i, amount));
+        case 1 ->
+            events.addAll(
+                List.of(
+                    PaymentEvent.refunded(payment, "re" + i, amount),
+                    PaymentEvent.refundFailed(payment, "re" + i, amount)));
+        case 2 -> events.add(PaymentEvent.reversed(payment, "dp" + i, amount));
+        case 3 ->
+            events.addAll(
+                List.of(
+                    PaymentEvent.reversed(payment, "dp" + i, amount),
+                    PaymentEvent.reinstated(payment, "dp" + i, Money.of(300))));
+        case 4 -> events.add(PaymentEvent.reinstated(payment, "dp" + i, amount));
+        default -> events.add(PaymentEvent.received(payment, amount.plus(amount)));
+      }
+    }
+    return events;
+  }
+
+  private static long held(List<PaymentEvent> events) {
+    long held = 0;
+    for (List<PaymentEvent> payment :
+        events.stream().collect(Collectors.groupingBy(PaymentEvent::paymentId)).values()) {
+      Map<PaymentEvent.Type, Long> sums = new HashMap<>();
+      for (PaymentEvent event : payment) {
+        sums.merge(
+            event.type(),
+            event.amount().amount(),
+            event.type() == PaymentEvent.Type.RECEIVED ? Math::max : Long::sum);
+      }
+      Function<PaymentEvent.Type, Long> sum = type -> sums.getOrDefault(type, 0L);
+      held +=
+          sum.apply(PaymentEvent.Type.RECEIVED)
+              - sum.apply(PaymentEvent.Type.REFUNDED)
+              + sum.apply(PaymentEvent.Type.REFUND_FAILED)
+              - Math.max(
+                  0,
+                  sum.apply(PaymentEvent.Type.REVERSED) - sum.apply(PaymentEvent.Type.REINSTATED));
+    }
+    return held;
+  }
+
+  @Test
+  void auditRecomputesTheRefundOwed() {
+    received("a", 1_000);
+    received("b", 1_000);
+    reversed("dp", 100);
+    long id = store.reserveIds(1);
+    OrderRow row = store.queries().find(Table.ORDERS, order.value());
+    RepaymentRow extra = RepaymentRow.due(id, order.value(), "REFUND", "a", 50, START);
+    OrderRow lower = row.with(950L);
+    store.commit(
+        Changes.builder().insert(Table.REPAYMENTS, extra).update(Table.ORDERS, row, lower).build());
+    assertThat(engine.audit().drifts())
+        .containsExactly(new Drift("pending refunds of order", order.value(), 950, 900));
+    store.commit(
+        Changes.builder()
+            .update(Table.REPAYMENTS, extra, extra.failed(START))
+            .update(Table.ORDERS, lower, row)
+            .build());
+  }
+}

@@ -1,0 +1,101 @@
+package io.orderingengine.contract;
+
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.OrderingEngineBuilder;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Refund;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+
+/** The base of the ledger's suites: a default engine, and a placed order whose price is 1,000. */
+abstract class LedgerShopContract extends StoreContract {
+  final FakeProvider provider = new FakeProvider();
+  UserId ada;
+  ProductOptionId mug;
+  OrderId order;
+
+  @BeforeEach
+  void placeOrder() {
+    ada = user(5_000);
+    mug = option(500, 10_000);
+    order = place(0);
+  }
+
+  /** Places an order for two mugs. */
+  final OrderId place(long points) {
+    return engine
+        .orders()
+        .place(cart(ada, mug, 2).fromBalance(Money.of(points)))
+        .orElseThrow()
+        .id();
+  }
+
+  final Order record(PaymentEvent event) {
+    return engine.payments().record(order, event).orElseThrow();
+  }
+
+  final Order received(String payment, long total) {
+    return record(PaymentEvent.received(payment, Money.of(total)));
+  }
+
+  final Order reversed(String id, long amount) {
+    return record(PaymentEvent.reversed("c", id, Money.of(amount)));
+  }
+
+  final Order reinstated(String id, long amount) {
+    return record(PaymentEvent.reinstated("c", id, Money.of(amount)));
+  }
+
+  final Refund refund(long amount) {
+    return engine.orders().refund(order, Money.of(amount)).orElseThrow();
+  }
+
+  final Order cancel() {
+    return engine.orders().cancel(order).orElseThrow();
+  }
+
+  final Order current() {
+    return engine.orders().find(order).orElseThrow();
+  }
+
+  final long due() {
+    return current().toPay().amount();
+  }
+
+  final List<PendingRefund> pending() {
+    return engine.payments().pendingRefunds(order);
+  }
+
+  /** Returns each pending refund, as its payment and amount. */
+  final List<String> owed() {
+    return pending().stream().map(refund -> refund.paymentId() + " " + refund.amount()).toList();
+  }
+
+  final int send() {
+    return engine.payments().sendRefunds(provider, 100);
+  }
+
+  /** Runs the job every ten minutes for this long. */
+  final void sendFor(Duration time) {
+    for (long minute = 0; minute <= time.toMinutes(); minute += 10) {
+      send();
+      clock.advance(Duration.ofMinutes(10));
+    }
+  }
+
+  final OrderingEngineBuilder anotherEngine() {
+    return OrderingEngine.builder()
+        .store(fixture.open())
+        .clock(clock)
+        .events(true)
+        .bestSellers(true);
+  }
+}

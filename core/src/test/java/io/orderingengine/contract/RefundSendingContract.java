@@ -1,0 +1,232 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.PendingRefund.Status;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundInProgress;
+import io.orderingengine.payment.RefundNotPending;
+import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Each refund reaches the provider once, whatever is lost on the way. */
+public abstract class RefundSendingContract extends LedgerShopContract {
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  @BeforeEach
+  void pay() {
+    received("c", 1_000);
+  }
+
+  @Test
+  void webhookOfASentRefundIsADuplicate() {
+    refund(300);
+    assertThat(send()).isOne();
+    Order sent = current();
+    assertThat(record(PaymentEvent.refunded("c", "re_1", Money.of(300)))).isEqualTo(sent);
+    assertThat(send()).isZero();
+    assertThat(provider.refunds()).containsExactly("c 300");
+  }
+
+  @Test
+  void twoEqualRefundsWithALostResponseAreBothSent() {
+    for (boolean forgets : List.of(false, true)) {
+      refund(200);
+      provider.responsesToLose = 1;
+      send();
+      assertThat(pending()).extracting(PendingRefund::lastError).containsExactly("timeout");
+      clock.advance(Duration.ofSeconds(-2));
+      refund(200);
+      if (forgets) {
+        provider.forgetKeys();
+      }
+      sendFor(HOUR);
+    }
+    assertThat(provider.refunds()).containsExactly("c 200", "c 200", "c 200", "c 200");
+    assertThat(owed()).isEmpty();
+    assertThat(due()).isZero();
+  }
+
+  @Test
+  void webhookMayOvertakeTheResponse() {
+    refund(300);
+    refund(300);
+    provider.beforeResponse = this::record;
+    sendFor(HOUR);
+    assertThat(provider.refunds()).containsExactly("c 300", "c 300");
+    assertThat(owed()).isEmpty();
+  }
+
+  @Test
+  void concurrentSendersSendOnce() {
+    refund(300);
+    cancel();
+    provider.beforeResponse = refund -> provider.forgetKeys();
+    Crowd.of(8, i -> send());
+    sendFor(Duration.ZERO);
+    assertThat(provider.refunds()).containsExactly("c 300", "c 700");
+  }
+
+  @Test
+  void attemptThatIsNoLongerOwedIsDroppedAfterAListing() {
+    refund(500);
+    provider.isDown = true;
+    send();
+    provider.isDown = false;
+    record(provider.refund("c", 200));
+    sendFor(HOUR);
+    assertThat(provider.refunds()).containsExactly("c 200", "c 300");
+  }
+
+  @Test
+  void withoutListingAnAttemptIsRepeatedUnderItsKey() {
+    provider.lists = false;
+    provider.responsesToLose = 2;
+    refund(300);
+    sendFor(HOUR);
+    assertThat(provider.requests()).hasSize(3).containsOnly(provider.requests().get(0));
+    assertThat(provider.refunds()).containsExactly("c 300");
+    assertThat(owed()).isEmpty();
+  }
+
+  @Test
+  void withoutListingAnExpiredKeyNeedsAnOperator() {
+    provider.lists = false;
+    provider.isDown = true;
+    refund(300);
+    send();
+    provider.isDown = false;
+    clock.advance(HOUR);
+    sendFor(HOUR);
+    assertThat(provider.requests()).hasSize(1);
+    PendingRefund stuck = pending().get(0);
+    assertThat(stuck.status()).isEqualTo(Status.NEEDS_OPERATOR);
+    assertThat(stuck.lastError()).contains(provider.requests().get(0).key());
+    engine.payments().retryRefund(stuck.id()).orElseThrow();
+    send();
+    assertThat(provider.refunds()).containsExactly("c 300");
+  }
+
+  @Test
+  void withoutListingAWithdrawnAttemptBlocksTheNextUntilItsKeyIsReported() {
+    provider.lists = false;
+    provider.responsesToLose = 1;
+    refund(500);
+    send();
+    record(provider.refund("c", 200));
+    sendFor(HOUR);
+    assertThat(pending())
+        .extracting(PendingRefund::amount, PendingRefund::status)
+        .containsExactly(tuple(Money.of(300), Status.NEEDS_OPERATOR));
+    record(
+        PaymentEvent.refunded("c", "re_1", Money.of(500))
+            .withRefundKey(provider.requests().get(0).key()));
+    cancel();
+    send();
+    assertThat(provider.refunds()).containsExactly("c 500", "c 200", "c 300");
+  }
+
+  @Test
+  void repeatedFailuresEndWithAnOperator() {
+    refund(300);
+    provider.isDown = true;
+    for (int day = 0; day < 12; day++) {
+      send();
+      assertThat(send()).as("attempts before the pause is over").isZero();
+      clock.advance(Duration.ofDays(1));
+    }
+    assertThat(provider.requests()).hasSize(10);
+    assertThat(pending())
+        .extracting(PendingRefund::status, PendingRefund::lastError)
+        .containsExactly(tuple(Status.NEEDS_OPERATOR, "the provider is down"));
+  }
+
+  @Test
+  void failedRefundIsSentAgainUnderANewKey() {
+    refund(300);
+    send();
+    record(PaymentEvent.refundFailed("c", "re_1", Money.of(300)));
+    assertThat(send()).as("attempts before the pause is over").isZero();
+    sendFor(HOUR);
+    assertThat(provider.requests())
+        .extracting(RefundRequest::key)
+        .hasSize(2)
+        .doesNotHaveDuplicates();
+    assertThat(owed()).isEmpty();
+  }
+
+  @Test
+  void failedListingSendsNothing() {
+    refund(300);
+    RefundHandler blind =
+        new RefundHandler() {
+          @Override
+          public String refund(RefundRequest request) throws IOException {
+            return provider.refund(request);
+          }
+
+          @Override
+          public Optional<List<PaymentEvent>> events(String paymentId) throws IOException {
+            throw new IOException("429\0" + "x".repeat(1_000));
+          }
+        };
+    engine.payments().sendRefunds(blind, 10);
+    assertThat(provider.requests()).isEmpty();
+    assertThat(pending().get(0).lastError()).startsWith("429 x").hasSize(255);
+  }
+
+  @Test
+  void runningCallBlocksAManualRefundButAFailedOneDoesNot() {
+    refund(300);
+    long id = pending().get(0).id();
+    var during = new AtomicReference<Outcome<Order>>();
+    provider.beforeResponse = refund -> during.set(engine.payments().recordManualRefund(id));
+    provider.responsesToLose = 1;
+    send();
+    assertThat(during.get().rejection()).containsInstanceOf(RefundInProgress.class);
+    Order paid = engine.payments().recordManualRefund(id).orElseThrow();
+    assertThat(engine.payments().recordManualRefund(id).orElseThrow()).isEqualTo(paid);
+    assertThat(owed()).isEmpty();
+    assertRejected(() -> engine.payments().retryRefund(id), new RefundNotPending(id));
+  }
+
+  @Test
+  void reportsUseUpRefundsThatWereRecordedWithoutAnId() {
+    try (OrderingEngine old = anotherEngine().repayments(false).build()) {
+      old.orders().refund(order, Money.of(500)).orElseThrow();
+    }
+    provider.refund("c", 300);
+    provider.refund("c", 200);
+    cancel();
+    sendFor(HOUR);
+    assertThat(provider.refunds()).containsExactly("c 300", "c 200", "c 500");
+    assertThat(owed()).isEmpty();
+  }
+
+  @Test
+  void ownRefundNeverUsesUpABankTransferEvenIfItsWebhookIsFirst() {
+    refund(300);
+    try (OrderingEngine old = anotherEngine().repayments(true).build()) {
+      old.repayments().done(pending().get(0).id()).orElseThrow();
+    }
+    refund(300);
+    provider.beforeResponse = this::record;
+    sendFor(HOUR);
+    assertThat(provider.refunds()).containsExactly("c 300");
+    cancel();
+    assertThat(owed()).containsExactly("c 400");
+  }
+}
