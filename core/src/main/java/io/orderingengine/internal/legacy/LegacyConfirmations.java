@@ -91,8 +91,6 @@ public record LegacyConfirmations(OrderCalls calls) implements PaymentConfirmati
     if (paid <= known || (isUnpaid && !order.isTracked())) {
       return Decision.reject(reason);
     }
-    ledger.receive(reference, paid, true);
-    order.save();
-    return order.context().rejectAndWrite(reason);
+    return order.refuse(reference, paid, reason);
   }
 }

@@ -57,7 +57,7 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
             "claim repayment",
             repaymentId,
             (order, entry) -> {
-              Instant now = order.context().now();
+              Instant now = order.now();
               boolean isFree = entry.isOpen() && !entry.isLeased(now);
               if (isFree) {
                 entry.leaseUntil(now.plus(time));
@@ -74,9 +74,9 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
         Require.positive("repaymentId", repaymentId),
         (order, entry) -> {
           if (entry.isOpen() || (entry.isWithdrawn() && !wasReported(order.ledger(), entry))) {
-            entry.payOut(null, order.context().now());
+            entry.payOut(null, order.now());
           }
-          return view(entry.toRow(order.context().now()));
+          return view(entry.toRow(order.now()));
         });
   }
 

@@ -236,6 +236,13 @@ public final class PaymentLedger {
     for (LedgerEntry entry : entries) {
       hasChanged |= save(entry);
     }
+    if (hasChanged) {
+      // A refused payment grows without a new version of the order.
+      accounts.values().stream()
+          .filter(account -> account.received == account.savedTotal)
+          .flatMap(account -> Stream.ofNullable(account.stored))
+          .forEach(row -> context().guard(Table.OUTSIDE_PAYMENTS, row));
+    }
     return hasChanged;
   }
 

@@ -64,7 +64,6 @@ public record ExpireOrders(List<KnownOrder> orders, RefundTracking tracking)
             .anyMatch(item -> context.find(Table.PRODUCT_OPTIONS, item.productDetailId()) == null)
         || (order.couponId != null && context.find(Table.ISSUED_COUPONS, order.couponId) == null)
         || (points > 0
-            && !OrderAggregate.fits(
-                context.get(Table.BALANCES, order.rows.order().userId()), points));
+            && !OrderWriter.fits(context.get(Table.BALANCES, order.rows.order().userId()), points));
   }
 }

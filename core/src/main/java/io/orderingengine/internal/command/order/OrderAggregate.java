@@ -1,7 +1,5 @@
 package io.orderingengine.internal.command.order;
 
-import io.orderingengine.balance.BalanceEntryType;
-import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
@@ -10,7 +8,6 @@ import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.Rejected;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.internal.command.ledger.ProviderEvents;
-import io.orderingengine.internal.command.ledger.RefundQueue;
 import io.orderingengine.order.AlreadyAccepted;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.NotCancellable;
@@ -22,13 +19,9 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Refund;
-import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.order.TooMuchRefunded;
 import io.orderingengine.order.WrongPaymentAmount;
-import io.orderingengine.spi.BalanceHistoryRow;
-import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.IssuedCouponRow;
-import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.PaymentRow;
@@ -36,18 +29,17 @@ import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.Table;
-import io.orderingengine.user.UserId;
-import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An existing order with its payment ledger, while a decision changes it. An operation changes only
- * facts, or throws {@link Rejected}. {@link #save} derives everything else from them: whether the
- * order is paid, the refund owed, the change of the balance, the version and the event. Used by one
- * thread.
+ * facts, or throws {@link Rejected}. {@link OrderWriter} derives everything else from them: whether
+ * the order is paid, the refund owed, the change of the balance, the version and the event. Used by
+ * one thread.
  */
 public final class OrderAggregate {
   private final DecisionContext context;
@@ -87,8 +79,8 @@ public final class OrderAggregate {
     return ledger;
   }
 
-  public DecisionContext context() {
-    return context;
+  public Instant now() {
+    return context.now();
   }
 
   public OrderId id() {
@@ -282,119 +274,19 @@ public final class OrderAggregate {
     return context.accept(result, order.id());
   }
 
-  /** Derives what follows from the operation, and writes what has changed. Call it once. */
-  public OrderRows save() {
-    markPaidIfCovered();
-    settle();
-    boolean hasNewEvents = ledger.hasChangedEntries();
-    boolean hasLedgerChanged = ledger.save();
-    OrderRow row = before.rows.order();
-    boolean isInOnePayment =
-        order.status != OrderStatus.PAID
-            || order.paymentId == null
-            || ledger.available(order.paymentId) == order.held;
-    boolean hasRowChanged =
-        !order.toRow(isInOnePayment, row.version(), row.modifiedAt()).equals(row);
-    if (event == null && !hasRowChanged && !hasLedgerChanged) {
-      return before.rows;
-    }
-    OrderRow saved = order.toRow(isInOnePayment, row.version() + 1, later(row.modifiedAt()));
-    if (event != null) {
-      long refunded = order.refunded() - before.refunded();
-      context.emit(event, saved, event == EventType.ORDER_REFUNDED ? refunded : order.price());
-    }
-    if (order.status == OrderStatus.PAID && before.status == OrderStatus.PLACED) {
-      // A return that leaves nothing due has two events, and each has a version of its own.
-      saved =
-          order.toRow(
-              isInOnePayment, saved.version() + (event == null ? 0 : 1), saved.modifiedAt());
-      context.emit(EventType.ORDER_PAID, saved, order.payable());
-    } else if (event == null && (hasRowChanged || hasNewEvents)) {
-      context.emit(EventType.ORDER_MONEY_CHANGED, saved, order.amountDue());
-    }
-    context.update(Table.ORDERS, row, saved);
-    saveBalance();
-    return new OrderRows(saved, order.items, savePayment());
+  /** Records money that does not count towards the order, and rejects the command. */
+  public Decision<Order> refuse(String paymentId, long total, Rejection reason) {
+    ledger.receive(paymentId, total, true);
+    writer().saveRefusal();
+    return context.rejectAndWrite(reason);
   }
 
-  private void markPaidIfCovered() {
-    long part = order.providerPart();
-    if (order.status == OrderStatus.PLACED && (part == 0 || ledger.held() >= part)) {
-      boolean isReported = reportedPayment != null && !ledger.isRefused(reportedPayment);
-      order.status = OrderStatus.PAID;
-      order.paidAt = context.now();
-      order.paymentId = part == 0 ? null : isReported ? reportedPayment : ledger.largest();
-    }
+  /** Writes what the operation has changed. Call it once. */
+  OrderRows save() {
+    return writer().save();
   }
 
-  /**
-   * Gives back what the order holds in excess: first what the balance has settled, then provider
-   * money.
-   */
-  private void settle() {
-    long held = ledger.held();
-    long excess =
-        Math.max(0, Math.addExact(Math.subtractExact(held, order.entitled()), order.settled));
-    long owed = Math.max(0, excess - order.settled);
-    order.settled -= excess - owed;
-    order.held = held - owed;
-    RepaymentReason reason =
-        event == EventType.ORDER_REFUNDED
-            ? RepaymentReason.REFUND
-            : order.status == OrderStatus.CANCELLED && !ledger.hasReceivedMore()
-                ? RepaymentReason.CANCELLATION
-                : RepaymentReason.UNUSABLE_PAYMENT;
-    new RefundQueue(ledger)
-        .settle(owed, ledger.hasReceivedMore() ? reportedPayment : null, reason, isTracked());
-  }
-
-  /**
-   * Refunds and cancellations of an order that the balance has paid leave an entry even for zero.
-   */
-  private void saveBalance() {
-    long taken = order.takenFromBalance() - before.takenFromBalance();
-    boolean isRefund = order.status != before.status || !order.items.equals(before.items);
-    if (taken == 0 && !(isRefund && before.isPaidFromBalance())) {
-      return;
-    }
-    long user = order.rows.order().userId();
-    BalanceRow balance = context.get(Table.BALANCES, user);
-    if (balance.balance() < taken) {
-      throw new Rejected(
-          new InsufficientBalance(UserId.of(user), Money.of(taken), Money.of(balance.balance())));
-    }
-    if (!fits(balance, -taken)) {
-      throw new Rejected(new AmountOutOfRange("balance", Money.of(-taken)));
-    }
-    BalanceEntryType type = taken > 0 ? BalanceEntryType.USE : BalanceEntryType.REFUND;
-    context.update(Table.BALANCES, balance, balance.plus(-taken, context.now()));
-    context.insert(
-        Table.BALANCE_HISTORIES,
-        new BalanceHistoryRow(
-            context.nextId(),
-            balance.id(),
-            taken > 0 ? order.couponId : null,
-            -taken,
-            type,
-            context.now(),
-            order.id()));
-  }
-
-  static boolean fits(BalanceRow balance, long more) {
-    return more <= Long.MAX_VALUE - balance.balance();
-  }
-
-  private PaymentRow savePayment() {
-    PaymentRow row = before.rows.payment();
-    if (order.toPaymentRow(row.modifiedAt()).equals(row)) {
-      return row;
-    }
-    PaymentRow saved = order.toPaymentRow(later(row.modifiedAt()));
-    context.update(Table.PAYMENTS, row, saved);
-    return saved;
-  }
-
-  private Instant later(Instant modifiedAt) {
-    return modifiedAt.isAfter(context.now()) ? modifiedAt : context.now();
+  private OrderWriter writer() {
+    return new OrderWriter(context, before, order, ledger, event, reportedPayment, isTracked());
   }
 }

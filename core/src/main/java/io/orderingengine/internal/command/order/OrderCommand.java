@@ -52,7 +52,7 @@ public record OrderCommand<T>(
     }
   }
 
-  /** A process of version 5 adds a surplus payment without a new version of the order. */
+  /** Returns whether the named payment was added without a new version of the order. */
   private boolean hasUnknownPayment(DecisionContext context) {
     return keys().uniqueKeys().stream()
         .anyMatch(
