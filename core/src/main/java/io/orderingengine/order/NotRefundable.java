@@ -3,7 +3,7 @@ package io.orderingengine.order;
 import io.orderingengine.value.Rejection;
 
 /**
- * The order cannot be refunded, because it is not paid or was cancelled.
+ * The order cannot be refunded, because it was cancelled, or is neither paid nor accepted unpaid.
  *
  * @param orderId the order
  * @param status its status

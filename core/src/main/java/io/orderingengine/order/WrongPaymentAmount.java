@@ -4,13 +4,13 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * More or less was paid than was due, so the order stays unpaid.
+ * A payment does not match the amount due, which stays due.
  *
  * @param orderId the order
  * @param due what has to be paid
- * @param paid what was paid outside the engine. It is one of the {@link Repayments}, if the engine
- *     remembers them. Otherwise the application must return it, as with {@link
- *     NotPayable#toReturn}, unless the rest is paid under the same reference
+ * @param paid what was offered from the balance, which is not taken; or what {@link
+ *     Orders#confirmPayment} has refused. With refund tracking, that is a pending refund. Otherwise
+ *     the application must refund it, unless the rest is paid under the same reference
  */
 public record WrongPaymentAmount(OrderId orderId, Money due, Money paid) implements Rejection {
   @Override
@@ -25,7 +25,7 @@ public record WrongPaymentAmount(OrderId orderId, Money due, Money paid) impleme
 
   @Override
   public String message() {
-    return "Order %s costs %s, but %s was paid; the order is still unpaid."
+    return "Order %s has %s due, so a payment of %s was not accepted."
         .formatted(orderId, due, paid);
   }
 }

@@ -294,6 +294,17 @@ public abstract class LedgerContract extends LedgerShopContract {
   }
 
   @Test
+  void missingLedgerRowsDoNotBecomeARefund() {
+    received("c", 1_000);
+    refund(300);
+    RepaymentRow sent = store.queries().repayments(order.value()).get(0);
+    store.commit(Changes.builder().update(Table.REPAYMENTS, sent, sent.failed(START)).build());
+    cancel();
+    assertThat(owed()).containsExactly("c 700");
+    store.commit(Changes.builder().update(Table.REPAYMENTS, sent.failed(START), sent).build());
+  }
+
+  @Test
   void auditRecomputesTheRefundOwed() {
     received("a", 1_000);
     received("b", 1_000);

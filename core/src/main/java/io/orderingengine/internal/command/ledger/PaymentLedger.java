@@ -48,6 +48,9 @@ public final class PaymentLedger {
     /** The total that needs no write, or -1 for a new payment. */
     long savedTotal;
 
+    /** Money that has gone back without an entry. */
+    long unrecorded;
+
     Account(@Nullable OutsidePaymentRow stored, boolean isRefused) {
       this.stored = stored;
       this.isRefused = isRefused;
@@ -121,11 +124,20 @@ public final class PaymentLedger {
     account.received = Math.max(account.received, total);
   }
 
-  /** Adds the payment of a paid order that has no row for it. It is not saved unless it changes. */
-  public void assume(String paymentId, long held) {
+  /**
+   * Makes the ledger agree with an order that one payment has paid. Another program may have
+   * written the order without its ledger rows, and missing rows must not turn into a refund.
+   *
+   * @param paid what the payment has received, if it has no row
+   * @param held what the order holds once its open refunds are sent
+   */
+  public void assume(String paymentId, long paid, long held) {
     Account account = account(paymentId, false);
-    account.received = held;
-    account.savedTotal = held;
+    if (account.stored == null) {
+      account.received = paid;
+      account.savedTotal = paid;
+    }
+    account.unrecorded = available(paymentId) - held;
   }
 
   public boolean hasReceivedMore() {
@@ -161,7 +173,9 @@ public final class PaymentLedger {
 
   /** Returns what a payment has received, less the money that has gone back. */
   long held(String paymentId) {
-    return received(paymentId) - sum(entries(paymentId).filter(LedgerEntry::isPaidOut));
+    Account account = account(paymentId, false);
+    long paidOut = sum(entries(paymentId).filter(LedgerEntry::isPaidOut));
+    return Math.subtractExact(account.received - account.unrecorded, paidOut);
   }
 
   /**

@@ -66,8 +66,10 @@ public final class OrderAggregate {
     ledger = new PaymentLedger(context, rows, known.payments(), repayments);
     isShopTracked =
         known.hasLedger() && context.find(Table.SETTINGS, SettingRow.REFUND_TRACKING) != null;
-    if (order.paymentId != null && known.payments().isEmpty()) {
-      ledger.assume(order.paymentId, order.held); // rows that another program has written
+    if (order.paymentId != null
+        && rows.order().outsideAmount() == null
+        && known.payments().size() < 2) {
+      ledger.assume(order.paymentId, order.providerPart(), order.held);
     }
   }
 
