@@ -5,25 +5,30 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.Repayment;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.Page;
-import io.orderingengine.value.PageRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 
 /**
  * Orders that are paid by card. The provider may report a payment twice, or after the customer has
- * cancelled. A job returns the money that is due, and survives a crash without returning it twice.
+ * cancelled. A job sends the refund that is owed, and does not pay twice after a lost response.
  */
 public final class CardPaymentMain {
   private CardPaymentMain() {}
 
   public static void main(String[] args) {
+    SettableClock clock = SettableClock.at(Instant.parse("2030-06-01T12:00:00Z"));
     try (OrderingEngine engine =
-        OrderingEngine.builder().store(InMemoryStore.create()).repayments(true).build()) {
+        OrderingEngine.builder().store(InMemoryStore.create()).clock(clock).build()) {
       User ada = engine.users().register(NewUser.named("Ada")).orElseThrow();
       NewProduct mugs = NewProduct.of("Acme", "Mug").option("red", Money.of(4_000), 5);
       Checkout cart =
@@ -40,46 +45,40 @@ public final class CardPaymentMain {
       report(engine, "once more:    ", cancelled, "charge-2");
 
       var provider = new Provider();
-      returnMoney(engine, provider);
-      returnMoney(engine, provider);
-      returnMoney(engine, provider);
+      for (int run = 0; run < 3; run++) {
+        System.out.println("the job runs");
+        engine.payments().sendRefunds(provider, 100);
+        clock.advance(provider.lease()); // a failed attempt blocks the next one for this long
+      }
     }
   }
 
-  /** Money that the order does not need is due to go back from now on. */
-  private static void report(OrderingEngine engine, String label, Order order, String reference) {
-    Money amount = Money.of(4_000);
-    Order now = engine.orders().reportPayment(order.id(), reference, amount).orElseThrow();
+  /** Records a payment. Money that the order does not need becomes a pending refund. */
+  private static void report(OrderingEngine engine, String label, Order order, String paymentId) {
+    PaymentEvent received = PaymentEvent.received(paymentId, Money.of(4_000));
+    Order now = engine.payments().record(order.id(), received).orElseThrow();
     System.out.println(label + now.status());
   }
 
-  /** The job, which any number of processes can run every minute. */
-  private static void returnMoney(OrderingEngine engine, Provider provider) {
-    System.out.println("the job runs");
-    Page.stream(PageRequest.oldestFirst(100), engine.repayments()::due)
-        .forEach(due -> returnMoney(engine, provider, due));
-  }
-
-  /** If this fails, the money is still due, and the next run tries again with the same key. */
-  private static void returnMoney(OrderingEngine engine, Provider provider, Repayment due) {
-    try {
-      provider.refund(due.reference(), due.amount(), due.key());
-      engine.repayments().done(due.id()).orElseThrow();
-    } catch (IllegalStateException failure) {
-      System.out.println("  " + failure.getMessage());
-    }
-  }
-
-  /** Somebody else's service, whose first response is lost. */
-  private static final class Provider {
+  /** Imitates a payment provider whose first response is lost. */
+  private static final class Provider implements RefundHandler {
     private final Set<String> keys = new HashSet<>();
 
-    void refund(String reference, Money amount, String idempotencyKey) {
-      if (keys.add(idempotencyKey)) {
-        System.out.println("  " + amount + " go back to " + reference);
-        throw new IllegalStateException("the connection was lost");
+    @Override
+    public String refund(RefundRequest request) throws IOException {
+      if (keys.add(request.key())) {
+        System.out.println("  " + request.amount() + " go back to " + request.paymentId());
+        System.out.println("  the connection was lost");
+        throw new IOException("no response");
       }
       System.out.println("  the provider knows this key");
+      return "refund-" + request.key();
+    }
+
+    /** Lets the engine repeat a request whose outcome is unknown. */
+    @Override
+    public Duration keyLifetime() {
+      return Duration.ofDays(1);
     }
   }
 }

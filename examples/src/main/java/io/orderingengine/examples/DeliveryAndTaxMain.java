@@ -9,6 +9,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -22,8 +23,7 @@ public final class DeliveryAndTaxMain {
   private DeliveryAndTaxMain() {}
 
   public static void main(String[] args) {
-    try (OrderingEngine engine =
-        OrderingEngine.builder().store(InMemoryStore.create()).repayments(true).build()) {
+    try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
       NewUser withPoints = NewUser.named("Ada").openingBalance(Money.of(5_000));
       UserId ada = engine.users().register(withPoints).orElseThrow().id();
       ProductOptionId shoes = add(engine, "Shoes", 20_000);
@@ -42,7 +42,7 @@ public final class DeliveryAndTaxMain {
       Order order = engine.orders().place(cart, "cart-17").orElseThrow();
       // end::cart[]
       Money card = order.toPay();
-      engine.orders().confirmPayment(order.id(), "charge-1", card).orElseThrow();
+      engine.payments().record(order.id(), PaymentEvent.received("charge-1", card)).orElseThrow();
       printBill(order);
       print("paid", order.paymentAmount(), card, order.balanceAmount());
 
@@ -55,7 +55,8 @@ public final class DeliveryAndTaxMain {
       print("one pair of socks returned", returned);
       print("the fee given back", fee);
       Money points = engine.balances().find(ada).orElseThrow().amount();
-      print("cancelled", cancelled.toReturn().plus(points), cancelled.toReturn(), points);
+      Money rest = cancelled.paymentAmount().minus(returned.amount()).minus(fee.amount());
+      print("cancelled", rest, rest.minus(points), points);
     }
   }
 
@@ -78,7 +79,7 @@ public final class DeliveryAndTaxMain {
   }
 
   private static void print(String what, Refund refund) {
-    print(what, refund.amount(), refund.toReturn(), refund.toBalance());
+    print(what, refund.amount(), refund.amount().minus(refund.toBalance()), refund.toBalance());
   }
 
   private static void print(String what, Object... amounts) {

@@ -9,12 +9,15 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
-import io.orderingengine.order.Repayment;
-import io.orderingengine.order.Repayments;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.Payments;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
+import java.time.Duration;
 import java.util.List;
+import java.util.NoSuchElementException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -25,10 +28,10 @@ import tools.jackson.databind.json.JsonMapper;
  * the providers document, as of December 2026.
  */
 final class PaymentReportsPageTest {
-  private final TestShop shop = TestShop.open(engine -> engine.repayments(true));
+  private final TestShop shop = TestShop.open();
   private final OrderingEngine engine = shop.engine();
   private final Orders orders = engine.orders();
-  private final Repayments repayments = engine.repayments();
+  private final Payments payments = engine.payments();
   private final OrderId order =
       orders
           .place(Checkout.by(shop.user("Ada", 0).id()).item(shop.product("Mug", 1_000, 5).id(), 1))
@@ -44,13 +47,20 @@ final class PaymentReportsPageTest {
     Money amount = Money.of(data.at("/amount").asLong());
     switch (event.at("/type").asString()) {
       case "payment_intent.succeeded" ->
-          orders.reportPayment(OrderId.of(order), id, amount).orElseThrow();
-      case "refund.created", "charge.dispute.funds_withdrawn" ->
-          repayments.returned(payment, id, amount).orElseThrow();
-      case "refund.failed", "charge.dispute.funds_reinstated" ->
-          repayments.failed(payment, id, amount).orElseThrow();
+          payments.record(OrderId.of(order), PaymentEvent.received(id, amount)).orElseThrow();
+      case "refund.created" -> record(PaymentEvent.refunded(payment, id, amount));
+      case "refund.failed" -> record(PaymentEvent.refundFailed(payment, id, amount));
+      case "charge.dispute.funds_withdrawn" -> record(PaymentEvent.reversed(payment, id, amount));
+      case "charge.dispute.funds_reinstated" ->
+          record(PaymentEvent.reinstated(payment, id, amount));
       default -> {}
     }
+  }
+
+  /** Throws if the payment is not recorded yet, so that Stripe sends the event again. */
+  void record(PaymentEvent event) {
+    Order order = orders.findByPaymentReference(event.paymentId()).orElseThrow();
+    payments.record(order.id(), event).orElseThrow();
   }
 
   // end::stripe[]
@@ -61,17 +71,18 @@ final class PaymentReportsPageTest {
     String payment = item.at("/originalReference").asString();
     String order = item.at("/merchantReference").asString(); // as you sent it
     Money amount = Money.of(item.at("/amount/value").asLong());
-    switch (item.at("/eventCode").asString() + " " + item.at("/success").asString()) {
-      case "AUTHORISATION true" ->
-          orders.reportPayment(OrderId.of(order), id, amount).orElseThrow();
-      case "REFUND true", "CHARGEBACK true" ->
-          repayments.returned(payment, id, amount).orElseThrow();
-      case "REFUND false",
-          "REFUND_FAILED true",
-          "REFUNDED_REVERSED true",
-          "CHARGEBACK_REVERSED true" ->
-          repayments.failed(payment, id, amount).orElseThrow();
-      default -> {}
+    PaymentEvent event =
+        switch (item.at("/eventCode").asString() + " " + item.at("/success").asString()) {
+          case "AUTHORISATION true" -> PaymentEvent.received(id, amount);
+          case "REFUND true" -> PaymentEvent.refunded(payment, id, amount);
+          case "REFUND false", "REFUND_FAILED true", "REFUNDED_REVERSED true" ->
+              PaymentEvent.refundFailed(payment, id, amount);
+          case "CHARGEBACK true" -> PaymentEvent.reversed(payment, id, amount);
+          case "CHARGEBACK_REVERSED true" -> PaymentEvent.reinstated(payment, id, amount);
+          default -> null;
+        };
+    if (event != null) {
+      payments.record(OrderId.of(order), event).orElseThrow();
     }
   }
 
@@ -83,11 +94,12 @@ final class PaymentReportsPageTest {
     String order = payment.at("/orderId").asString().replace("order-", ""); // as you sent it
     if (payment.at("/status").asString().matches("DONE|PARTIAL_CANCELED|CANCELED")) {
       Money paid = Money.of(payment.at("/totalAmount").asLong());
-      orders.reportPayment(OrderId.of(order), key, paid).orElseThrow();
+      payments.record(OrderId.of(order), PaymentEvent.received(key, paid)).orElseThrow();
     }
     for (JsonNode cancel : payment.at("/cancels")) {
       Money amount = Money.of(cancel.at("/cancelAmount").asLong());
-      repayments.returned(key, cancel.at("/transactionKey").asString(), amount).orElseThrow();
+      String id = cancel.at("/transactionKey").asString();
+      payments.record(OrderId.of(order), PaymentEvent.refunded(key, id, amount)).orElseThrow();
     }
   }
 
@@ -102,11 +114,11 @@ final class PaymentReportsPageTest {
 
   // tag::bank[]
   void bank(BankLine line) {
-    if (line.amount() > 0) {
-      orders.reportPayment(line.order(), line.id(), Money.of(line.amount())).orElseThrow();
-    } else { // a reversed debit, or money that you sent back
-      repayments.returned(line.original(), line.id(), Money.of(-line.amount())).orElseThrow();
-    }
+    PaymentEvent event =
+        line.amount() > 0
+            ? PaymentEvent.received(line.id(), Money.of(line.amount()))
+            : PaymentEvent.reversed(line.original(), line.id(), Money.of(-line.amount()));
+    payments.record(line.order(), event).orElseThrow();
   }
 
   // end::bank[]
@@ -124,13 +136,14 @@ final class PaymentReportsPageTest {
     return orders.find(order).orElseThrow();
   }
 
-  private List<Repayment> due() {
-    return repayments.due(PageRequest.oldestFirst(10)).items();
+  private List<PendingRefund> due() {
+    return payments.pendingRefunds(PageRequest.oldestFirst(10)).items();
   }
 
-  /** As the application does it, once. */
-  private void send() {
-    due().forEach(each -> repayments.done(each.id()).orElseThrow());
+  /** Sends the pending refund, to which the provider gives this id. */
+  private void send(String refundId) {
+    shop.clock().advance(Duration.ofHours(1)); // past the backoff after a failed refund
+    assertThat(payments.sendRefunds(request -> refundId, 10)).isOne();
   }
 
   private static JsonNode stripeMovement(String type, String id, long amount) {
@@ -142,7 +155,7 @@ final class PaymentReportsPageTest {
   @Test
   void aRefundOfStripeFailsAfterDaysAndADisputeIsWon() {
     JsonNode refund = stripeMovement("refund.created", "re_1", 300);
-    assertThatThrownBy(() -> stripe(refund)).hasMessageContaining("pi_1");
+    assertThatThrownBy(() -> stripe(refund)).isInstanceOf(NoSuchElementException.class);
     String intent =
         "{'type':'payment_intent.succeeded','data':{'object':"
             + "{'id':'pi_1','amount':1000,'metadata':{'order':'%s'}}}}";
@@ -150,12 +163,12 @@ final class PaymentReportsPageTest {
     stripe(json(intent.formatted(order)));
     assertThat(found().status()).isEqualTo(OrderStatus.PAID);
     orders.refund(order, Money.of(300)).orElseThrow();
-    send();
+    send("re_1");
     stripe(refund);
     assertThat(due()).isEmpty();
     stripe(stripeMovement("refund.failed", "re_1", 300));
-    assertThat(due()).extracting(Repayment::amount).containsExactly(Money.of(300));
-    send();
+    assertThat(due()).extracting(PendingRefund::amount).containsExactly(Money.of(300));
+    send("re_2");
     stripe(stripeMovement("charge.dispute.funds_withdrawn", "du_1", 700));
     assertThat(found().awaitsShipping()).isFalse();
     stripe(stripeMovement("charge.dispute.funds_reinstated", "du_1", 700));
@@ -177,14 +190,14 @@ final class PaymentReportsPageTest {
     assertThat(found().awaitsPayment()).isTrue();
     adyen(adyenItem("AUTHORISATION", true, "PAID", 1_000));
     orders.refund(order, Money.of(300)).orElseThrow();
-    send();
+    send("REFUND1");
     adyen(adyenItem("REFUND", false, "REFUND1", 300));
-    assertThat(due()).extracting(Repayment::amount).containsExactly(Money.of(300));
-    send();
+    assertThat(due()).extracting(PendingRefund::amount).containsExactly(Money.of(300));
+    send("REFUND2");
     adyen(adyenItem("REFUND", true, "REFUND2", 300));
     adyen(adyenItem("REFUND_FAILED", true, "REFUND2", 300));
     adyen(adyenItem("REFUND_FAILED", true, "REFUND2", 300));
-    assertThat(due()).extracting(Repayment::amount).containsExactly(Money.of(300));
+    assertThat(due()).extracting(PendingRefund::amount).containsExactly(Money.of(300));
   }
 
   /** Toss sends the whole payment each time, with all that was returned. */
@@ -199,7 +212,7 @@ final class PaymentReportsPageTest {
     toss(json(payment.formatted(order, "PARTIAL_CANCELED", cancels)));
     assertThat(found().toPay()).isEqualTo(Money.of(400));
     orders.cancel(order).orElseThrow();
-    assertThat(due()).extracting(Repayment::amount).containsExactly(Money.of(600));
+    assertThat(due()).extracting(PendingRefund::amount).containsExactly(Money.of(600));
   }
 
   @Test
@@ -211,6 +224,6 @@ final class PaymentReportsPageTest {
     bank(new BankLine("line-3", -400, order, "line-2"));
     assertThat(found().toPay()).isEqualTo(Money.of(400));
     bank(new BankLine("line-4", 500, order, ""));
-    assertThat(due()).extracting(Repayment::amount).containsExactly(Money.of(100));
+    assertThat(due()).extracting(PendingRefund::amount).containsExactly(Money.of(100));
   }
 }

@@ -8,21 +8,20 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.order.Repayment;
+import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.Page;
-import io.orderingengine.value.PageRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -31,57 +30,46 @@ final class PaymentsPageTest {
   // tag::settings[]
   @RegisterExtension
   static final OrderingEngineExtension SHOP =
-      new OrderingEngineExtension(engine -> engine.repayments(true));
+      new OrderingEngineExtension(engine -> engine.sharedRefunds(true));
 
   // end::settings[]
 
   private final OrderingEngine engine;
   private final Gateway gateway = new Gateway();
-  private final Log log = new Log();
+  private final TestShop shop;
   private final ProductOption mug;
   private final Checkout cart;
 
   PaymentsPageTest(TestShop shop) {
+    this.shop = shop;
     engine = shop.engine();
     mug = shop.product("Mug", 4_000, 5);
     cart = Checkout.by(shop.user("Ada", 1_000).id()).item(mug.id(), 2).fromBalance(Money.of(1_000));
   }
 
-  /** What the provider has returned. */
-  private record Refund(String id, String payment, Money amount) {}
-
-  /** Somebody else's service, which forgets its keys after a while. */
+  /** Imitates a provider that can forget its keys. */
   private static final class Gateway {
     private final Map<String, Money> charges = new HashMap<>();
-    private final Map<String, Refund> refunds = new LinkedHashMap<>();
-    private final Set<String> keys = new HashSet<>();
+    private final List<PaymentEvent> refunds = new ArrayList<>();
+    private final Map<String, String> refundIdsByKey = new HashMap<>();
     private boolean losesItsResponse;
 
     void charge(OrderId order, Money amount) {
       charges.put("card-" + order, amount);
     }
 
-    void refund(String reference, Money amount, String idempotencyKey) {
-      if (keys.add(idempotencyKey)) {
-        String id = "refund-" + refunds.size();
-        refunds.put(id, new Refund(id, reference, amount));
+    String refund(String paymentId, Money amount, String idempotencyKey) {
+      if (refundIdsByKey.putIfAbsent(idempotencyKey, "refund-" + refunds.size()) == null) {
+        refunds.add(PaymentEvent.refunded(paymentId, refundIdsByKey.get(idempotencyKey), amount));
       }
       if (losesItsResponse) {
         throw new IllegalStateException("no response");
       }
+      return refundIdsByKey.get(idempotencyKey);
     }
 
-    List<Refund> refunds(String reference) {
-      return refunds.values().stream().filter(each -> each.payment().equals(reference)).toList();
-    }
-  }
-
-  /** The log of the application. */
-  private static final class Log {
-    private final List<String> warnings = new ArrayList<>();
-
-    void warning(String text) {
-      warnings.add(text);
+    List<PaymentEvent> events(String paymentId) {
+      return refunds.stream().filter(each -> each.paymentId().equals(paymentId)).toList();
     }
   }
 
@@ -95,11 +83,12 @@ final class PaymentsPageTest {
     return order;
   }
 
-  private Order reported(Order placed, long amount) {
+  private Order reported(Order placed, long total) {
     OrderId orderId = placed.id();
-    String reference = "card-" + orderId;
+    String paymentId = "card-" + orderId;
     // tag::report[]
-    Order order = engine.orders().reportPayment(orderId, reference, Money.of(amount)).orElseThrow();
+    PaymentEvent event = PaymentEvent.received(paymentId, Money.of(total));
+    Order order = engine.payments().record(orderId, event).orElseThrow();
     // end::report[]
     return order;
   }
@@ -126,60 +115,89 @@ final class PaymentsPageTest {
     assertEquals(OrderStatus.CANCELLED, refused.status());
   }
 
-  // tag::job[]
-  /** Runs every minute, in any number of processes. */
-  void returnMoney() {
-    Page.stream(PageRequest.oldestFirst(100), engine.repayments()::due).forEach(this::returnMoney);
+  @Test
+  void aReturnBeforePaymentLowersTheAmountDue() {
+    OrderId order = placed().id();
+    engine.orders().acceptUnpaid(order).orElseThrow();
+    engine.orders().ship(order).orElseThrow();
+    // tag::unpaid[]
+    List<ReturnedItem> oneMug = List.of(ReturnedItem.toStock(mug.id(), 1));
+    Refund refund = engine.orders().refundItems(order, oneMug, "return-5").orElseThrow();
+    // end::unpaid[]
+    assertEquals(Money.of(4_000), refund.deducted());
+    assertEquals(Money.of(3_000), engine.orders().find(order).orElseThrow().toPay());
   }
 
-  void returnMoney(Repayment due) {
-    try {
-      for (Refund known : gateway.refunds(due.reference())) { // also after it has forgotten a key
-        engine.repayments().returned(known.payment(), known.id(), known.amount()).orElseThrow();
-      }
-      if (engine.repayments().next(due.reference()).equals(Optional.of(due))) { // still due
-        gateway.refund(due.reference(), due.amount(), due.key()); // an idempotency key
-        engine.repayments().done(due.id()).orElseThrow();
-      }
-    } catch (RuntimeException failure) { // still due, so the next run tries again
-      log.warning("repayment " + due.id() + ": " + failure);
+  // tag::job[]
+  class CardRefunds implements RefundHandler {
+    @Override
+    public String refund(RefundRequest request) { // returns the provider's refund id
+      return gateway.refund(request.paymentId(), request.amount(), request.key());
     }
+
+    @Override
+    public Optional<List<PaymentEvent>> events(String paymentId) {
+      return Optional.of(gateway.events(paymentId));
+    }
+
+    @Override
+    public Duration keyLifetime() {
+      return Duration.ofDays(1);
+    }
+  }
+
+  /** Runs every minute, in any number of processes. */
+  void sendRefunds() {
+    engine.payments().sendRefunds(new CardRefunds(), 100);
   }
 
   // end::job[]
 
   @Test
-  void moneyThatComesTooLateGoesBackOnceHoweverOftenItIsReported() {
+  void aLatePaymentIsRefundedOnceHoweverOftenItIsReported() {
     Order order = placed();
     engine.orders().cancel(order.id()).orElseThrow();
     for (int i = 0; i < 2; i++) {
       assertEquals(OrderStatus.CANCELLED, reported(order, 7_000).status());
-      returnMoney();
+      sendRefunds();
     }
     assertEquals(List.of(Money.of(7_000)), returned());
   }
 
   private List<Money> returned() {
-    return gateway.refunds.values().stream().map(Refund::amount).toList();
+    return gateway.refunds.stream().map(PaymentEvent::amount).toList();
   }
 
   @Test
-  void moneyGoesBackOnceThoughTheResponseIsLostAndTheKeyForgotten() {
+  void nothingIsRefundedTwiceThoughTheResponseIsLostAndTheKeyForgotten() {
     Order order = placed();
     assertEquals(Money.of(3_000), reported(order, 4_000).toPay());
     assertEquals(OrderStatus.PAID, reported(order, 7_000).status());
-    engine
-        .orders()
-        .refundItems(order.id(), List.of(ReturnedItem.toStock(mug.id(), 1)))
-        .orElseThrow();
+    engine.orders().refund(order.id(), Money.of(1_600)).orElseThrow();
     engine.orders().cancel(order.id()).orElseThrow();
     gateway.losesItsResponse = true;
-    returnMoney();
-    assertEquals(2, log.warnings.size());
+    sendRefunds();
+    assertEquals("no response", engine.payments().pendingRefunds(order.id()).get(0).lastError());
     gateway.losesItsResponse = false;
-    gateway.keys.clear();
-    returnMoney();
-    assertEquals(List.of(Money.of(4_000), Money.of(3_000)), returned());
-    assertEquals(List.of(), engine.repayments().due(PageRequest.oldestFirst(1)).items());
+    gateway.refundIdsByKey.clear();
+    shop.clock().advance(Duration.ofDays(2));
+    sendRefunds();
+    assertEquals(Money.of(7_000), returned().stream().reduce(Money.ZERO, Money::plus));
+    assertEquals(List.of(), engine.payments().pendingRefunds(order.id()));
+  }
+
+  @Test
+  void theBalancePaysAfterAChargeback() {
+    OrderId order = reported(placed(), 7_000).id();
+    PaymentEvent chargeback = PaymentEvent.reversed("card-" + order, "dp_1", Money.of(7_000));
+    Order disputed = engine.payments().record(order, chargeback).orElseThrow();
+    assertEquals(Money.of(7_000), disputed.toPay());
+    engine.balances().topUp(disputed.userId(), Money.of(7_000)).orElseThrow();
+    assertEquals(Money.ZERO, engine.orders().pay(order).orElseThrow().toPay());
+
+    PaymentEvent won = PaymentEvent.reinstated("card-" + order, "dp_1", Money.of(7_000));
+    engine.payments().record(order, won).orElseThrow();
+    assertEquals(Money.of(7_000), engine.balances().find(disputed.userId()).orElseThrow().amount());
+    assertEquals(List.of(), engine.payments().pendingRefunds(order));
   }
 }

@@ -14,7 +14,7 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.Repayment;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.User;
@@ -33,14 +33,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The snippets of docs/recipes.md that need no database. */
+@ExtendWith(OrderingEngineExtension.class)
 final class RecipesPageTest {
-  @RegisterExtension
-  static final OrderingEngineExtension SHOP =
-      new OrderingEngineExtension(engine -> engine.repayments(true));
-
   private final TestShop shop;
   private final OrderingEngine engine;
   private final User ada;
@@ -166,8 +163,7 @@ final class RecipesPageTest {
     List<String> open = new ArrayList<>();
     var newest = PageRequest.newestFirst(100);
     for (Order order : Page.stream(newest, engine.orders().forUser(customer)::page).toList()) {
-      List<Repayment> repayments = engine.repayments().of(order.id());
-      boolean isOwed = repayments.stream().anyMatch(repayment -> repayment.doneAt() == null);
+      boolean isOwed = !engine.payments().pendingRefunds(order.id()).isEmpty();
       if (order.awaitsPayment() || order.awaitsShipping() || isOwed) {
         open.add("order " + order.id());
       }
@@ -193,7 +189,8 @@ final class RecipesPageTest {
     engine.users().erase(ada.id()).orElseThrow();
     engine.orders().cancel(unpaid.id()).orElseThrow();
     assertThat(openFor(ada.id())).isEmpty();
-    assertThat(engine.orders().confirmPayment(unpaid.id(), "card-17").isAccepted()).isFalse();
+    PaymentEvent late = PaymentEvent.received("card-17", unpaid.toPay());
+    engine.payments().record(unpaid.id(), late).orElseThrow();
     engine.balances().topUp(ada.id(), Money.of(500)).orElseThrow();
     assertThat(openFor(ada.id())).containsExactly("order " + unpaid.id(), "balance 500");
   }

@@ -8,6 +8,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
@@ -68,9 +69,14 @@ final class SqlRecipesTest {
     Order unpaid = engine.orders().place(cart).orElseThrow();
 
     host.clock.set(Instant.parse("2025-03-01T15:00:00Z"));
-    engine.orders().confirmPayment(card.id(), "card-17").orElseThrow();
+    engine
+        .payments()
+        .record(card.id(), PaymentEvent.received("card-17", card.toPay()))
+        .orElseThrow();
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug.id(), 1));
     engine.orders().refundItems(returned.id(), one).orElseThrow(); // 3,750
+    engine.orders().acceptUnpaid(unpaid.id()).orElseThrow();
+    engine.orders().refundItems(unpaid.id(), one).orElseThrow(); // never paid, so no revenue
     engine.orders().cancel(unpaid.id()).orElseThrow();
 
     host.clock.set(Instant.parse("2025-03-03T03:00:00Z"));

@@ -8,6 +8,7 @@ import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.JdbiStoreBuilder;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.monitoring.EngineListener;
+import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.spi.OrderingStore;
 import java.time.Clock;
 import java.time.Duration;
@@ -105,7 +106,7 @@ class OrderingEngineAutoConfiguration {
             .commandTimeout(properties.commandTimeout())
             .unpaidOrdersExpireAfter(properties.unpaidOrdersExpireAfter());
     Boolean repayments = properties.repayments();
-    if (repayments != null || isOn(null, RepaymentHandler.class, beans)) {
+    if (repayments != null || has(RefundHandler.class, beans) || hasRepaymentHandler(beans)) {
       builder.repayments(!Boolean.FALSE.equals(repayments));
     }
     listeners.orderedStream().forEach(builder::listener);
@@ -115,7 +116,16 @@ class OrderingEngineAutoConfiguration {
   /** Returns the setting, or whether there is a handler. */
   private static boolean isOn(
       @Nullable Boolean setting, Class<?> handler, ListableBeanFactory beans) {
-    return setting == null ? beans.getBeanNamesForType(handler, true, false).length > 0 : setting;
+    return setting == null ? has(handler, beans) : setting;
+  }
+
+  private static boolean has(Class<?> handler, ListableBeanFactory beans) {
+    return beans.getBeanNamesForType(handler, true, false).length > 0;
+  }
+
+  @SuppressWarnings("deprecation")
+  private static boolean hasRepaymentHandler(ListableBeanFactory beans) {
+    return has(RepaymentHandler.class, beans);
   }
 
   @Bean
@@ -130,13 +140,21 @@ class OrderingEngineAutoConfiguration {
   }
 
   @Bean
+  @SuppressWarnings("deprecation") // RepaymentHandler keeps working
   ShopJobs orderingEngineJobs(
       OrderingEngine engine,
       OrderingEngineProperties properties,
       ObjectProvider<OrderingEventHandler> events,
+      ObjectProvider<RefundHandler> refunds,
       ObjectProvider<RepaymentHandler> repayments,
-      ObjectProvider<Clock> clock) {
+      ObjectProvider<Clock> clock,
+      ListableBeanFactory beans) {
+    if (has(RefundHandler.class, beans) && hasRepaymentHandler(beans)) {
+      throw new IllegalStateException(
+          "there is both a RefundHandler and a RepaymentHandler bean, which could send a refund"
+              + " twice: remove the deprecated RepaymentHandler");
+    }
     return new ShopJobs(
-        engine, properties, events, repayments, clock.getIfUnique(Clock::systemUTC));
+        engine, properties, events, refunds, repayments, clock.getIfUnique(Clock::systemUTC));
   }
 }

@@ -19,8 +19,8 @@ import org.springframework.boot.convert.DurationUnit;
  * @param reserveConnections Whether the store keeps up to two connections of the pool for itself.
  * @param events Whether each change writes an event. By default only if there is an
  *     OrderingEventHandler bean.
- * @param repayments Whether the engine records money that must be returned outside of it. By
- *     default only if there is a RepaymentHandler bean.
+ * @param repayments Whether provider refunds are tracked. By default true if there is a
+ *     RefundHandler or RepaymentHandler bean; otherwise the engine follows the shop.
  * @param sharedRefunds Whether refunds of new orders go back to the balance and outside in
  *     proportion. By default they go back outside first.
  * @param bestSellers Whether sold units are counted for catalog().bestSellers().
@@ -32,7 +32,7 @@ import org.springframework.boot.convert.DurationUnit;
  *     response was lost.
  * @param unpaidOrdersExpireAfter How long a placed order may stay unpaid.
  * @param jobs Whether this application runs the background jobs: cancelling expired unpaid orders,
- *     delivering events, returning money and deleting old idempotency keys.
+ *     delivering events, sending refunds and deleting old idempotency keys.
  * @param forgetKeysAfter Age at which idempotency keys are deleted. By default never.
  * @param problemDetails Whether the engine's rejections and exceptions are returned as problem
  *     details (RFC 9457).

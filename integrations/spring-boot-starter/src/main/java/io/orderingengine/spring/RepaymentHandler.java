@@ -6,7 +6,11 @@ import io.orderingengine.order.Repayments;
 /**
  * Returns money through a payment provider. If the application declares one as a bean, the starter
  * calls it for each repayment that is due, every minute, and then reports the repayment done.
+ *
+ * @deprecated Declare a {@link io.orderingengine.payment.RefundHandler} bean instead. An
+ *     application cannot have both.
  */
+@Deprecated
 @FunctionalInterface
 public interface RepaymentHandler {
   /**

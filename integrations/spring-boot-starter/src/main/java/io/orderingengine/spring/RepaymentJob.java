@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Lets the application return the money that is due. One repayment that fails delays no other, and
  * is tried again after pauses that grow from a minute to a day.
  */
+@SuppressWarnings("deprecation") // runs the deprecated RepaymentHandler
 final class RepaymentJob implements Runnable {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.spring");
   private static final Duration FIRST_PAUSE = Duration.ofMinutes(1);

@@ -5,8 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.order.Repayment;
-import io.orderingengine.order.Repayments;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.spring.console.BackgroundRead;
 import io.orderingengine.value.PageRequest;
 import java.time.Clock;
@@ -16,20 +15,19 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
-/** Gauges for the money to return. They read the store each time they are polled. */
+/** Gauges for pending refunds. They read the store each time they are polled. */
 record RepaymentMetrics(OrderingEngine engine, Clock clock) implements MeterBinder {
   private static final Duration PATIENCE = Duration.ofSeconds(1);
   private static final PageRequest OLDEST = PageRequest.oldestFirst(PageRequest.MAX_SIZE);
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    Repayments repayments;
-    try {
-      repayments = engine.repayments();
-    } catch (IllegalStateException off) {
+    if (!hasTrackingSetting()) {
       return;
     }
-    var due = new BackgroundRead<>("ordering-engine-health", () -> repayments.due(OLDEST).items());
+    var due =
+        new BackgroundRead<>(
+            "ordering-engine-health", () -> engine.payments().pendingRefunds(OLDEST).items());
     Gauge.builder("ordering.engine.repayments.due", () -> measured(due, List::size))
         .description("Repayments that are due, up to 1,000")
         .register(registry);
@@ -41,9 +39,20 @@ record RepaymentMetrics(OrderingEngine engine, Clock clock) implements MeterBind
         .register(registry);
   }
 
+  /** Returns whether the engine was built with {@code repayments(true)}, without a query. */
+  @SuppressWarnings("deprecation")
+  private boolean hasTrackingSetting() {
+    try {
+      var unused = engine.repayments();
+      return true;
+    } catch (IllegalStateException off) {
+      return false;
+    }
+  }
+
   /** Returns NaN if the store cannot be read in time. */
   private static double measured(
-      BackgroundRead<List<Repayment>> due, ToDoubleFunction<List<Repayment>> measure) {
+      BackgroundRead<List<PendingRefund>> due, ToDoubleFunction<List<PendingRefund>> measure) {
     try {
       return measure.applyAsDouble(due.get(PATIENCE));
     } catch (CompletionException unreadable) {
@@ -51,7 +60,7 @@ record RepaymentMetrics(OrderingEngine engine, Clock clock) implements MeterBind
     }
   }
 
-  private double ageMillis(List<Repayment> due) {
+  private double ageMillis(List<PendingRefund> due) {
     return due.isEmpty() ? 0 : Duration.between(due.get(0).createdAt(), clock.instant()).toMillis();
   }
 }

@@ -7,6 +7,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventRelay;
 import io.orderingengine.event.OrderingEventHandler;
+import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.spring.console.RepaymentAttempts;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -26,10 +27,11 @@ import org.springframework.util.ClassUtils;
  * Runs the engine's background jobs while the application is running. Several processes may run
  * them at once.
  */
+@SuppressWarnings("deprecation") // RepaymentHandler keeps working
 final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.spring");
   private static final Duration EXPIRY = Duration.ofSeconds(10);
-  private static final Duration REPAYMENTS = Duration.ofMinutes(1);
+  private static final Duration REFUNDS = Duration.ofMinutes(1);
   private static final Duration UPKEEP = Duration.ofMinutes(10);
   private static final Duration LAST_JOB = Duration.ofSeconds(5);
   private static final int BATCH = 1_000;
@@ -40,21 +42,25 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
   private final OrderingEngine engine;
   private final OrderingEngineProperties properties;
   private final ObjectProvider<OrderingEventHandler> events;
+  private final ObjectProvider<RefundHandler> refunds;
   private final ObjectProvider<RepaymentHandler> repayments;
   private final Clock clock;
   private @Nullable ScheduledExecutorService threads;
   private @Nullable EventRelay relay;
+  private volatile @Nullable RefundJob refunding;
   private volatile @Nullable RepaymentJob returning;
 
   ShopJobs(
       OrderingEngine engine,
       OrderingEngineProperties properties,
       ObjectProvider<OrderingEventHandler> events,
+      ObjectProvider<RefundHandler> refunds,
       ObjectProvider<RepaymentHandler> repayments,
       Clock clock) {
     this.engine = engine;
     this.properties = properties;
     this.events = events;
+    this.refunds = refunds;
     this.repayments = repayments;
     this.clock = clock;
   }
@@ -65,6 +71,7 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
       return;
     }
     OrderingEventHandler receiver = only(events, properties.events(), "events are delivered to");
+    RefundHandler sender = only(refunds, properties.repayments(), "refunds are sent by");
     RepaymentHandler payer = only(repayments, properties.repayments(), "money is returned by");
     // A slow payment provider holds up one of them.
     threads =
@@ -83,9 +90,13 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
     if (age != null) {
       every(UPKEEP, () -> untilLessThanABatch(() -> engine.forgetKeys(age, BATCH)));
     }
+    if (sender != null) {
+      refunding = new RefundJob(engine.payments(), sender, threads::isShutdown);
+      every(REFUNDS, refunding);
+    }
     if (payer != null) {
       returning = new RepaymentJob(engine.repayments(), payer, clock, threads::isShutdown);
-      every(REPAYMENTS, returning);
+      every(REFUNDS, returning);
     }
     if (receiver != null) {
       relay = engine.events().relay(Delivery.to(receiver));
@@ -114,20 +125,20 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
    * same pause.
    */
   private void every(Duration pause, Runnable job) {
-    Runnable surviving =
-        () -> {
-          try {
-            job.run();
-          } catch (RuntimeException | Error failure) {
-            LOGGER.log(
-                Level.WARNING,
-                "a background job of the ordering engine failed and will run again",
-                failure);
-          }
-        };
     var unused =
         requireNonNull(threads)
-            .scheduleWithFixedDelay(surviving, 0, pause.toMillis(), MILLISECONDS);
+            .scheduleWithFixedDelay(() -> runLogged(job), 0, pause.toMillis(), MILLISECONDS);
+  }
+
+  private static void runLogged(Runnable job) {
+    try {
+      job.run();
+    } catch (RuntimeException | Error failure) {
+      LOGGER.log(
+          Level.WARNING,
+          "a background job of the ordering engine failed and will run again",
+          failure);
+    }
   }
 
   /** Queries the best sellers, which merges the accumulated sales counts. */
@@ -148,13 +159,26 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
   }
 
   @Override
-  public synchronized boolean retry(long repaymentId) {
+  public boolean retry(long repaymentId) {
+    RefundJob refundJob = refunding;
+    if (refundJob != null) {
+      // A rejection means that the refund is being sent, or is no longer owed.
+      var unused = engine.payments().retryRefund(repaymentId);
+      return runNow(refundJob);
+    }
     RepaymentJob job = returning;
-    if (job == null || threads == null) {
+    if (job == null) {
       return false;
     }
     job.retry(repaymentId);
-    threads.execute(job);
+    return runNow(job);
+  }
+
+  private synchronized boolean runNow(Runnable job) {
+    if (threads == null) {
+      return false;
+    }
+    threads.execute(() -> runLogged(job));
     return true;
   }
 

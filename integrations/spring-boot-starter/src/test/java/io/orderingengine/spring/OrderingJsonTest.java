@@ -16,6 +16,9 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.Repayment;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -112,14 +115,18 @@ final class OrderingJsonTest {
               .fee(Money.of(300))
               .fromBalance(Money.of(500));
       Order placed = engine.orders().place(cart).orElseThrow();
-      Order paid = engine.orders().confirmPayment(placed.id(), "card").orElseThrow();
+      PaymentEvent received = PaymentEvent.received("card", placed.toPay());
+      Order paid = engine.payments().record(placed.id(), received).orElseThrow();
       Refund refund = engine.orders().refund(paid.id(), Money.of(300)).orElseThrow();
       Repayment due = engine.repayments().of(paid.id()).get(0);
+      PendingRefund pending = engine.payments().pendingRefunds(paid.id()).get(0);
+      RecordedPaymentEvent recorded = engine.payments().history(paid.id()).get(0);
       for (Mapper mapper : WITH_FOUND_MODULES) {
         assertThat(mapper.write(paid))
             .contains("\"feeAmount\":300", "\"balanceAmount\":500", "\"charge\":640");
-        assertThat(mapper.write(due)).contains("\"reason\":\"REFUND\"");
-        for (Object value : List.of(paid, refund, due)) {
+        assertThat(mapper.write(due)).contains("\"reason\":\"REFUND\"", "\"status\":\"DUE\"");
+        assertThat(mapper.write(refund)).contains("\"deducted\":0", "\"toReturn\":300");
+        for (Object value : List.of(paid, refund, due, pending, recorded)) {
           assertThat(mapper.read(mapper.write(value), value.getClass())).isEqualTo(value);
         }
       }

@@ -1,8 +1,9 @@
 package io.orderingengine.examples.shop;
 
-import io.orderingengine.order.Repayment;
-import io.orderingengine.spring.RepaymentHandler;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.value.Money;
+import java.time.Duration;
 import org.springframework.stereotype.Component;
 
 /**
@@ -10,7 +11,7 @@ import org.springframework.stereotype.Component;
  * never charges or refunds twice under the same key.
  */
 @Component
-final class CardProvider implements RepaymentHandler {
+final class CardProvider implements RefundHandler {
   private static final String GOOD_CARD = "4242";
   private static final String PAYMENT = "card-payment-";
 
@@ -29,9 +30,15 @@ final class CardProvider implements RepaymentHandler {
 
   /** Returns money to a card. The starter calls this after an order was cancelled, for example. */
   @Override
-  public void handle(Repayment due) {
-    if (!due.reference().startsWith(PAYMENT)) {
-      throw new IllegalArgumentException("no such payment: " + due.reference());
+  public String refund(RefundRequest request) {
+    if (!request.paymentId().startsWith(PAYMENT)) {
+      throw new IllegalArgumentException("no such payment: " + request.paymentId());
     }
+    return "card-refund-" + request.key();
+  }
+
+  @Override
+  public Duration keyLifetime() {
+    return Duration.ofDays(1);
   }
 }

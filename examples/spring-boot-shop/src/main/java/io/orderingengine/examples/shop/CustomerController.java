@@ -11,6 +11,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
@@ -119,7 +120,8 @@ final class CustomerController {
   private Order payByCard(Order order, String card) {
     try {
       String reference = cards.charge(card, order.toPay(), "order-" + order.id());
-      return engine.orders().confirmPayment(order.id(), reference, order.toPay()).orElseThrow();
+      PaymentEvent received = PaymentEvent.received(reference, order.toPay());
+      return engine.payments().record(order.id(), received).orElseThrow();
     } catch (CardDeclinedException declined) {
       // This returns stock, coupon and points.
       cancellations.because(Reason.CARD_DECLINED, () -> engine.orders().cancelUnpaid(order.id()));

@@ -6,6 +6,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -49,7 +50,8 @@ final class ConsoleInBrowserTest {
     ProductOptionId option = cart.items().get(0).optionId();
     cart = cart.charge(option, Money.of(1_280)).fee(Money.of(3_000)).fromBalance(Money.of(500));
     Order order = orders.place(cart).orElseThrow();
-    orders.confirmPayment(order.id(), "ch_" + "3PqT".repeat(12), order.toPay()).orElseThrow();
+    PaymentEvent received = PaymentEvent.received("ch_" + "3PqT".repeat(12), order.toPay());
+    visit.engine().payments().record(order.id(), received).orElseThrow();
     orders.refund(order.id(), Money.of(3_000)).orElseThrow();
     return orders.cancel(order.id()).orElseThrow();
   }

@@ -1,6 +1,7 @@
 package io.orderingengine.examples.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
@@ -17,7 +18,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.order.Repayment;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -51,7 +52,9 @@ final class CustomerMessagesTest {
 
   @BeforeAll
   static void open() {
-    shop = SpringApplication.run(ShopApplication.class, "--server.port=0");
+    shop =
+        SpringApplication.run(
+            ShopApplication.class, "--server.port=0", "--ordering-engine.jobs=false");
     engine = shop.getBean(OrderingEngine.class);
     String port = shop.getEnvironment().getProperty("local.server.port");
     http = RestClient.create("http://localhost:" + port + "/api/customers");
@@ -109,11 +112,12 @@ final class CustomerMessagesTest {
 
     assertThat(send("/" + ada + "/orders/" + lastOrder().id() + "/cancel", "")).isNull();
     assertThat(engine.balances().find(ada).orElseThrow().amount()).isEqualTo(Money.of(10_00));
-    assertThat(engine.repayments().of(lastOrder().id()))
-        .singleElement()
-        .satisfies(shop.getBean(CardProvider.class)::handle)
-        .extracting(Repayment::amount)
-        .isEqualTo(Money.of(14_00));
+    engine.payments().sendRefunds(shop.getBean(CardProvider.class), 100);
+    assertThat(engine.payments().history(lastOrder().id()))
+        .extracting(each -> each.event().type(), each -> each.event().amount())
+        .containsExactly(
+            tuple(PaymentEvent.Type.RECEIVED, Money.of(14_00)),
+            tuple(PaymentEvent.Type.REFUNDED, Money.of(14_00)));
     assertThat(send("/" + ada + "/orders/" + lastOrder().id() + "/cancel", ""))
         .isEqualTo("That did not work, and nothing was changed. Reload the page, and try again.");
   }

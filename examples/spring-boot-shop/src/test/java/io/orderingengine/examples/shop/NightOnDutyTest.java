@@ -13,8 +13,9 @@ import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.order.Repayment;
-import io.orderingengine.spring.RepaymentHandler;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -68,11 +69,12 @@ final class NightOnDutyTest {
 
     @Bean
     @Primary
-    RepaymentHandler provider() {
-      return (Repayment due) -> {
+    RefundHandler provider() {
+      return (RefundRequest request) -> {
         if (refundsFail) {
           throw new IllegalStateException("the card has expired");
         }
+        return "re_" + request.key();
       };
     }
 
@@ -121,10 +123,8 @@ final class NightOnDutyTest {
   }
 
   private Order payByCard(Order order, String reference) {
-    return engine
-        .orders()
-        .reportPayment(order.id(), reference, order.paymentAmount())
-        .orElseThrow();
+    PaymentEvent received = PaymentEvent.received(reference, order.paymentAmount());
+    return engine.payments().record(order.id(), received).orElseThrow();
   }
 
   private String text() {
@@ -247,7 +247,7 @@ final class NightOnDutyTest {
     confirm();
     visit.until(
         "the money is back",
-        () -> engine.repayments().due(PageRequest.oldestFirst(1)).items().isEmpty());
+        () -> engine.payments().pendingRefunds(PageRequest.oldestFirst(1)).items().isEmpty());
     ended("a refund is refused");
   }
 

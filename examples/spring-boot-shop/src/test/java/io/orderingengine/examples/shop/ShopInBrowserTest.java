@@ -10,6 +10,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.io.IOException;
@@ -158,7 +159,8 @@ final class ShopInBrowserTest {
           });
 
       Order paid = orders.place(cart).orElseThrow();
-      orders.confirmPayment(paid.id(), "transfer-1").orElseThrow();
+      PaymentEvent received = PaymentEvent.received("transfer-1", paid.toPay());
+      visit.engine().payments().record(paid.id(), received).orElseThrow();
       orders.cancel(paid.id()).orElseThrow();
       visit.until(
           "the shop has cancelled it",

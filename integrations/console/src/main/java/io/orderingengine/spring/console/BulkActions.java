@@ -39,6 +39,7 @@ final class BulkActions {
     this.clock = clock;
   }
 
+  @SuppressWarnings("deprecation") // toReturn() serves shops that do not track refunds
   List<Action> all() {
     return List.of(
         action(

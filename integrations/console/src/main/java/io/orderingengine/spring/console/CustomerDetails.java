@@ -7,14 +7,12 @@ import io.orderingengine.balance.Balance;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Repayment;
-import io.orderingengine.order.Repayments;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A customer with orders, balance and coupons. */
@@ -46,7 +44,6 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
 
   private Html orders(User user, String more) {
     Page<Order> orders = engine.orders().forUser(user.id()).page(html.request("orders", NEWEST));
-    Optional<Repayments> repayments = OrderDetails.repayments(engine);
     return html.section(
         Message.ORDERS,
         html.table(
@@ -58,9 +55,7 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
                 Message.STILL_OWED,
                 Message.CREATED),
             orders.items().stream()
-                .map(
-                    order ->
-                        row(order, repayments.map(each -> each.of(order.id())).orElse(List.of())))
+                .map(order -> row(order, OrderDetails.repayments(engine, order)))
                 .toList()),
         html.more(more, orders));
   }

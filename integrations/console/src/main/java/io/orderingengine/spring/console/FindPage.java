@@ -210,6 +210,7 @@ final class FindPage implements ConsolePage {
   }
 
   /** Finds the order of an unusable payment, such as a late or duplicate one. */
+  @SuppressWarnings("deprecation")
   private Optional<Order> byUnusablePayment(String reference) {
     return OrderDetails.repayments(engine).stream()
         .flatMap(repayments -> repayments.findByReference(reference).stream())

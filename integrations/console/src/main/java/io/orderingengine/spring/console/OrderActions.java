@@ -7,7 +7,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Repayment;
-import io.orderingengine.order.Repayments;
+import io.orderingengine.order.RepaymentStatus;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.List;
@@ -16,6 +16,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Actions that fix a single order's payment or return its money. */
+@SuppressWarnings("deprecation") // also serves shops that do not track refunds
 record OrderActions(OrderingEngine engine, @Nullable RepaymentAttempts attempts) {
   List<Action> all() {
     return List.of(
@@ -183,7 +184,8 @@ record OrderActions(OrderingEngine engine, @Nullable RepaymentAttempts attempts)
                                 .facts(
                                     Message.AMOUNT, due.amount(),
                                     Message.REFERENCE, due.reference(),
-                                    Message.BACK_OUTSIDE, due.doneAt()),
+                                    Message.BACK_OUTSIDE,
+                                        due.status() == RepaymentStatus.DONE ? due.doneAt() : null),
                             more.apply(due))))
         .orElseGet(() -> Html.note("problem", context.say(Message.NOTHING_FOUND)));
   }
@@ -192,26 +194,29 @@ record OrderActions(OrderingEngine engine, @Nullable RepaymentAttempts attempts)
     return ofRepayment(
         context,
         due ->
-            due.doneAt() == null
+            due.status() == RepaymentStatus.DUE
                 ? Html.note("hint", context.say(Message.IS_BACK_HINT, context.text(due.amount())))
-                : already(context));
+                : notDue(context, due));
   }
 
-  private static Html already(PageContext context) {
-    return Html.note("problem", context.say(Message.ALREADY_BACK));
+  private static Html notDue(PageContext context, Repayment repayment) {
+    boolean isBack = repayment.status() == RepaymentStatus.DONE;
+    return Html.note("problem", context.say(isBack ? Message.ALREADY_BACK : Message.NOT_DUE));
   }
 
-  /** Marks a repayment as done, unless somebody else has done so since the form was shown. */
+  /** Records a manual refund, unless the refund was settled since the form was shown. */
   private Html returned(PageContext context) {
-    if (repayment(context).filter(due -> due.doneAt() == null).isEmpty()) {
-      return already(context);
+    Repayment due = repayment(context).orElse(null);
+    if (due == null) {
+      return Html.note("problem", context.say(Message.NOTHING_FOUND));
     }
-    Repayments repayments = OrderDetails.repayments(engine).orElseThrow();
-    return LocalizedHtml.result(
-        context, repayments.done(context.number("repayment")), done -> about(context, done));
+    return due.status() == RepaymentStatus.DUE
+        ? LocalizedHtml.result(
+            context, engine.payments().recordManualRefund(due.id()), order -> about(context, due))
+        : notDue(context, due);
   }
 
-  static Html about(PageContext context, Repayment repayment) {
+  private static Html about(PageContext context, Repayment repayment) {
     return tag(
         "span",
         LocalizedHtml.link(EntityType.ORDER, repayment.orderId().value()),

@@ -10,7 +10,9 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.Repayment;
 import io.orderingengine.order.RepaymentReason;
+import io.orderingengine.order.RepaymentStatus;
 import io.orderingengine.order.Repayments;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import java.util.Arrays;
@@ -22,12 +24,26 @@ import org.jspecify.annotations.Nullable;
 /** An order with all its amounts, its story and its items. */
 record OrderDetails(OrderingEngine engine, LocalizedHtml html) {
   /** The repayments, if the engine records them. */
+  @SuppressWarnings("deprecation")
   static Optional<Repayments> repayments(OrderingEngine engine) {
     try {
       return Optional.of(engine.repayments());
     } catch (IllegalStateException off) {
       return Optional.empty();
     }
+  }
+
+  /** Returns an order's repayments, or none if the engine does not record them. */
+  @SuppressWarnings("deprecation")
+  static List<Repayment> repayments(OrderingEngine engine, Order order) {
+    return repayments(engine).map(each -> each.of(order.id())).orElse(List.of());
+  }
+
+  /** Returns why the last attempt to send a refund failed, or null. */
+  static @Nullable String lastError(PendingRefund refund, @Nullable RepaymentAttempts attempts) {
+    return refund.lastError() != null || attempts == null
+        ? refund.lastError()
+        : attempts.failure(refund.id());
   }
 
   /** Returns the status, followed by SHIPPED or EXPIRED where that applies. */
@@ -49,7 +65,7 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html) {
   /** Returns the amount that still has to be repaid outside the engine. */
   static Money owed(List<Repayment> repayments) {
     return repayments.stream()
-        .filter(each -> each.doneAt() == null)
+        .filter(each -> each.status() == RepaymentStatus.DUE)
         .map(Repayment::amount)
         .reduce(Money.ZERO, Money::plus);
   }
@@ -77,8 +93,7 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html) {
   }
 
   Html of(Order order) {
-    List<Repayment> repayments =
-        repayments(engine).map(each -> each.of(order.id())).orElse(List.of());
+    List<Repayment> repayments = repayments(engine, order);
     return tag(
         "div",
         html.section(Message.ORDER, facts(order, repayments), actions(order)),

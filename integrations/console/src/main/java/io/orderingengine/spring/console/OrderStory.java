@@ -12,6 +12,7 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Payment;
 import io.orderingengine.order.Repayment;
 import io.orderingengine.order.RepaymentReason;
+import io.orderingengine.order.RepaymentStatus;
 import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,31 +35,65 @@ record OrderStory(OrderingEngine engine, LocalizedHtml html) {
     }
   }
 
-  Html of(Order order, List<Repayment> repayments) {
+  Html of(Order order, List<Repayment> all) {
+    List<Repayment> repayments = all.stream().filter(each -> !isBookkeeping(each)).toList();
     List<Step> steps = new ArrayList<>();
     steps.add(new Step(order.createdAt(), Message.PLACED, order.paymentAmount(), null));
     var entries = OrderEntries.of(order, engine.balances());
     addPayments(order, entries.items(), steps);
+    Instant cancelledAt = cancelledAt(order, entries.items(), all);
     repayments.stream()
         .filter(each -> each.reason() == RepaymentReason.UNUSABLE_PAYMENT)
-        .map(each -> step(each.createdAt(), unusable(order, each), each))
+        .map(each -> step(each.createdAt(), unusable(order, cancelledAt, each), each))
         .forEach(steps::add);
     if (order.shippedAt() != null) {
       steps.add(new Step(order.shippedAt(), Message.SHIPPED, null, null));
     }
     if (order.status() == OrderStatus.CANCELLED) {
       Message how = OrderDetails.isExpired(order) ? Message.EXPIRED : Message.CANCELLED;
-      steps.add(new Step(order.modifiedAt(), how, null, null));
+      steps.add(new Step(cancelledAt, how, null, null));
     }
     addMoneyBack(entries.items(), repayments, steps);
     steps.sort(Comparator.comparing(Step::at));
     List<List<@Nullable Object>> rows = new ArrayList<>(steps.stream().map(Step::row).toList());
-    repayments.stream().filter(each -> each.doneAt() == null).map(this::owed).forEach(rows::add);
+    repayments.stream()
+        .filter(each -> each.status() == RepaymentStatus.DUE)
+        .map(this::owed)
+        .forEach(rows::add);
     addPresent(order, rows);
     return html.section(
         Message.STORY,
         html.table(List.of(Message.WHEN, Message.WHAT, Message.AMOUNT, Message.DETAILS), rows),
         entries.areAll() ? null : Html.note("hint", html.context().say(Message.ENTRIES_MISSING)));
+  }
+
+  /**
+   * Estimates when a cancelled order was cancelled. Later payments and refunds move its {@code
+   * modifiedAt}, so the money that the cancellation returned is better evidence.
+   */
+  private static Instant cancelledAt(
+      Order order, List<BalanceEntry> entries, List<Repayment> repayments) {
+    boolean returnedPoints = order.payment().paidAt() == null && order.balanceAmount().isPositive();
+    Optional<Instant> pointsBack =
+        entries.stream()
+            .filter(each -> returnedPoints && each.type() == BalanceEntryType.REFUND)
+            .map(BalanceEntry::createdAt)
+            .max(Comparator.naturalOrder());
+    return repayments.stream()
+        .filter(each -> each.reason() == RepaymentReason.CANCELLATION)
+        .map(Repayment::createdAt)
+        .min(Comparator.naturalOrder())
+        .or(() -> pointsBack)
+        .orElse(order.modifiedAt());
+  }
+
+  /** Returns whether a row was withdrawn, or never counted, as that of a reinstatement. */
+  private static boolean isBookkeeping(Repayment repayment) {
+    Instant failedAt = repayment.failedAt();
+    return repayment.status() == RepaymentStatus.WITHDRAWN
+        || (repayment.reason() == RepaymentReason.RETURNED_ELSEWHERE
+            && failedAt != null
+            && !failedAt.isAfter(repayment.createdAt()));
   }
 
   private static Step step(Instant at, Message what, Repayment repayment) {
@@ -93,13 +128,14 @@ record OrderStory(OrderingEngine engine, LocalizedHtml html) {
   }
 
   /** Returns why a payment could not be used for the order. */
-  private static Message unusable(Order order, Repayment payment) {
+  private static Message unusable(Order order, Instant cancelledAt, Repayment payment) {
     Instant paidAt = order.payment().paidAt();
     if (paidAt != null && !payment.createdAt().isBefore(paidAt)) {
       return Message.PAID_AGAIN;
     }
-    return order.status() == OrderStatus.CANCELLED
-            && !payment.createdAt().isBefore(order.modifiedAt())
+    Instant expiresAt = order.expiresAt();
+    Instant end = expiresAt != null && expiresAt.isBefore(cancelledAt) ? expiresAt : cancelledAt;
+    return order.status() == OrderStatus.CANCELLED && !payment.createdAt().isBefore(end)
         ? Message.PAID_TOO_LATE
         : Message.PAID_WRONG_AMOUNT;
   }
@@ -122,7 +158,8 @@ record OrderStory(OrderingEngine engine, LocalizedHtml html) {
       if (repayment.reason() != RepaymentReason.UNUSABLE_PAYMENT) {
         steps.add(step(repayment.createdAt(), Message.OWED_OUTSIDE, repayment));
       }
-      if (doneAt != null && !doneAt.equals(failedAt)) {
+      if (doneAt != null
+          && (repayment.status() == RepaymentStatus.DONE || !doneAt.equals(failedAt))) {
         steps.add(step(doneAt, Message.BACK_OUTSIDE, repayment));
       }
     }

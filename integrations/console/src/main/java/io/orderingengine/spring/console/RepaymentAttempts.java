@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
  * attempts. Thread-safe.
  */
 public interface RepaymentAttempts {
-  /** Returns why this process's last attempt at a repayment failed, or null. */
+  /**
+   * Returns why this process's last attempt at a repayment failed, or null. The errors of a {@code
+   * RefundHandler} are stored with the pending refund instead.
+   */
   @Nullable String failure(long repaymentId);
 
   /**

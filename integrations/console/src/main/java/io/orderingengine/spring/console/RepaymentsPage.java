@@ -3,8 +3,7 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.order.Repayment;
-import io.orderingengine.order.Repayments;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.Arrays;
@@ -42,15 +41,15 @@ final class RepaymentsPage implements FormPage {
   public Html content(PageContext context) {
     return reads.read(
         () ->
-            OrderDetails.repayments(engine)
-                .map(repayments -> due(repayments, context))
-                .orElseGet(() -> tag("p", context.say(Message.REPAYMENTS_OFF))),
+            OrderDetails.repayments(engine).isPresent()
+                ? due(context)
+                : tag("p", context.say(Message.REPAYMENTS_OFF)),
         context);
   }
 
-  private Html due(Repayments repayments, PageContext context) {
+  private Html due(PageContext context) {
     var html = new LocalizedHtml(context);
-    Page<Repayment> due = repayments.due(html.request("from", OLDEST));
+    Page<PendingRefund> due = engine.payments().pendingRefunds(html.request("from", OLDEST));
     return html.section(
         Message.REPAYMENTS,
         Html.note("hint", context.say(Message.REPAYMENTS_HINT)),
@@ -67,15 +66,15 @@ final class RepaymentsPage implements FormPage {
         html.more("repayments?from=", due));
   }
 
-  private List<@Nullable Object> row(LocalizedHtml html, Repayment due) {
+  private List<@Nullable Object> row(LocalizedHtml html, PendingRefund due) {
     String question = html.context().say(Message.IS_BACK_HINT, html.context().text(due.amount()));
     return Arrays.asList(
         LocalizedHtml.link(EntityType.ORDER, due.orderId().value()),
         due.amount(),
         due.reason(),
-        due.reference(),
+        due.paymentId(),
         due.createdAt(),
-        attempts == null ? null : attempts.failure(due.id()),
+        OrderDetails.lastError(due, attempts),
         Html.tag(
             "div",
             Map.of("class", "links"),
@@ -83,7 +82,7 @@ final class RepaymentsPage implements FormPage {
             html.ask("returned", Message.IS_BACK, question, about(due))));
   }
 
-  private static Map<String, Long> about(Repayment due) {
+  private static Map<String, Long> about(PendingRefund due) {
     return Map.of("id", due.orderId().value(), "repayment", due.id());
   }
 
@@ -98,8 +97,8 @@ final class RepaymentsPage implements FormPage {
           () ->
               LocalizedHtml.result(
                   context,
-                  OrderDetails.repayments(engine).orElseThrow().done(id),
-                  done -> OrderActions.about(context, done)));
+                  engine.payments().recordManualRefund(id),
+                  order -> LocalizedHtml.link(EntityType.ORDER, order.id().value())));
     }
     return Html.NOTHING;
   }

@@ -8,7 +8,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.event.Events;
 import io.orderingengine.event.WaitingEvents;
-import io.orderingengine.order.Repayment;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.spring.console.Audits.Ended;
 import io.orderingengine.spring.console.LatestOrders.Surge;
 import io.orderingengine.value.PageRequest;
@@ -106,12 +106,12 @@ record Warnings(
   }
 
   private Optional<Html> repayments(PageContext context) {
-    List<Repayment> due =
-        OrderDetails.repayments(engine)
-            .map(repayments -> repayments.due(OLDEST).items())
-            .orElse(List.of());
-    for (Repayment each : due) {
-      String reason = attempts == null ? null : attempts.failure(each.id());
+    List<PendingRefund> due =
+        OrderDetails.repayments(engine).isPresent()
+            ? engine.payments().pendingRefunds(OLDEST).items()
+            : List.of();
+    for (PendingRefund each : due) {
+      String reason = OrderDetails.lastError(each, attempts);
       if (reason != null) {
         String money = context.text(each.amount());
         return warning(

@@ -13,6 +13,8 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Repayment;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
@@ -196,6 +198,36 @@ final class ActionsTest {
     assertThat(shop.press(page)).as("a second operator").contains("This money is back already.");
     assertThat(shop.text("act?do=returned&id=" + due.orderId() + "&repayment=" + due.id()))
         .contains("This money is back already.");
+  }
+
+  @Test
+  void aManualRefundIsRefusedWhileTheProviderIsCalledButNotAfterItsFailure() throws Exception {
+    Repayment due = due();
+    String page = shop.page("repayments");
+    List<String> answers = new ArrayList<>();
+    RefundHandler provider =
+        request -> {
+          answers.add(shop.press(page));
+          throw new IllegalStateException("the card has expired");
+        };
+    shop.engine.payments().sendRefunds(provider, 1);
+    assertThat(answers).singleElement().asString().contains("is being sent");
+    assertThat(shop.text("")).contains("was refused: the card has expired");
+    assertThat(shop.text("repayments")).contains("the card has expired");
+    shop.press(page);
+    assertThat(shop.engine.payments().pendingRefunds(due.orderId())).isEmpty();
+  }
+
+  @Test
+  void aWithdrawnRefundIsNotShownAsReturned() throws Exception {
+    Repayment due = due();
+    String page = shop.page("repayments");
+    PaymentEvent chargeback = PaymentEvent.reversed("ch_1", "dp_1", due.amount());
+    shop.engine.payments().record(due.orderId(), chargeback).orElseThrow();
+    assertThat(shop.press(page)).contains("was withdrawn").doesNotContain("back already");
+    assertThat(shop.text("find?of=order&q=" + due.orderId()))
+        .containsOnlyOnce("Went back outside without a refund here|3,800|")
+        .doesNotContain("Refund outside", "Refunded outside");
   }
 
   @Test

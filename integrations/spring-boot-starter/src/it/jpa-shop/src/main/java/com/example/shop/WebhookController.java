@@ -3,6 +3,7 @@ package com.example.shop;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -23,6 +24,7 @@ public class WebhookController {
   @PostMapping("/orders/{order}/payments")
   public Order paid(
       @PathVariable OrderId order, @RequestParam String reference, @RequestParam long amount) {
-    return engine.orders().reportPayment(order, reference, Money.of(amount)).orElseThrow();
+    PaymentEvent received = PaymentEvent.received(reference, Money.of(amount));
+    return engine.payments().record(order, received).orElseThrow();
   }
 }

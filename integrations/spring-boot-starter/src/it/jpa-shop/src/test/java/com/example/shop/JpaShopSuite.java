@@ -10,7 +10,7 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.Repayment;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -186,9 +186,9 @@ abstract class JpaShopSuite {
     ExecutorService provider = Executors.newFixedThreadPool(CUSTOMERS);
     try {
       for (Future<OrderId> order : provider.invokeAll(customers)) {
-        assertThat(engine.repayments().of(order.get()))
-            .extracting(Repayment::amount, Repayment::doneAt)
-            .containsExactly(tuple(Money.of(10), null));
+        assertThat(engine.payments().pendingRefunds(order.get()))
+            .extracting(PendingRefund::amount, PendingRefund::status)
+            .containsExactly(tuple(Money.of(10), PendingRefund.Status.WAITING));
       }
     } finally {
       provider.shutdown();

@@ -1,0 +1,170 @@
+package io.orderingengine.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.testing.TestShop;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+/** What the starter does with and without a {@link RefundHandler} bean. */
+final class RefundHandlerTest {
+  private static final Money PRICE = Money.of(1_000);
+
+  private final BlockingQueue<RefundRequest> sent = new LinkedBlockingQueue<>();
+  private final RefundHandler provider =
+      request -> {
+        sent.add(request);
+        return "re_" + request.key();
+      };
+  private final ApplicationContextRunner application =
+      new ApplicationContextRunner()
+          .withConfiguration(AutoConfigurations.of(OrderingEngineAutoConfiguration.class))
+          .withBean(OrderingStore.class, InMemoryStore::create);
+  private final ApplicationContextRunner withHandler =
+      application.withBean(RefundHandler.class, () -> provider);
+
+  private static OrderId placed(OrderingEngine engine) {
+    UserId ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();
+    NewProduct mugs = NewProduct.named("Mug", PRICE, 1);
+    ProductOptionId mug = engine.catalog().add(mugs).orElseThrow().onlyOption().id();
+    return engine.orders().place(Checkout.by(ada).item(mug, 1)).orElseThrow().id();
+  }
+
+  private static void owe(OrderingEngine engine, int refunds) {
+    for (int i = 0; i < refunds; i++) {
+      OrderId order = placed(engine);
+      engine.payments().record(order, PaymentEvent.received("pi_" + order, PRICE)).orElseThrow();
+      engine.orders().cancel(order).orElseThrow();
+    }
+  }
+
+  private static List<PendingRefund> pending(OrderingEngine engine) {
+    return engine.payments().pendingRefunds(PageRequest.oldestFirst(100)).items();
+  }
+
+  /** Cancels an order that was paid with the call that does not turn tracking on. */
+  private static OrderId cancelled(OrderingEngine engine) {
+    OrderId order = placed(engine);
+    engine.orders().confirmPayment(order, "card").orElseThrow();
+    return engine.orders().cancel(order).orElseThrow().id();
+  }
+
+  @Test
+  void theJobSendsMoreThanOneBatch() {
+    withHandler.run(
+        context -> {
+          OrderingEngine engine = context.getBean(OrderingEngine.class);
+          ShopJobs jobs = context.getBean(ShopJobs.class);
+          jobs.stop();
+          owe(engine, RefundJob.BATCH + 1);
+          jobs.start();
+          for (int i = 0; i <= RefundJob.BATCH; i++) {
+            assertThat(sent.poll(30, TimeUnit.SECONDS)).isNotNull();
+          }
+          jobs.stop();
+          assertThat(pending(engine)).isEmpty();
+          assertThat(sent).isEmpty();
+        });
+  }
+
+  @Test
+  void noBatchBeginsAfterShutdown() {
+    try (TestShop shop = TestShop.open()) {
+      owe(shop.engine(), RefundJob.BATCH + 1);
+      new RefundJob(shop.engine().payments(), provider, () -> !sent.isEmpty()).run();
+      assertThat(pending(shop.engine())).hasSize(1);
+    }
+  }
+
+  @Test
+  void anOperatorsRetrySkipsTheBackoff() {
+    withHandler.run(
+        context -> {
+          OrderingEngine engine = context.getBean(OrderingEngine.class);
+          ShopJobs jobs = context.getBean(ShopJobs.class);
+          jobs.stop();
+          owe(engine, 1);
+          RefundHandler down =
+              request -> {
+                throw new IOException("no response");
+              };
+          engine.payments().sendRefunds(down, 1);
+          jobs.start();
+          assertThat(jobs.retry(pending(engine).get(0).id())).isTrue();
+          assertThat(sent.poll(30, TimeUnit.SECONDS)).isNotNull();
+        });
+  }
+
+  @Test
+  void aHandlerTurnsOnTrackingAndTheGauges() {
+    withHandler
+        .withPropertyValues("ordering-engine.jobs=false")
+        .run(
+            context -> {
+              OrderingEngine engine = context.getBean(OrderingEngine.class);
+              assertThat(engine.payments().pendingRefunds(cancelled(engine))).hasSize(1);
+              var registry = new SimpleMeterRegistry();
+              new RepaymentMetrics(engine, Clock.systemUTC()).bindTo(registry);
+              assertThat(registry.get("ordering.engine.repayments.due").gauge().value()).isOne();
+            });
+  }
+
+  @Test
+  void thePropertyTurnsOffTrackingAndTheJob() {
+    withHandler
+        .withPropertyValues("ordering-engine.repayments=false")
+        .run(
+            context -> {
+              OrderingEngine engine = context.getBean(OrderingEngine.class);
+              assertThat(engine.orders().find(cancelled(engine)).orElseThrow().toReturn())
+                  .isEqualTo(PRICE);
+              assertThat(context.getBean(ShopJobs.class).retry(1)).isFalse();
+            });
+  }
+
+  @Test
+  void withoutHandlerAndPropertyTheEngineFollowsTheShop() {
+    application.run(
+        context -> {
+          OrderingEngine engine = context.getBean(OrderingEngine.class);
+          owe(engine, 1);
+          assertThat(engine.orders().find(cancelled(engine)).orElseThrow().toReturn())
+              .isEqualTo(Money.ZERO);
+          assertThat(pending(engine)).hasSize(2);
+        });
+  }
+
+  @Test
+  void bothKindsOfHandlerFailAtStartup() {
+    withHandler
+        .withBean(RepaymentHandler.class, () -> due -> {})
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasMessageContaining("both a RefundHandler and a RepaymentHandler"));
+  }
+}
