@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param externalId the application's own id for this order, or null
  * @param expiresAt when the order expires unless it is paid; null for a checkout, and for an order
  *     that was {@linkplain Orders#acceptUnpaid accepted unpaid}
- * @param version 1 for a new order, incremented with each change
+ * @param version 1 for a new order, incremented with each change of the order or its payment ledger
  * @param createdAt when the order was placed
  * @param modifiedAt when the order last changed
  * @param items the items, in the order of the checkout

@@ -59,7 +59,10 @@ record OrderWriter(
     if (event == null && !hasMoneyChanged && !(hasLedgerChanged && countsLedger)) {
       return before.rows;
     }
-    OrderRow saved = emit(row(row.version() + 1, later(row.modifiedAt())), hasMoneyChanged);
+    // Applications read the time of a cancellation from it, so a silent change does not move it.
+    Instant modifiedAt =
+        event == null && !hasMoneyChanged ? row.modifiedAt() : later(row.modifiedAt());
+    OrderRow saved = emit(row(row.version() + 1, modifiedAt), hasMoneyChanged);
     context.update(Table.ORDERS, row, saved);
     saveBalance();
     return new OrderRows(saved, order.items, savePayment());
