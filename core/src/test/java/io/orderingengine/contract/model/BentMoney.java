@@ -1,8 +1,7 @@
 package io.orderingengine.contract.model;
 
 import io.orderingengine.contract.model.ModelRows.Order;
-import io.orderingengine.contract.model.ModelRows.Paid;
-import io.orderingengine.contract.model.ModelRows.Repayment;
+import io.orderingengine.payment.PaymentEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,9 +19,17 @@ record BentMoney(String name, String sign, BentRules.Bent bent) {
           new BentMoney("keeps the charge of returned units", "refund", KeepsCharges::new),
           new BentMoney("returns money to the balance first", "refund", BalanceFirst::new),
           new BentMoney("takes a coupon's percentage off the fee", "order", ReducesTheFee::new),
-          new BentMoney("forgets what must go back", "repayment", Forgetful::new),
-          new BentMoney("returns the money of a cancelled order twice", "repayment", Twice::new),
-          new BentMoney("returns a late payment each time", "_PAY", EachTime::new));
+          new BentMoney("forgets what must go back", "owed", Forgetful::new),
+          new BentMoney("returns the money of a cancelled order twice", "owed", Twice::new),
+          new BentMoney("returns a late payment each time", "_PAY", EachTime::new),
+          new BentMoney("counts a refund that has failed", "MONEY_CHANGED", CountsFailed::new),
+          new BentMoney(
+              "counts more as reinstated than was reversed", "MONEY_CHANGED", Uncapped::new),
+          new BentMoney("counts a sent refund again when it is reported", "owed", CountsAgain::new),
+          new BentMoney("keeps the points that covered a chargeback", "refund", KeepsPoints::new),
+          new BentMoney("keeps more of a line than it is worth", "refund", KeepsTooMuch::new),
+          new BentMoney(
+              "ignores that an order was accepted", "NOT_REFUNDABLE", NeverAccepted::new));
 
   private static final class ReturnsTheFee extends Model {
     ReturnsTheFee(Instant start, Duration unpaidFor) {
@@ -75,7 +82,9 @@ record BentMoney(String name, String sign, BentRules.Bent bent) {
     }
 
     @Override
-    void owe(Repayment repayment) {}
+    long owed(Order order, long surplus) {
+      return 0;
+    }
   }
 
   private static final class Twice extends Model {
@@ -84,11 +93,74 @@ record BentMoney(String name, String sign, BentRules.Bent bent) {
     }
 
     @Override
-    void owe(Repayment repayment) {
-      super.owe(repayment);
-      if (repayment.reason.equals("CANCELLATION")) {
-        super.owe(repayment);
-      }
+    long owed(Order order, long surplus) {
+      return order.is("CANCELLED") ? 2 * surplus : surplus;
+    }
+  }
+
+  private static final class CountsFailed extends Model {
+    CountsFailed(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    long refunded(Ledger payment) {
+      return payment.sum(PaymentEvent.Type.REFUNDED);
+    }
+  }
+
+  private static final class Uncapped extends Model {
+    Uncapped(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    long reversed(Ledger payment) {
+      return payment.sum(PaymentEvent.Type.REVERSED) - payment.sum(PaymentEvent.Type.REINSTATED);
+    }
+  }
+
+  private static final class CountsAgain extends Model {
+    CountsAgain(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    long usedUp(Ledger payment, long amount) {
+      return 0;
+    }
+  }
+
+  private static final class KeepsPoints extends Model {
+    KeepsPoints(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    long released(Order order, long surplus) {
+      return 0;
+    }
+  }
+
+  private static final class KeepsTooMuch extends Model {
+    KeepsTooMuch(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    long kept(long wanted, long worth) {
+      return wanted;
+    }
+  }
+
+  private static final class NeverAccepted extends Model {
+    NeverAccepted(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    boolean isAccepted(Order order) {
+      return false;
     }
   }
 
@@ -98,7 +170,7 @@ record BentMoney(String name, String sign, BentRules.Bent bent) {
     }
 
     @Override
-    long known(Paid payment) {
+    long known(Ledger payment) {
       return 0;
     }
   }

@@ -1,5 +1,6 @@
 package io.orderingengine.contract.model;
 
+import io.orderingengine.payment.PaymentEvent;
 import java.util.List;
 
 /**
@@ -8,6 +9,14 @@ import java.util.List;
  * them. A key, an external id, a coupon or a user that is not given is null.
  */
 sealed interface Call {
+
+  /** A command on an existing order. */
+  sealed interface OnOrder extends Call {
+    long order();
+  }
+
+  /** A command that reports a provider's money. */
+  sealed interface OnLedger extends OnOrder {}
 
   record Register(String name, String externalId, long opening, String key) implements Call {}
 
@@ -85,15 +94,22 @@ sealed interface Call {
       String key)
       implements Call {}
 
-  record Pay(Long user, long order, String key) implements Call {}
+  record Pay(Long user, long order, String key) implements OnOrder {}
 
   /** Sets which part of an order the balance pays. */
-  record PayFromBalance(Long user, long order, long amount) implements Call {}
+  record PayFromBalance(Long user, long order, long amount) implements OnOrder {}
 
-  record AcceptUnpaid(long order) implements Call {}
+  record AcceptUnpaid(long order) implements OnOrder {}
 
   /** The amount is null if the provider does not report it. */
-  record Confirm(long order, String reference, Long amount) implements Call {}
+  record Confirm(long order, String reference, Long amount) implements OnLedger {}
+
+  /** Reports a payment through the deprecated call. */
+  record Report(long order, String reference, long amount) implements OnLedger {}
+
+  /** Records a provider's event in the ledger. */
+  record RecordEvent(long order, PaymentEvent.Type type, String reference, String id, long amount)
+      implements OnLedger {}
 
   record Returned(long option, long quantity, boolean restocked, long kept) {
     Returned(long option, long quantity, boolean restocked) {
@@ -101,26 +117,29 @@ sealed interface Call {
     }
   }
 
-  record Refund(long order, List<Returned> items, String key) implements Call {}
+  record Refund(long order, List<Returned> items, String key) implements OnOrder {}
 
-  record RefundMoney(long order, long amount, String key) implements Call {}
+  record RefundMoney(long order, long amount, String key) implements OnOrder {}
 
-  record Cancel(Long user, long order, String key) implements Call {}
+  record Cancel(Long user, long order, String key) implements OnOrder {}
 
-  record Ship(long order) implements Call {}
+  record Ship(long order) implements OnOrder {}
 
-  record ReturnCoupon(long order) implements Call {}
+  record ReturnCoupon(long order) implements OnOrder {}
 
   record Expire(int max) implements Call {}
 
   /** The engine remembers what must go back outside of it. It does so from the first call on. */
   record RememberRepayments() implements Call {}
 
+  /** The engine has no setting for refund tracking, from the first call on. */
+  record FollowShop() implements Call {}
+
   /** Asks what must go back outside. */
   record FindDue() implements Call {}
 
-  /** Reports a repayment of an order, counted from 0, as done. */
-  record Repaid(long order, int repayment) implements Call {}
+  /** Reports all due repayments of an order as done. */
+  record Repaid(long order) implements Call {}
 
   /** Asks what is to be paid for an order, and what went back or must go back. */
   record FindMoney(long order) implements Call {}

@@ -53,7 +53,7 @@ final class Comparison {
     Model model = new Model(START, UNPAID_FOR);
     Model other = models.apply(START, UNPAID_FOR);
     return calls.stream().anyMatch(call -> !model.answer(call).equals(other.answer(call)))
-        || !model.rows.lines().equals(other.rows.lines());
+        || !model.lines().equals(other.lines());
   }
 
   /** The first difference, in words; empty if there is none. Each call is made alone. */
@@ -88,7 +88,7 @@ final class Comparison {
         GroupedEngine groups = grouped(fixture, clock, calls)) {
       groups.seeThrough(lens);
       var side = new EngineSide(groups.engine(), clock, false);
-      var asking = new InGroups(side, groups);
+      var asking = new InGroups(side, groups, calls);
       return difference(calls, asking, () -> rows(fixture, groups.engine(), side));
     }
   }
@@ -126,17 +126,16 @@ final class Comparison {
       }
       next += some.size();
     }
-    return rowDifference(model.rows.lines(), rowsKept.get());
+    return rowDifference(model.lines(), without(rowsKept.get(), model.rows.optional));
   }
 
   private static OrderingEngineBuilder settings(
       OrderingEngineBuilder builder, SettableClock clock, List<Call> calls) {
-    return builder
-        .clock(clock)
-        .unpaidOrdersExpireAfter(UNPAID_FOR)
-        .events(true)
-        .bestSellers(true)
-        .repayments(calls.contains(new Call.RememberRepayments()));
+    OrderingEngineBuilder common =
+        builder.clock(clock).unpaidOrdersExpireAfter(UNPAID_FOR).events(true).bestSellers(true);
+    return calls.contains(new Call.FollowShop())
+        ? common
+        : common.repayments(calls.contains(new Call.RememberRepayments()));
   }
 
   private static Optional<String> rowDifference(List<String> expected, List<String> kept) {

@@ -167,7 +167,7 @@ public final class ConcurrentCalls {
     }
     var replay = new Replay(order);
     List<String> rows = withoutEvents(StoreLines.of(queries, replay.order));
-    List<String> expected = withoutEvents(replay.model.rows.lines());
+    List<String> expected = withoutEvents(replay.model.lines());
     if (!rows.equals(expected)) {
       List<String> more = new ArrayList<>(rows);
       expected.forEach(more::remove);

@@ -3,49 +3,9 @@ package io.orderingengine.contract.model;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
 import io.orderingengine.balance.Balances;
-import io.orderingengine.catalog.Catalog;
-import io.orderingengine.catalog.NewProduct;
-import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
-import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOption;
-import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.SettableClock;
-import io.orderingengine.contract.model.Call.AcceptUnpaid;
-import io.orderingengine.contract.model.Call.AddOption;
-import io.orderingengine.contract.model.Call.AddProduct;
-import io.orderingengine.contract.model.Call.AdjustStock;
-import io.orderingengine.contract.model.Call.Cancel;
-import io.orderingengine.contract.model.Call.ChangeEnd;
-import io.orderingengine.contract.model.Call.ChangePrice;
-import io.orderingengine.contract.model.Call.ChangeUser;
-import io.orderingengine.contract.model.Call.Confirm;
-import io.orderingengine.contract.model.Call.CreateCoupon;
-import io.orderingengine.contract.model.Call.Erase;
-import io.orderingengine.contract.model.Call.Expire;
-import io.orderingengine.contract.model.Call.Extend;
-import io.orderingengine.contract.model.Call.FindByKey;
-import io.orderingengine.contract.model.Call.FindDue;
-import io.orderingengine.contract.model.Call.FindMoney;
-import io.orderingengine.contract.model.Call.Issue;
-import io.orderingengine.contract.model.Call.Limit;
-import io.orderingengine.contract.model.Call.PassTime;
-import io.orderingengine.contract.model.Call.Pay;
-import io.orderingengine.contract.model.Call.PayFromBalance;
-import io.orderingengine.contract.model.Call.RefundMoney;
-import io.orderingengine.contract.model.Call.Register;
-import io.orderingengine.contract.model.Call.RememberRepayments;
-import io.orderingengine.contract.model.Call.Rename;
-import io.orderingengine.contract.model.Call.RenameCoupon;
-import io.orderingengine.contract.model.Call.Repaid;
-import io.orderingengine.contract.model.Call.ReturnCoupon;
-import io.orderingengine.contract.model.Call.SetOnSale;
-import io.orderingengine.contract.model.Call.SetStock;
-import io.orderingengine.contract.model.Call.Ship;
-import io.orderingengine.contract.model.Call.Stop;
-import io.orderingengine.contract.model.Call.Terms;
-import io.orderingengine.contract.model.Call.TopUp;
-import io.orderingengine.contract.model.Call.Withdraw;
 import io.orderingengine.contract.model.Numbers.Kind;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
@@ -62,7 +22,6 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -75,8 +34,9 @@ final class EngineSide {
   private final Numbers numbers;
   private final Reasons reasons;
   private final boolean looksUp;
+  private final CatalogCalls catalog;
   private final OrderCalls orders;
-  private final RepaymentCalls repayments;
+  private final PaymentCalls payments;
 
   /**
    * One side of a comparison.
@@ -96,8 +56,9 @@ final class EngineSide {
     this.clock = clock;
     this.looksUp = looksUp;
     start = clock.instant();
+    catalog = new CatalogCalls(engine, numbers);
     orders = new OrderCalls(engine, numbers);
-    repayments = new RepaymentCalls(engine, numbers);
+    payments = new PaymentCalls(engine, numbers);
   }
 
   Numbers numbers() {
@@ -117,81 +78,85 @@ final class EngineSide {
   }
 
   private Supplier<String> made(Call call) {
-    if (call instanceof Register c) {
+    if (call instanceof Call.Register c) {
       return told(register(c), this::user);
-    } else if (call instanceof TopUp c) {
+    } else if (call instanceof Call.TopUp c) {
       return told(topUp(c), this::balance);
-    } else if (call instanceof Withdraw c) {
+    } else if (call instanceof Call.Withdraw c) {
       return told(withdraw(c), this::balance);
-    } else if (call instanceof AddProduct c) {
-      return told(addProduct(c), this::product);
-    } else if (call instanceof AddOption c) {
-      return told(addOption(c), this::option);
-    } else if (call instanceof ChangePrice c) {
-      return told(changePrice(c), this::option);
-    } else if (call instanceof AdjustStock c) {
-      return told(adjustStock(c), this::option);
-    } else if (call instanceof SetStock c) {
-      return told(setStock(c), this::option);
-    } else if (call instanceof SetOnSale c) {
-      return told(setForSale(c), this::option);
-    } else if (call instanceof Rename c) {
-      return told(engine.catalog().rename(product(c.product()), c.name()), this::product);
-    } else if (call instanceof Limit c) {
-      return told(limit(c), options -> options.stream().map(this::option).toList().get(0));
-    } else if (call instanceof ChangeUser c) {
+    } else if (call instanceof Call.AddProduct c) {
+      return told(catalog.addProduct(c), this::product);
+    } else if (call instanceof Call.AddOption c) {
+      return told(catalog.addOption(c), this::option);
+    } else if (call instanceof Call.ChangePrice c) {
+      return told(catalog.changePrice(c), this::option);
+    } else if (call instanceof Call.AdjustStock c) {
+      return told(catalog.adjustStock(c), this::option);
+    } else if (call instanceof Call.SetStock c) {
+      return told(catalog.setStock(c), this::option);
+    } else if (call instanceof Call.SetOnSale c) {
+      return told(catalog.setForSale(c), this::option);
+    } else if (call instanceof Call.Rename c) {
+      return told(catalog.rename(c), this::product);
+    } else if (call instanceof Call.Limit c) {
+      return told(catalog.limit(c), options -> options.stream().map(this::option).toList().get(0));
+    } else if (call instanceof Call.ChangeUser c) {
       return told(engine.users().change(user(c.user()), c.name(), c.email()), this::user);
-    } else if (call instanceof Erase c) {
+    } else if (call instanceof Call.Erase c) {
       return told(engine.users().erase(user(c.user())), this::user);
-    } else if (call instanceof CreateCoupon c) {
+    } else if (call instanceof Call.CreateCoupon c) {
       return told(createCoupon(c), this::coupon);
-    } else if (call instanceof Extend c) {
+    } else if (call instanceof Call.Extend c) {
       return told(extend(c), this::coupon);
-    } else if (call instanceof Stop c) {
+    } else if (call instanceof Call.Stop c) {
       return told(engine.coupons().stop(coupon(c.coupon())), this::coupon);
-    } else if (call instanceof ChangeEnd c) {
+    } else if (call instanceof Call.ChangeEnd c) {
       Instant end = start.plusSeconds(c.usableUntil());
       return told(engine.coupons().changeEnd(coupon(c.coupon()), end), this::coupon);
-    } else if (call instanceof RenameCoupon c) {
+    } else if (call instanceof Call.RenameCoupon c) {
       return told(engine.coupons().rename(coupon(c.coupon()), c.name()), this::coupon);
-    } else if (call instanceof Issue c) {
+    } else if (call instanceof Call.Issue c) {
       return told(issue(c), this::issued);
     } else if (call instanceof Call.Order c) {
       return told(orders.order(c), this::order);
-    } else if (call instanceof Pay c) {
+    } else if (call instanceof Call.Pay c) {
       return told(orders.pay(c), this::order);
-    } else if (call instanceof PayFromBalance c) {
+    } else if (call instanceof Call.PayFromBalance c) {
       return told(orders.pay(c), this::order);
-    } else if (call instanceof AcceptUnpaid c) {
+    } else if (call instanceof Call.AcceptUnpaid c) {
       return told(orders.acceptUnpaid(c), this::order);
-    } else if (call instanceof Confirm c) {
+    } else if (call instanceof Call.Confirm c) {
       return told(orders.confirm(c), this::order);
     } else if (call instanceof Call.Refund c) {
       return told(orders.refund(c), this::refund);
-    } else if (call instanceof RefundMoney c) {
+    } else if (call instanceof Call.RefundMoney c) {
       return told(orders.refund(c), this::refund);
-    } else if (call instanceof Cancel c) {
+    } else if (call instanceof Call.Cancel c) {
       return told(orders.cancel(c), this::order);
-    } else if (call instanceof Ship c) {
+    } else if (call instanceof Call.Ship c) {
       return told(orders.ship(c), this::order);
-    } else if (call instanceof ReturnCoupon c) {
+    } else if (call instanceof Call.ReturnCoupon c) {
       return told(orders.returnCoupon(c), this::order);
-    } else if (call instanceof RememberRepayments) {
+    } else if (call instanceof Call.RememberRepayments || call instanceof Call.FollowShop) {
       return () -> Text.NOTHING;
-    } else if (call instanceof FindDue) {
-      return told(repayments.due());
-    } else if (call instanceof Repaid c) {
-      return told(repayments.repaid(c, reasons));
-    } else if (call instanceof FindMoney c) {
-      return told(repayments.money(c));
-    } else if (call instanceof Expire c) {
+    } else if (call instanceof Call.RecordEvent c) {
+      return unlessOff(() -> told(payments.record(c), this::order));
+    } else if (call instanceof Call.Report c) {
+      return unlessOff(() -> told(payments.report(c), this::order));
+    } else if (call instanceof Call.FindDue) {
+      return unlessOff(() -> told(payments.due()));
+    } else if (call instanceof Call.Repaid c) {
+      return unlessOff(() -> told(payments.repaid(c, reasons)));
+    } else if (call instanceof Call.FindMoney c) {
+      return told(payments.money(c));
+    } else if (call instanceof Call.Expire c) {
       int expired = engine.orders().expireUnpaid(c.max());
       return () -> Text.line("expired", expired);
-    } else if (call instanceof FindByKey c) {
+    } else if (call instanceof Call.FindByKey c) {
       Optional<Order> found = engine.orders().forUser(user(c.user())).findByKey(c.key());
       return () -> found.map(this::order).orElse(Text.NOTHING);
     }
-    clock.advance(Duration.ofSeconds(((PassTime) call).seconds()));
+    clock.advance(Duration.ofSeconds(((Call.PassTime) call).seconds()));
     return () -> Text.NOTHING;
   }
 
@@ -201,6 +166,15 @@ final class EngineSide {
 
   private static Supplier<String> told(String answer) {
     return () -> answer;
+  }
+
+  /** Makes a call that throws if refunds are not tracked. */
+  private static Supplier<String> unlessOff(Supplier<Supplier<String>> call) {
+    try {
+      return call.get();
+    } catch (IllegalStateException untracked) {
+      return told(Text.OFF);
+    }
   }
 
   // answers; each value must be what the engine finds under its id
@@ -265,7 +239,13 @@ final class EngineSide {
   private String refund(Refund refund) {
     long order = numbers.number(Kind.ORDER, refund.orderId().value());
     return Text.line(
-        "refund", order, refund.amount(), refund.reference(), refund.toBalance().amount());
+        "refund",
+        order,
+        refund.amount(),
+        refund.reference(),
+        refund.toBalance(),
+        refund.deducted(),
+        refund.toReturn());
   }
 
   // calls
@@ -275,14 +255,14 @@ final class EngineSide {
     return key == null ? call.get() : keyed.apply(key);
   }
 
-  private Outcome<User> register(Register c) {
+  private Outcome<User> register(Call.Register c) {
     NewUser named = NewUser.named(c.name()).openingBalance(Money.of(c.opening()));
     NewUser user = c.externalId() == null ? named : named.externalId(c.externalId());
     Users users = engine.users();
     return keyed(c.key(), () -> users.register(user), key -> users.register(user, key));
   }
 
-  private Outcome<Balance> topUp(TopUp c) {
+  private Outcome<Balance> topUp(Call.TopUp c) {
     UserId user = user(c.user());
     Money amount = Money.of(c.amount());
     Balances balances = engine.balances();
@@ -290,7 +270,7 @@ final class EngineSide {
         c.key(), () -> balances.topUp(user, amount), key -> balances.topUp(user, amount, key));
   }
 
-  private Outcome<Balance> withdraw(Withdraw c) {
+  private Outcome<Balance> withdraw(Call.Withdraw c) {
     UserId user = user(c.user());
     Money amount = Money.of(c.amount());
     Balances balances = engine.balances();
@@ -300,78 +280,7 @@ final class EngineSide {
         key -> balances.withdraw(user, amount, key));
   }
 
-  private Outcome<Product> addProduct(AddProduct c) {
-    NewProduct product = NewProduct.of("Acme", "Mug");
-    product = c.externalId() == null ? product : product.externalId(c.externalId());
-    for (Call.NewOption option : c.options()) {
-      product = product.option(option(option));
-    }
-    NewProduct mug = product;
-    Catalog catalog = engine.catalog();
-    return keyed(c.key(), () -> catalog.add(mug), key -> catalog.add(mug, key));
-  }
-
-  private Outcome<ProductOption> addOption(AddOption c) {
-    ProductId product = product(c.product());
-    NewProductOption option = option(c.option());
-    Catalog catalog = engine.catalog();
-    return keyed(
-        c.key(),
-        () -> catalog.addOption(product, option),
-        key -> catalog.addOption(product, option, key));
-  }
-
-  private static NewProductOption option(Call.NewOption c) {
-    NewProductOption option = NewProductOption.of("red", Money.of(c.price()), c.stock());
-    option = c.perCustomer() == null ? option : option.perCustomer(c.perCustomer());
-    return c.externalId() == null ? option : option.externalId(c.externalId());
-  }
-
-  private Outcome<ProductOption> changePrice(ChangePrice c) {
-    ProductOptionId option = option(c.option());
-    Money price = Money.of(c.price());
-    Catalog catalog = engine.catalog();
-    return keyed(
-        c.key(),
-        () -> catalog.changePrice(option, price),
-        key -> catalog.changePrice(option, price, key));
-  }
-
-  private Outcome<ProductOption> adjustStock(AdjustStock c) {
-    ProductOptionId option = option(c.option());
-    Catalog catalog = engine.catalog();
-    return keyed(
-        c.key(),
-        () -> catalog.adjustStock(option, c.units()),
-        key -> catalog.adjustStock(option, c.units(), key));
-  }
-
-  private Outcome<ProductOption> setStock(SetStock c) {
-    ProductOptionId option = option(c.option());
-    Catalog catalog = engine.catalog();
-    return keyed(
-        c.key(),
-        () -> catalog.setStock(option, c.units()),
-        key -> catalog.setStock(option, c.units(), key));
-  }
-
-  private Outcome<ProductOption> setForSale(SetOnSale c) {
-    ProductOptionId option = option(c.option());
-    Catalog catalog = engine.catalog();
-    return keyed(
-        c.key(),
-        () -> catalog.setForSale(option, c.onSale()),
-        key -> catalog.setForSale(option, c.onSale(), key));
-  }
-
-  private Outcome<List<ProductOption>> limit(Limit c) {
-    List<ProductOptionId> options = c.options().stream().map(this::option).toList();
-    return c.perCustomer() == null
-        ? engine.catalog().liftLimit(options)
-        : engine.catalog().limitPerCustomer(options, c.perCustomer());
-  }
-
-  private Outcome<Coupon> createCoupon(CreateCoupon c) {
+  private Outcome<Coupon> createCoupon(Call.CreateCoupon c) {
     NewCoupon made = coupon(c.terms(), c.quantity()).validFor(Duration.ofSeconds(c.validSeconds()));
     made = c.openFrom() == null ? made : made.issueFrom(start.plusSeconds(c.openFrom()));
     made = c.openUntil() == null ? made : made.issueUntil(start.plusSeconds(c.openUntil()));
@@ -381,7 +290,7 @@ final class EngineSide {
     return keyed(c.key(), () -> coupons.create(coupon), key -> coupons.create(coupon, key));
   }
 
-  private static NewCoupon coupon(Terms terms, long quantity) {
+  private static NewCoupon coupon(Call.Terms terms, long quantity) {
     NewCoupon coupon =
         terms.isPercent()
             ? NewCoupon.percent((int) Math.min(terms.discount(), Integer.MAX_VALUE), quantity)
@@ -390,7 +299,7 @@ final class EngineSide {
     return terms.minimum() == 0 ? coupon : coupon.minimumOrder(Money.of(terms.minimum()));
   }
 
-  private Outcome<Coupon> extend(Extend c) {
+  private Outcome<Coupon> extend(Call.Extend c) {
     CouponId coupon = coupon(c.coupon());
     Coupons coupons = engine.coupons();
     return keyed(
@@ -399,7 +308,7 @@ final class EngineSide {
         key -> coupons.addQuantity(coupon, c.coupons(), key));
   }
 
-  private Outcome<IssuedCoupon> issue(Issue c) {
+  private Outcome<IssuedCoupon> issue(Call.Issue c) {
     CouponId coupon = coupon(c.coupon());
     UserId user = user(c.user());
     Coupons coupons = engine.coupons();
@@ -413,13 +322,5 @@ final class EngineSide {
 
   private UserId user(long number) {
     return UserId.of(numbers.id(Kind.USER, number));
-  }
-
-  private ProductId product(long number) {
-    return ProductId.of(numbers.id(Kind.PRODUCT, number));
-  }
-
-  private ProductOptionId option(long number) {
-    return ProductOptionId.of(numbers.id(Kind.OPTION, number));
   }
 }

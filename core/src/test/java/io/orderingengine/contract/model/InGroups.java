@@ -4,22 +4,56 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.contract.Calling;
 import io.orderingengine.contract.GroupedEngine;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
-/** As many calls in one group as can be made without the answer of another of them. */
-record InGroups(EngineSide side, GroupedEngine groups) implements Asking {
+/**
+ * As many calls in one group as can be made without the answer of another of them.
+ *
+ * @param followsShop whether a recorded event may turn on refund tracking
+ * @param withLedger the orders that may have provider payments
+ */
+record InGroups(EngineSide side, GroupedEngine groups, boolean followsShop, Set<Long> withLedger)
+    implements Asking {
+  InGroups(EngineSide side, GroupedEngine groups, List<Call> calls) {
+    this(side, groups, calls.contains(new Call.FollowShop()), new HashSet<>());
+  }
+
   @Override
   public List<Call> first(List<Call> calls) {
     int end = 1;
-    if (!References.standsAlone(calls.get(0), side.numbers())) {
+    note(calls.get(0));
+    if (!standsAlone(calls.get(0))) {
       while (end < calls.size()
-          && !References.standsAlone(calls.get(end), side.numbers())
-          && References.areKnown(calls.get(end), side.numbers())) {
+          && !standsAlone(calls.get(end))
+          && References.areKnown(calls.get(end), side.numbers())
+          && !readsAgain(calls.get(end), calls.subList(0, end))) {
         end++;
       }
     }
     return calls.subList(0, end);
+  }
+
+  private boolean standsAlone(Call call) {
+    return References.standsAlone(call, side.numbers())
+        || (followsShop && call instanceof Call.RecordEvent);
+  }
+
+  private void note(Call call) {
+    if (call instanceof Call.OnLedger c) {
+      withLedger.add(c.order());
+    }
+  }
+
+  /** A command leaves its group to read a ledger again if an earlier call changes the order. */
+  private boolean readsAgain(Call call, List<Call> earlier) {
+    note(call);
+    return call instanceof Call.OnOrder c
+        && withLedger.contains(c.order())
+        && earlier.stream()
+            .anyMatch(other -> other instanceof Call.OnOrder o && o.order() == c.order());
   }
 
   @Override

@@ -1,48 +1,11 @@
 package io.orderingengine.contract.model;
 
-import io.orderingengine.contract.model.Call.AcceptUnpaid;
-import io.orderingengine.contract.model.Call.AddOption;
-import io.orderingengine.contract.model.Call.AddProduct;
-import io.orderingengine.contract.model.Call.AdjustStock;
-import io.orderingengine.contract.model.Call.Cancel;
-import io.orderingengine.contract.model.Call.ChangeEnd;
-import io.orderingengine.contract.model.Call.ChangePrice;
-import io.orderingengine.contract.model.Call.ChangeUser;
-import io.orderingengine.contract.model.Call.Confirm;
-import io.orderingengine.contract.model.Call.CreateCoupon;
-import io.orderingengine.contract.model.Call.Erase;
-import io.orderingengine.contract.model.Call.Expire;
-import io.orderingengine.contract.model.Call.Extend;
-import io.orderingengine.contract.model.Call.FindByKey;
-import io.orderingengine.contract.model.Call.FindDue;
-import io.orderingengine.contract.model.Call.FindMoney;
-import io.orderingengine.contract.model.Call.Issue;
-import io.orderingengine.contract.model.Call.Limit;
-import io.orderingengine.contract.model.Call.PassTime;
-import io.orderingengine.contract.model.Call.Pay;
-import io.orderingengine.contract.model.Call.PayFromBalance;
-import io.orderingengine.contract.model.Call.Refund;
-import io.orderingengine.contract.model.Call.RefundMoney;
-import io.orderingengine.contract.model.Call.Register;
-import io.orderingengine.contract.model.Call.RememberRepayments;
-import io.orderingengine.contract.model.Call.Rename;
-import io.orderingengine.contract.model.Call.RenameCoupon;
-import io.orderingengine.contract.model.Call.Repaid;
-import io.orderingengine.contract.model.Call.ReturnCoupon;
-import io.orderingengine.contract.model.Call.SetOnSale;
-import io.orderingengine.contract.model.Call.SetStock;
-import io.orderingengine.contract.model.Call.Ship;
-import io.orderingengine.contract.model.Call.Stop;
-import io.orderingengine.contract.model.Call.Terms;
-import io.orderingengine.contract.model.Call.TopUp;
-import io.orderingengine.contract.model.Call.Withdraw;
 import io.orderingengine.contract.model.ModelRows.Coupon;
 import io.orderingengine.contract.model.ModelRows.Issued;
 import io.orderingengine.contract.model.ModelRows.Option;
 import io.orderingengine.contract.model.ModelRows.Order;
-import io.orderingengine.contract.model.ModelRows.Paid;
-import io.orderingengine.contract.model.ModelRows.Repayment;
 import io.orderingengine.contract.model.ModelRows.User;
+import io.orderingengine.payment.PaymentEvent;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A second, simple implementation of the rules, on one thread and plain maps. It is written from
@@ -62,15 +26,22 @@ class Model {
   private final UserRules userRules = new UserRules(this);
   private final CouponRules couponRules = new CouponRules(this);
   private final CartRules cartRules = new CartRules(this);
-  private final RefundRules refundRules = new RefundRules(this);
-  private final OrderRules orderRules = new OrderRules(this, refundRules);
+  private final PaymentRules paymentRules = new PaymentRules(this);
+  private final RefundRules refundRules = new RefundRules(this, paymentRules);
+  private final OrderRules orderRules = new OrderRules(this, refundRules, paymentRules);
   private final Map<List<Object>, Used> keys = new HashMap<>();
   final Instant start;
   final Duration unpaidFor;
   Instant now;
 
-  /** Whether it remembers what must go back outside the engine. */
+  /** Whether the engine was built with {@code repayments(true)}. */
   boolean remembers;
+
+  /** Whether the engine was built without a setting for refund tracking. */
+  boolean followsShop;
+
+  /** Whether refunds through a provider stay owed until they are reported as sent. */
+  boolean tracks;
 
   /** A key that was used: for what, and what came of it. */
   private record Used(Object content, String result) {}
@@ -83,82 +54,90 @@ class Model {
 
   /** The expected result of a call. */
   final String answer(Call call) {
-    if (call instanceof Register c) {
+    if (call instanceof Call.Register c) {
       return userRules.register(c);
-    } else if (call instanceof TopUp c) {
+    } else if (call instanceof Call.TopUp c) {
       return userRules.topUp(c);
-    } else if (call instanceof Withdraw c) {
+    } else if (call instanceof Call.Withdraw c) {
       return userRules.withdraw(c);
-    } else if (call instanceof AddProduct c) {
+    } else if (call instanceof Call.AddProduct c) {
       return catalogRules.addProduct(c);
-    } else if (call instanceof AddOption c) {
+    } else if (call instanceof Call.AddOption c) {
       return catalogRules.addOption(c);
-    } else if (call instanceof ChangePrice c) {
+    } else if (call instanceof Call.ChangePrice c) {
       return catalogRules.changePrice(c);
-    } else if (call instanceof AdjustStock c) {
+    } else if (call instanceof Call.AdjustStock c) {
       return catalogRules.adjustStock(c);
-    } else if (call instanceof SetStock c) {
+    } else if (call instanceof Call.SetStock c) {
       return catalogRules.setStock(c);
-    } else if (call instanceof SetOnSale c) {
+    } else if (call instanceof Call.SetOnSale c) {
       return catalogRules.setForSale(c);
-    } else if (call instanceof Rename c) {
+    } else if (call instanceof Call.Rename c) {
       return catalogRules.rename(c);
-    } else if (call instanceof Limit c) {
+    } else if (call instanceof Call.Limit c) {
       return catalogRules.limit(c);
-    } else if (call instanceof ChangeUser c) {
+    } else if (call instanceof Call.ChangeUser c) {
       return userRules.change(c);
-    } else if (call instanceof Erase c) {
+    } else if (call instanceof Call.Erase c) {
       return userRules.erase(c);
-    } else if (call instanceof CreateCoupon c) {
+    } else if (call instanceof Call.CreateCoupon c) {
       return couponRules.createCoupon(c);
-    } else if (call instanceof Extend c) {
+    } else if (call instanceof Call.Extend c) {
       return couponRules.extend(c);
-    } else if (call instanceof Stop c) {
+    } else if (call instanceof Call.Stop c) {
       return couponRules.end(c.coupon(), null);
-    } else if (call instanceof ChangeEnd c) {
+    } else if (call instanceof Call.ChangeEnd c) {
       return couponRules.end(c.coupon(), start.plusSeconds(c.usableUntil()));
-    } else if (call instanceof RenameCoupon c) {
+    } else if (call instanceof Call.RenameCoupon c) {
       return couponRules.rename(c);
-    } else if (call instanceof Issue c) {
+    } else if (call instanceof Call.Issue c) {
       return couponRules.issue(c);
     } else if (call instanceof Call.Order c) {
       return cartRules.order(c);
-    } else if (call instanceof Pay c) {
+    } else if (call instanceof Call.Pay c) {
       return onOrder("pay", c.user(), c.order(), c.key(), orderRules::pay);
-    } else if (call instanceof PayFromBalance c) {
+    } else if (call instanceof Call.PayFromBalance c) {
       return c.amount() < 0
           ? Text.BAD
           : onOrder("pay", c.user(), c.order(), null, order -> orderRules.pay(order, c.amount()));
-    } else if (call instanceof AcceptUnpaid c) {
+    } else if (call instanceof Call.AcceptUnpaid c) {
       return onOrder("accept", null, c.order(), null, orderRules::acceptUnpaid);
-    } else if (call instanceof Confirm c) {
-      return onOrder("confirm", null, c.order(), null, order -> orderRules.confirm(order, c));
-    } else if (call instanceof Refund c) {
+    } else if (call instanceof Call.Confirm c) {
+      return onOrder("confirm", null, c.order(), null, order -> paymentRules.confirm(order, c));
+    } else if (call instanceof Call.Report c) {
+      return paymentRules.report(c);
+    } else if (call instanceof Call.RecordEvent c) {
+      return paymentRules.record(c);
+    } else if (call instanceof Call.Refund c) {
       return refundRules.refund(c);
-    } else if (call instanceof RefundMoney c) {
+    } else if (call instanceof Call.RefundMoney c) {
       return refundRules.refund(c);
-    } else if (call instanceof Cancel c) {
+    } else if (call instanceof Call.Cancel c) {
       return onOrder("cancel", c.user(), c.order(), c.key(), orderRules::cancel);
-    } else if (call instanceof Ship c) {
+    } else if (call instanceof Call.Ship c) {
       return onOrder("ship", null, c.order(), null, orderRules::ship);
-    } else if (call instanceof ReturnCoupon c) {
+    } else if (call instanceof Call.ReturnCoupon c) {
       return onOrder("return", null, c.order(), null, orderRules::returnCoupon);
-    } else if (call instanceof Expire c) {
+    } else if (call instanceof Call.Expire c) {
       return c.max() < 1 ? Text.BAD : orderRules.expire(c.max());
-    } else if (call instanceof RememberRepayments) {
+    } else if (call instanceof Call.RememberRepayments) {
       remembers = true;
+      tracks = true;
       return Text.NOTHING;
-    } else if (call instanceof FindDue) {
-      return refundRules.due();
-    } else if (call instanceof Repaid c) {
-      return refundRules.repaid(c);
-    } else if (call instanceof FindMoney c) {
-      return onOrder("find", null, c.order(), null, orderRules::money);
-    } else if (call instanceof FindByKey c) {
+    } else if (call instanceof Call.FollowShop) {
+      followsShop = true;
+      return Text.NOTHING;
+    } else if (call instanceof Call.FindDue) {
+      return paymentRules.findDue();
+    } else if (call instanceof Call.Repaid c) {
+      return paymentRules.repaid(c);
+    } else if (call instanceof Call.FindMoney c) {
+      return onOrder("find", null, c.order(), null, paymentRules::money);
+    } else if (call instanceof Call.FindByKey c) {
       Used used = keys.get(List.of("order", c.user(), c.key()));
       return used == null ? Text.NOTHING : used.result();
     }
-    now = now.plusSeconds(((PassTime) call).seconds());
+    now = now.plusSeconds(((Call.PassTime) call).seconds());
     return Text.NOTHING;
   }
 
@@ -222,7 +201,31 @@ class Model {
   }
 
   final void write(String event, Order order) {
-    write("event", event, order.id, order.user.id, order.amount(), order.version, now);
+    writeEvent(event, order, order.amount());
+  }
+
+  final void writeEvent(String event, Order order, long amount) {
+    rows.entries.add(event(event, order, amount));
+  }
+
+  final String event(String type, Order order, long amount) {
+    return Text.line("event", type, order.id, order.user.id, amount, order.version, now);
+  }
+
+  /** Returns everything as lines, to be compared with the rows of a store. */
+  final List<String> lines() {
+    return Stream.concat(rows.lines().stream(), paymentRules.owed().stream()).sorted().toList();
+  }
+
+  /** Returns what the deprecated {@code toReturn()} methods show of an amount. */
+  final long toReturn(long amount) {
+    return followsShop && tracks ? 0 : amount;
+  }
+
+  /** Returns the status of the payment of an order that has refunds. */
+  final String refundStatus(Order order) {
+    boolean isWhole = order.isReturned() || order.goodwill != null;
+    return isWhole && returned(order) == order.amount() ? "REFUNDED" : "PARTLY_REFUNDED";
   }
 
   final boolean isTaken(String kind, String externalId) {
@@ -290,7 +293,7 @@ class Model {
     return options.get(0);
   }
 
-  boolean reaches(long total, Terms terms) {
+  boolean reaches(long total, Call.Terms terms) {
     return total >= terms.minimum();
   }
 
@@ -328,10 +331,9 @@ class Model {
   /** What went back with refunds: of units and without, but never more than was paid. */
   long returned(Order order) {
     BigInteger all =
-        order.items.stream()
-            .map(item -> item.returned(order.back(item).refunded()))
-            .reduce(
-                BigInteger.valueOf(order.goodwill == null ? 0 : order.goodwill), BigInteger::add);
+        order
+            .worthOfReturned()
+            .add(BigInteger.valueOf(order.goodwill == null ? 0 : order.goodwill));
     return all.min(BigInteger.valueOf(order.amount())).longValueExact() - order.kept;
   }
 
@@ -341,11 +343,39 @@ class Model {
   }
 
   /** How much of a payment was reported before. */
-  long known(Paid payment) {
+  long known(Ledger payment) {
     return payment.received;
   }
 
-  void owe(Repayment repayment) {
-    rows.repayments.add(repayment);
+  long refunded(Ledger payment) {
+    return payment.refunded();
+  }
+
+  long reversed(Ledger payment) {
+    return Math.max(
+        0, payment.sum(PaymentEvent.Type.REVERSED) - payment.sum(PaymentEvent.Type.REINSTATED));
+  }
+
+  /** Returns the part of a reported refund that was already marked as sent without an id. */
+  long usedUp(Ledger payment, long amount) {
+    return Math.min(payment.unnamed, amount);
+  }
+
+  long owed(Order order, long surplus) {
+    return surplus;
+  }
+
+  /** Returns the part of a surplus that repays the balance for covering a chargeback. */
+  long released(Order order, long surplus) {
+    return Math.min(order.settled, surplus);
+  }
+
+  /** Returns what the shop keeps of one line of a return. */
+  long kept(long wanted, long worth) {
+    return Math.min(wanted, worth);
+  }
+
+  boolean isAccepted(Order order) {
+    return order.accepted != null;
   }
 }

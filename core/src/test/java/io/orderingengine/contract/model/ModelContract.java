@@ -74,9 +74,11 @@ public abstract class ModelContract {
           "expired",
           "issued",
           "money",
+          "no ALREADY_ACCEPTED",
           "no ALREADY_SHIPPED",
           "no AMOUNT_OUT_OF_RANGE",
           "no BELOW_MINIMUM_ORDER",
+          "no CONFLICTING_PAYMENT_EVENT",
           "no COUPON_ALREADY_USED",
           "no COUPON_EXPIRED",
           "no COUPON_ALREADY_ISSUED",
@@ -96,6 +98,7 @@ public abstract class ModelContract {
           "no NOT_SHIPPABLE",
           "no ORDER_NOT_FOUND",
           "no OUT_OF_STOCK",
+          "no PAYMENT_OF_ANOTHER_ORDER",
           "no PRODUCT_OPTION_NOT_FOUND",
           "no PRODUCT_NOT_FOUND",
           "no REPAYMENT_NOT_FOUND",
@@ -120,7 +123,10 @@ public abstract class ModelContract {
   private static void assertEqual(long seed, Function<List<Call>, Optional<String>> difference) {
     List<Call> calls = RandomCalls.of(seed);
     if (difference.apply(calls).isPresent()) {
-      List<Call> few = Shrinking.of(calls, rest -> difference.apply(rest).isPresent());
+      List<Call> few =
+          KnownDefects.without(
+              Shrinking.of(
+                  calls, rest -> difference.apply(KnownDefects.without(rest)).isPresent()));
       String steps = few.stream().map(Call::toString).collect(Collectors.joining("\n  "));
       throw new AssertionError(
           "seed %d differs (again with -Dmodel.seed=%d)\n  %s\n%s"

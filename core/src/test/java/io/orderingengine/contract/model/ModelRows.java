@@ -27,13 +27,17 @@ final class ModelRows {
   /** Who has an external id, by kind and id. */
   final Map<String, Long> externalIds = new HashMap<>();
 
-  final List<Repayment> repayments = new ArrayList<>();
-
   /** What was paid outside, by reference. */
-  final Map<String, Paid> paid = new LinkedHashMap<>();
+  final Map<String, Ledger> paid = new LinkedHashMap<>();
 
   /** History, stock adjustments and events, as they happened. */
   final List<String> entries = new ArrayList<>();
+
+  /**
+   * Events that a store may have: a surplus has one if it changes how the order's money is spread
+   * over its payments, which the model does not decide.
+   */
+  final List<String> optional = new ArrayList<>();
 
   static final class Product {
     long id;
@@ -130,6 +134,10 @@ final class ModelRows {
   record Back(long refunded, long restocked) {
     static final Back NONE = new Back(0, 0);
 
+    static Back of(Call.Returned line) {
+      return new Back(line.quantity(), line.restocked() ? line.quantity() : 0);
+    }
+
     Back plus(Back other) {
       return new Back(refunded + other.refunded, restocked + other.restocked);
     }
@@ -150,7 +158,7 @@ final class ModelRows {
     Instant shippedAt;
     Instant couponReturnedAt;
 
-    /** When it was accepted unpaid, or the part of the balance was changed. */
+    /** When it last changed without its payment row. */
     Instant restated;
 
     long version = 1;
@@ -178,6 +186,23 @@ final class ModelRows {
     /** Under which it was paid outside. */
     String reference;
 
+    final List<Ledger> payments = new ArrayList<>();
+
+    /** What the balance has paid of the rest, when the order became paid. */
+    long rest;
+
+    /** What the balance has paid in place of provider money that was taken back. */
+    long settled;
+
+    /** The part of the refunds that lowered the amount due before it was paid. */
+    long deducted;
+
+    boolean hasRefunds;
+
+    boolean is(String wanted) {
+      return status.equals(wanted);
+    }
+
     Back back(Item item) {
       return back.getOrDefault(item.option().id, Back.NONE);
     }
@@ -191,27 +216,37 @@ final class ModelRows {
       return items.stream().allMatch(item -> back(item).refunded() == item.quantity());
     }
 
-    long amount() {
-      return total - discount;
+    BigInteger worthOfReturned() {
+      return items.stream()
+          .map(item -> item.returned(back(item).refunded()))
+          .reduce(BigInteger.ZERO, BigInteger::add);
     }
 
-    /** What is or was to be paid after it was placed. */
-    long due() {
-      return amount() - prepaid();
+    long amount() {
+      return total - discount;
     }
 
     long prepaid() {
       return prepaid == null ? 0 : prepaid;
     }
 
-    /** What was paid outside the engine. */
+    /** The part of the price that the balance does not pay. */
     long outside() {
-      return reference == null ? 0 : due();
+      return expires == null ? 0 : amount() - prepaid() - rest;
     }
 
-    void change(Model model) {
-      modified = model.modified(modified);
+    void restate(Model model) {
+      restated = model.modified(lastChange());
       version++;
+    }
+
+    /** The payment row changes only with its status. */
+    void change(Model model, String paymentStatus) {
+      if (!paymentStatus.equals(payment)) {
+        payment = paymentStatus;
+        modified = model.modified(modified);
+      }
+      restate(model);
     }
 
     /** Not everything that changes the order changes its payment. */
@@ -219,35 +254,6 @@ final class ModelRows {
       return Stream.of(shippedAt, couponReturnedAt, restated)
           .filter(Objects::nonNull)
           .reduce(modified, (one, other) -> other.isAfter(one) ? other : one);
-    }
-  }
-
-  /** Money that must go back outside the engine. */
-  static final class Repayment {
-    Order order;
-    String reason;
-    String reference;
-    long amount;
-    Instant created;
-    Instant modified;
-    Instant done;
-
-    /** It is called by what its owner is told of it. */
-    String told() {
-      return Text.line("repayment", order.id, reason, reference, amount, created, done);
-    }
-  }
-
-  /** Money that has come from outside under one reference. */
-  static final class Paid {
-    Order order;
-    long received;
-    boolean isRefused;
-    Instant created;
-    Instant modified;
-
-    String line(String reference) {
-      return Text.line("paid", reference, order.id, received, isRefused, created, modified);
     }
   }
 
@@ -311,17 +317,11 @@ final class ModelRows {
               i.expires,
               i.created));
     }
-    orders.values().forEach(order -> addOrder(order, lines));
-    repayments.forEach(owed -> lines.add(Text.line(owed.told(), owed.modified)));
-    paid.forEach((reference, payment) -> lines.add(payment.line(reference)));
+    orders.values().forEach(order -> OrderLines.add(order, lines));
+    paid.values().forEach(payment -> lines.add(payment.line()));
     addLimits(lines);
     addSales(lines);
     return lines.stream().sorted().toList();
-  }
-
-  /** What is owed for an order, the oldest first. */
-  List<Repayment> repayments(long order) {
-    return repayments.stream().filter(owed -> owed.order.id == order).toList();
   }
 
   /** How many of the units that an option counts a user has now. */
@@ -368,46 +368,5 @@ final class ModelRows {
             lines.add(Text.line("sold", productAndTime.get(0), productAndTime.get(1), units));
           }
         });
-  }
-
-  private static void addOrder(Order o, List<String> lines) {
-    lines.add(
-        Text.line(
-            "order",
-            o.id,
-            o.user.id,
-            o.issued == null ? null : o.issued.id,
-            o.status,
-            o.total,
-            o.discount,
-            o.amount(),
-            o.fee == 0 ? null : o.fee,
-            o.prepaid,
-            o.goodwill,
-            o.kept == 0 ? null : o.kept,
-            o.externalId,
-            o.expires,
-            o.accepted,
-            o.shippedAt,
-            o.version,
-            o.created,
-            o.lastChange()));
-    for (Item i : o.items) {
-      lines.add(
-          Text.line(
-              "item",
-              o.id,
-              i.option().id,
-              i.name(),
-              i.unitPrice(),
-              i.quantity(),
-              i.share(),
-              i.charge() == 0 ? null : i.charge(),
-              o.back(i).refunded(),
-              o.back(i).restocked()));
-    }
-    lines.add(
-        Text.line(
-            "payment", o.id, o.payment, o.amount(), o.paidAt, o.reference, o.created, o.modified));
   }
 }

@@ -24,6 +24,9 @@ final class Numbers {
   private final Map<Kind, Map<Long, Long>> numbers = new EnumMap<>(Kind.class);
   private final Set<Long> limited = new HashSet<>();
 
+  /** The versions that the model does not count, by order id. */
+  private final Map<Long, Set<Long>> skipped = new HashMap<>();
+
   Numbers() {
     for (Kind kind : Kind.values()) {
       ids.put(kind, new HashMap<>());
@@ -46,6 +49,17 @@ final class Numbers {
 
   boolean isLimited(long option) {
     return limited.contains(option);
+  }
+
+  /** Notes a version that exists only because the engine has split a refund into several rows. */
+  void skipVersion(long orderId, long version) {
+    skipped.computeIfAbsent(orderId, any -> new HashSet<>()).add(version);
+  }
+
+  /** Returns an order's version as the model counts it. */
+  long version(long orderId, long version) {
+    return version
+        - skipped.getOrDefault(orderId, Set.of()).stream().filter(each -> each <= version).count();
   }
 
   /** The number of an id; one that was never noted gets the number that made it up. */

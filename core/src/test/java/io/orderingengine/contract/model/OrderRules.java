@@ -2,9 +2,6 @@ package io.orderingengine.contract.model;
 
 import io.orderingengine.contract.model.ModelRows.Item;
 import io.orderingengine.contract.model.ModelRows.Order;
-import io.orderingengine.contract.model.ModelRows.Paid;
-import io.orderingengine.contract.model.ModelRows.Repayment;
-import io.orderingengine.contract.model.RefundRules.Split;
 import java.util.Comparator;
 import java.util.List;
 
@@ -12,62 +9,78 @@ import java.util.List;
 final class OrderRules {
   private final Model model;
   private final RefundRules refunds;
+  private final PaymentRules payments;
 
-  OrderRules(Model model, RefundRules refunds) {
+  OrderRules(Model model, RefundRules refunds, PaymentRules payments) {
     this.model = model;
     this.refunds = refunds;
+    this.payments = payments;
   }
 
+  /** The balance pays all of a placed order, so that a provider's part of it is refunded. */
   String pay(Order order) {
-    if (!order.isOpen(model)) {
-      return Text.no("NOT_PAYABLE", order.id, order.status, 0);
+    if (order.is("PAID") && payments.due(order) > 0) {
+      return settle(order);
     }
-    if (order.user.balance < order.due()) {
-      return Text.no("INSUFFICIENT_BALANCE", order.user.id, order.due(), order.user.balance);
-    }
-    model.use(order, order.due());
-    return paid(order);
+    return order.isOpen(model)
+        ? take(order, payments.entitled(order))
+        : Text.no("NOT_PAYABLE", order.id, order.status, 0);
   }
 
   /** The balance pays this part, and no longer another. */
   String pay(Order order, long part) {
-    long before =
-        order.reference == null && order.paidAt != null ? order.amount() : order.prepaid();
-    if (order.status.equals("PAID") && part >= before) {
+    long due = payments.due(order);
+    if (order.is("PAID") && due > 0) {
+      return part < due ? Text.no("WRONG_PAYMENT_AMOUNT", order.id, due, part) : settle(order);
+    }
+    long before = order.amount() - order.outside();
+    if (order.is("PAID") && part >= before) {
       return Text.line("order", order.id);
     }
     if (!order.isOpen(model)) {
       return Text.no("NOT_PAYABLE", order.id, order.status, 0);
     }
-    long wanted = Math.min(part, order.amount());
-    long more = wanted - before;
+    if (model.isAccepted(order) && part < before) {
+      return Text.no("ALREADY_ACCEPTED", order.id, before);
+    }
+    long more = Math.min(part - before, Math.min(due, payments.entitled(order)));
+    return more == 0 ? Text.line("order", order.id) : take(order, more);
+  }
+
+  /** Raises or lowers the balance's part of a placed order. */
+  private String take(Order order, long more) {
     if (order.user.balance < more) {
       return Text.no("INSUFFICIENT_BALANCE", order.user.id, more, order.user.balance);
-    }
-    if (more < 0 && order.user.balance > Long.MAX_VALUE + more) {
-      return Text.no("AMOUNT_OUT_OF_RANGE", "balance", -more);
-    }
-    if (more > 0) {
+    } else if (more > 0) {
       model.use(order, more);
-    } else if (more < 0) {
+    } else if (RefundRules.isTooMuch(order, -more)) {
+      return Text.no("AMOUNT_OUT_OF_RANGE", "balance", -more);
+    } else {
       model.refund(order, -more);
     }
-    if (wanted == order.amount()) {
-      return paid(order);
+    if (more == payments.entitled(order)) {
+      order.rest = more;
+    } else {
+      long part = order.prepaid() + more;
+      order.prepaid = part == 0 ? null : (Long) part;
     }
-    if (more != 0) {
-      order.prepaid = wanted == 0 ? null : (Long) wanted;
-      order.version++;
-      order.restated = model.now;
-      model.write(
-          "event",
-          "ORDER_MONEY_CHANGED",
-          order.id,
-          order.user.id,
-          order.due(),
-          order.version,
-          model.now);
+    return payments.isCovered(order) ? payments.paid(order, null) : moneyChanged(order);
+  }
+
+  /** The balance pays what the provider has taken back of a paid order. */
+  private String settle(Order order) {
+    long due = payments.due(order);
+    if (order.user.balance < due) {
+      return Text.no("INSUFFICIENT_BALANCE", order.user.id, due, order.user.balance);
     }
+    model.use(order, due);
+    order.settled += due;
+    return moneyChanged(order);
+  }
+
+  private String moneyChanged(Order order) {
+    order.restate(model);
+    model.writeEvent("ORDER_MONEY_CHANGED", order, payments.due(order));
     return Text.line("order", order.id);
   }
 
@@ -77,45 +90,9 @@ final class OrderRules {
     }
     if (order.status.equals("PLACED") && order.accepted == null) {
       order.accepted = model.now;
-      order.version++;
-      order.restated = model.now;
+      order.restate(model);
       model.write("ORDER_ACCEPTED", order);
     }
-    return Text.line("order", order.id);
-  }
-
-  String confirm(Order order, Call.Confirm c) {
-    Paid known = model.rows.paid.get(c.reference());
-    if (known != null && known.order != order) {
-      return Text.no("KEY_REUSED", c.reference());
-    }
-    boolean isPlaced = order.status.equals("PLACED");
-    long before = known == null ? 0 : model.known(known);
-    long due = isPlaced || order.expires != null ? order.due() : 0;
-    long amount = c.amount() != null ? c.amount() : known != null ? before : due;
-    if (known != null && !known.isRefused) {
-      refunds.payTooMuch(order, c.reference(), amount - before, false);
-      return Text.line("order", order.id);
-    }
-    if (known == null && isPlaced && amount == due) {
-      refunds.receive(order, c.reference(), amount, false);
-      order.reference = c.reference();
-      return paid(order);
-    }
-    if (model.remembers || !isPlaced) {
-      refunds.payTooMuch(order, c.reference(), amount - before, true);
-    }
-    return isPlaced
-        ? Text.no("WRONG_PAYMENT_AMOUNT", order.id, order.due(), known == null ? amount : before)
-        : Text.no("NOT_PAYABLE", order.id, order.status, amount);
-  }
-
-  private String paid(Order order) {
-    order.change(model);
-    order.status = "PAID";
-    order.payment = "PAID";
-    order.paidAt = model.now;
-    model.write("ORDER_PAID", order);
     return Text.line("order", order.id);
   }
 
@@ -127,9 +104,9 @@ final class OrderRules {
     if (model.isShipped(order)) {
       return Text.no("ALREADY_SHIPPED", order.id, order.shippedAt);
     }
-    Split rest = refunds.rest(order);
+    long rest = refunds.rest(order);
     if (RefundRules.isTooMuch(order, rest)) {
-      return Text.no("AMOUNT_OUT_OF_RANGE", "balance", rest.balance());
+      return Text.no("AMOUNT_OUT_OF_RANGE", "balance", rest);
     }
     undo(order, paid ? "REFUNDED" : "CANCELLED");
     model.write("ORDER_CANCELLED", order);
@@ -141,7 +118,8 @@ final class OrderRules {
       return Text.line("order", order.id);
     }
     boolean isAccepted = order.status.equals("PLACED") && order.accepted != null;
-    if (!(isAccepted || order.status.equals("PAID")) || order.isReturned()) {
+    boolean isPaid = order.is("PAID") && payments.due(order) == 0;
+    if (!(isAccepted || isPaid) || order.isReturned()) {
       return Text.no("NOT_SHIPPABLE", order.id, order.status);
     }
     order.version++;
@@ -163,13 +141,14 @@ final class OrderRules {
       order.issued = null;
       order.couponReturnedAt = model.now;
       order.version++;
-      model.write("event", "ORDER_REFUNDED", order.id, order.user.id, 0, order.version, model.now);
+      model.writeEvent("ORDER_REFUNDED", order, 0);
     }
     return Text.line("order", order.id);
   }
 
   private void undo(Order order, String payment) {
-    refunds.giveBack(order, refunds.rest(order), "CANCELLATION");
+    refunds.giveBack(order, refunds.rest(order));
+    order.settled -= payments.releasableOnCancel(order);
     for (Item item : order.items) {
       model.putBack(order, item.option(), item.quantity() - order.back(item).refunded());
     }
@@ -177,8 +156,8 @@ final class OrderRules {
       model.giveBack(order.issued);
     }
     order.status = "CANCELLED";
-    order.payment = payment;
-    order.change(model);
+    payments.sendUntracked(order);
+    order.change(model, payment);
   }
 
   /** The oldest first. Those stay whose money does not fit into the balance. */
@@ -197,21 +176,5 @@ final class OrderRules {
       }
     }
     return Text.line("expired", expired);
-  }
-
-  /** What the shop tells of an order's money. */
-  String money(Order order) {
-    boolean isCancelled = order.status.equals("CANCELLED");
-    long returned = model.returned(order);
-    long toReturn = isCancelled ? order.outside() - Math.min(returned, order.outside()) : 0;
-    long toPay = order.status.equals("PLACED") ? order.due() : 0;
-    return Text.line(
-        "money",
-        toPay,
-        toReturn,
-        returned,
-        model.remembers
-            ? model.rows.repayments(order.id).stream().map(Repayment::told).toList()
-            : List.of());
   }
 }

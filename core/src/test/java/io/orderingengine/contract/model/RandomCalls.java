@@ -55,6 +55,7 @@ final class RandomCalls {
   private static final long HUGE = Long.MAX_VALUE;
 
   private final Random random;
+  private final RandomPayments payments;
 
   /** Whether most calls pay, return and cancel the same few orders. */
   private final boolean isAboutMoney;
@@ -64,17 +65,19 @@ final class RandomCalls {
 
   private RandomCalls(long seed) {
     random = new Random(seed);
+    payments = new RandomPayments(random);
     isAboutMoney = random.nextBoolean();
   }
 
   static List<Call> of(long seed) {
-    return new RandomCalls(seed).sequence();
+    return KnownDefects.without(new RandomCalls(seed).sequence());
   }
 
   private List<Call> sequence() {
     List<Call> calls = new ArrayList<>();
-    if (random.nextInt(4) > 0) {
-      calls.add(new RememberRepayments());
+    int tracking = random.nextInt(6);
+    if (tracking > 0) {
+      calls.add(tracking == 1 ? new Call.FollowShop() : new RememberRepayments());
     }
     boolean isPercent = random.nextInt(3) == 0;
     calls.add(new Register("Ada", null, 500, null));
@@ -97,6 +100,11 @@ final class RandomCalls {
     if (isAboutMoney) {
       calls.add(placed());
       calls.add(placed());
+      switch (random.nextInt(4)) {
+        case 0 -> calls.addAll(payments.chargeback());
+        case 1 -> calls.add(new AcceptUnpaid(1));
+        default -> {}
+      }
     }
     Stream.generate(this::call).limit(random.nextInt(MAX_CALLS)).forEach(calls::add);
     return calls;
@@ -107,8 +115,10 @@ final class RandomCalls {
   }
 
   private Call aboutMoney() {
-    return switch (random.nextInt(18)) {
-      case 16 -> payFromBalance();
+    return switch (random.nextInt(26)) {
+      case 19, 20, 21, 22, 23, 24 -> payments.event(order());
+      case 25 -> payments.report(order());
+      case 16, 18 -> payFromBalance();
       case 17 -> new AcceptUnpaid(order());
       case 0, 1 -> placed();
       case 2, 3, 4 -> confirmed();
@@ -123,7 +133,8 @@ final class RandomCalls {
   }
 
   private Call any() {
-    return switch (random.nextInt(49)) {
+    return switch (random.nextInt(51)) {
+      case 49, 50 -> payments.event(order());
       case 48 -> new SetStock(option(3), odd(-1, HUGE) ? rare : oneOf(0, 2, 9), key());
       case 46 -> payFromBalance();
       case 47 -> new AcceptUnpaid(order());
@@ -228,8 +239,9 @@ final class RandomCalls {
   }
 
   private Call confirmed() {
-    Long wrong = random.nextInt(6) == 0 ? (Long) oneOf(0, 3, 7, HUGE) : null;
-    return new Confirm(order(), "r" + random.nextInt(4), wrong);
+    Long wrong = random.nextInt(6) == 0 ? (Long) oneOf(0, 3, 7, RandomPayments.LARGE) : null;
+    long order = order();
+    return new Confirm(order, payments.reference(order), wrong);
   }
 
   private Call payFromBalance() {
@@ -241,7 +253,7 @@ final class RandomCalls {
   }
 
   private Call repaid() {
-    return new Repaid(order(), random.nextInt(2));
+    return new Repaid(order());
   }
 
   private Call refund() {

@@ -7,7 +7,10 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.ConflictingPaymentEvent;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.UserId;
+import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.Rejection;
 import java.lang.reflect.RecordComponent;
@@ -25,6 +28,14 @@ final class Reasons {
   String text(Rejection reason) {
     if (reason instanceof ExternalIdTaken taken) {
       return Text.no(reason.code(), taken.externalId());
+    }
+    if (reason instanceof AmountOutOfRange range && range.field().equals(Text.ORDER_MONEY)) {
+      return Text.no(reason.code(), range.field()); // a ledger reports the limit as the amount
+    }
+    if (reason instanceof ConflictingPaymentEvent conflict) {
+      PaymentEvent event = conflict.event();
+      return Text.no(
+          reason.code(), event.type(), event.id(), event.amount(), conflict.recordedAmount());
     }
     Object[] facts =
         Arrays.stream(reason.getClass().getRecordComponents())

@@ -1,13 +1,11 @@
 package io.orderingengine.contract.model;
 
-import io.orderingengine.contract.model.Call.AcceptUnpaid;
 import io.orderingengine.contract.model.Call.AddOption;
 import io.orderingengine.contract.model.Call.AdjustStock;
 import io.orderingengine.contract.model.Call.Cancel;
 import io.orderingengine.contract.model.Call.ChangeEnd;
 import io.orderingengine.contract.model.Call.ChangePrice;
 import io.orderingengine.contract.model.Call.ChangeUser;
-import io.orderingengine.contract.model.Call.Confirm;
 import io.orderingengine.contract.model.Call.Erase;
 import io.orderingengine.contract.model.Call.Expire;
 import io.orderingengine.contract.model.Call.Extend;
@@ -20,14 +18,11 @@ import io.orderingengine.contract.model.Call.PassTime;
 import io.orderingengine.contract.model.Call.Pay;
 import io.orderingengine.contract.model.Call.PayFromBalance;
 import io.orderingengine.contract.model.Call.Refund;
-import io.orderingengine.contract.model.Call.RefundMoney;
 import io.orderingengine.contract.model.Call.Rename;
 import io.orderingengine.contract.model.Call.RenameCoupon;
 import io.orderingengine.contract.model.Call.Repaid;
-import io.orderingengine.contract.model.Call.ReturnCoupon;
 import io.orderingengine.contract.model.Call.SetOnSale;
 import io.orderingengine.contract.model.Call.SetStock;
-import io.orderingengine.contract.model.Call.Ship;
 import io.orderingengine.contract.model.Call.Stop;
 import io.orderingengine.contract.model.Call.TopUp;
 import io.orderingengine.contract.model.Call.Withdraw;
@@ -80,31 +75,21 @@ final class References {
       return areKnown(c.user(), c.order(), numbers);
     } else if (call instanceof PayFromBalance c) {
       return areKnown(c.user(), c.order(), numbers);
-    } else if (call instanceof AcceptUnpaid c) {
-      return numbers.isKnown(Kind.ORDER, c.order());
     } else if (call instanceof SetStock c) {
       return numbers.isKnown(Kind.OPTION, c.option());
-    } else if (call instanceof Confirm c) {
-      return numbers.isKnown(Kind.ORDER, c.order());
     } else if (call instanceof Refund c) {
       return numbers.isKnown(Kind.ORDER, c.order())
           && c.items().stream().allMatch(item -> numbers.isKnown(Kind.OPTION, item.option()));
-    } else if (call instanceof RefundMoney c) {
-      return numbers.isKnown(Kind.ORDER, c.order());
     } else if (call instanceof ChangeUser c) {
       return numbers.isKnown(Kind.USER, c.user());
     } else if (call instanceof Extend c) {
       return numbers.isKnown(Kind.COUPON, c.coupon());
     } else if (call instanceof RenameCoupon c) {
       return numbers.isKnown(Kind.COUPON, c.coupon());
-    } else if (call instanceof Ship c) {
-      return numbers.isKnown(Kind.ORDER, c.order());
-    } else if (call instanceof ReturnCoupon c) {
-      return numbers.isKnown(Kind.ORDER, c.order());
     } else if (call instanceof Cancel c) {
       return areKnown(c.user(), c.order(), numbers);
     }
-    return true;
+    return !(call instanceof Call.OnOrder c) || numbers.isKnown(Kind.ORDER, c.order());
   }
 
   private static boolean areKnown(Call.Order c, Numbers numbers) {

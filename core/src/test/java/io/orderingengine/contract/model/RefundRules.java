@@ -2,28 +2,19 @@ package io.orderingengine.contract.model;
 
 import io.orderingengine.contract.model.ModelRows.Back;
 import io.orderingengine.contract.model.ModelRows.Order;
-import io.orderingengine.contract.model.ModelRows.Paid;
-import io.orderingengine.contract.model.ModelRows.Repayment;
 import java.math.BigInteger;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The model's rules of money that goes back. */
 final class RefundRules {
   private final Model model;
+  private final PaymentRules payments;
 
-  RefundRules(Model model) {
+  RefundRules(Model model, PaymentRules payments) {
     this.model = model;
-  }
-
-  /** Money by where it goes back to. */
-  record Split(long outside, long balance) {
-    long sum() {
-      return outside + balance;
-    }
+    this.payments = payments;
   }
 
   String refund(Call.Refund c) {
@@ -32,8 +23,7 @@ final class RefundRules {
       if (item.quantity() < 1 || item.quantity() > CartRules.MAX_UNITS || item.kept() < 0) {
         return Text.BAD;
       }
-      long restocked = item.restocked() ? item.quantity() : 0;
-      units.merge(item.option(), new Back(item.quantity(), restocked), Back::plus);
+      units.merge(item.option(), Back.of(item), Back::plus);
     }
     BigInteger kept =
         c.items().stream()
@@ -48,11 +38,11 @@ final class RefundRules {
             c.order(),
             c.key(),
             List.of(c.order(), Map.copyOf(units), kept),
-            order -> refund(order, units, kept.longValueExact()));
+            order -> refund(order, units, c.items()));
   }
 
-  private String refund(Order order, Map<Long, Back> units, long kept) {
-    if (!order.status.equals("PAID")) {
+  private String refund(Order order, Map<Long, Back> units, List<Call.Returned> lines) {
+    if (!isRefundable(order)) {
       return Text.no("NOT_REFUNDABLE", order.id, order.status);
     }
     for (Map.Entry<Long, Back> one : units.entrySet()) {
@@ -63,20 +53,30 @@ final class RefundRules {
       }
     }
     long before = model.returned(order);
+    long due = payments.due(order);
     Map<Long, Back> known = Map.copyOf(order.back);
-    units.forEach((option, back) -> order.back.merge(option, back, Back::plus));
-    long keeps = Math.min(kept, model.returned(order) - before);
+    long keeps = 0;
+    for (Call.Returned line : lines) {
+      BigInteger earlier = order.worthOfReturned();
+      order.back.merge(line.option(), Back.of(line), Back::plus);
+      keeps += model.kept(line.kept(), order.worthOfReturned().subtract(earlier).longValueExact());
+    }
+    keeps = Math.min(keeps, model.returned(order) - before);
     order.kept += keeps;
-    Split money = between(order, before, model.returned(order));
-    if (isTooMuch(order, money)) {
+    long toBalance = toBalance(order, before);
+    if (isTooMuch(order, toBalance)) {
       order.kept -= keeps;
       order.back.clear();
       order.back.putAll(known);
-      return Text.no("AMOUNT_OUT_OF_RANGE", "balance", money.balance());
+      return Text.no("AMOUNT_OUT_OF_RANGE", "balance", toBalance);
     }
     units.forEach(
         (option, back) -> model.putBack(order, model.rows.options.get(option), back.restocked()));
-    return refund(order, money);
+    return grant(order, before, due);
+  }
+
+  private boolean isRefundable(Order order) {
+    return order.is("PAID") || (order.is("PLACED") && model.isAccepted(order));
   }
 
   private static long left(Order order, long option) {
@@ -99,7 +99,7 @@ final class RefundRules {
   }
 
   private String refund(Order order, long amount) {
-    if (!order.status.equals("PAID")) {
+    if (!isRefundable(order)) {
       return Text.no("NOT_REFUNDABLE", order.id, order.status);
     }
     long before = model.returned(order);
@@ -107,112 +107,72 @@ final class RefundRules {
     if (amount > left) {
       return Text.no("TOO_MUCH_REFUNDED", order.id, amount, left);
     }
-    Split money = between(order, before, before + amount);
-    if (isTooMuch(order, money)) {
-      return Text.no("AMOUNT_OUT_OF_RANGE", "balance", money.balance());
-    }
+    long due = payments.due(order);
+    Long goodwill = order.goodwill;
     long ofKept = Math.min(order.kept, amount);
     order.kept -= ofKept;
     if (amount > ofKept) {
-      order.goodwill = amount - ofKept + (order.goodwill == null ? 0 : order.goodwill);
+      order.goodwill = amount - ofKept + (goodwill == null ? 0 : goodwill);
     }
-    return refund(order, money);
+    long toBalance = toBalance(order, before);
+    if (isTooMuch(order, toBalance)) {
+      order.kept += ofKept;
+      order.goodwill = goodwill;
+      return Text.no("AMOUNT_OUT_OF_RANGE", "balance", toBalance);
+    }
+    return grant(order, before, due);
   }
 
-  /** What goes back when the sum of all that went back grows. */
-  private Split between(Order order, long before, long after) {
-    long outside = model.outside(order, after) - model.outside(order, before);
-    return new Split(outside, after - before - outside);
+  /** Returns what the balance gets now that the refunds have grown from {@code before}. */
+  private long toBalance(Order order, long before) {
+    return points(order, model.returned(order))
+        - points(order, before)
+        + payments.releasable(order);
   }
 
-  /** What has not gone back yet of all that was paid. */
-  Split rest(Order order) {
-    return order.status.equals("PAID")
-        ? between(order, model.returned(order), order.amount())
-        : new Split(0, order.amount() - order.due());
+  /** Returns the balance's share of a sum of refunds. */
+  private long points(Order order, long returned) {
+    return returned - model.outside(order, returned);
   }
 
-  static boolean isTooMuch(Order order, Split money) {
-    return order.user.balance > Long.MAX_VALUE - money.balance();
+  /** Returns all that the balance has paid and not yet got back. */
+  long rest(Order order) {
+    return points(order, order.amount())
+        - points(order, model.returned(order))
+        + payments.releasableOnCancel(order);
   }
 
-  private String refund(Order order, Split money) {
-    boolean isWhole = order.isReturned() || order.goodwill != null;
-    isWhole &= model.returned(order) == order.amount();
-    order.payment = isWhole ? "REFUNDED" : "PARTLY_REFUNDED";
-    order.change(model);
-    Long toBalance = order.reference == null || money.balance() == 0 ? null : money.balance();
-    String refund = Text.line("refund", order.id, money.sum(), toBalance, model.now);
-    model.rows.entries.add(refund);
-    giveBack(order, money, "REFUND");
-    model.write(
-        "event", "ORDER_REFUNDED", order.id, order.user.id, money.sum(), order.version, model.now);
-    return Text.line("refund", order.id, money.sum(), order.reference, money.balance());
+  static boolean isTooMuch(Order order, long toBalance) {
+    return order.user.balance > Long.MAX_VALUE - toBalance;
+  }
+
+  /** Derives what follows from a refund, given the refunds and the amount due before it. */
+  private String grant(Order order, long before, long due) {
+    long amount = model.returned(order) - before;
+    long toBalance = toBalance(order, before);
+    long deducted = order.is("PLACED") ? due - payments.due(order) : 0;
+    long released = payments.releasable(order);
+    order.settled -= released;
+    order.deducted += deducted;
+    order.hasRefunds = true;
+    giveBack(order, toBalance);
+    payments.sendUntracked(order);
+    order.change(model, order.is("PAID") ? model.refundStatus(order) : order.payment);
+    model.writeEvent("ORDER_REFUNDED", order, amount);
+    String reference = order.reference;
+    if (payments.isCovered(order)) {
+      payments.paid(order, null);
+    }
+    long points = order.reference == null ? 0 : toBalance - released;
+    model.write("refund", order.id, amount, points, released, deducted, model.now);
+    long toReturn = model.toReturn(amount - toBalance - deducted);
+    return Text.line("refund", order.id, amount, reference, toBalance, deducted, toReturn);
   }
 
   /** An order that only the balance has paid gets its entry even if nothing goes back. */
-  void giveBack(Order order, Split money, String reason) {
-    if (money.balance() > 0 || (order.status.equals("PAID") && order.reference == null)) {
-      model.refund(order, money.balance());
+  void giveBack(Order order, long toBalance) {
+    if (toBalance > 0 || (order.is("PAID") && order.reference == null)) {
+      model.refund(order, toBalance);
     }
-    if (money.outside() > 0) {
-      owe(order, reason, order.reference, money.outside());
-    }
-  }
-
-  /** Money comes that the order does not need. */
-  void payTooMuch(Order order, String reference, long more, boolean isRefused) {
-    if (more > 0) {
-      receive(order, reference, more, isRefused);
-      owe(order, "UNUSABLE_PAYMENT", reference, more);
-    }
-  }
-
-  void receive(Order order, String reference, long more, boolean isRefused) {
-    Paid paid = model.rows.paid.computeIfAbsent(reference, none -> new Paid());
-    if (paid.order == null) {
-      paid.order = order;
-      paid.isRefused = isRefused;
-      paid.created = model.now;
-      paid.modified = model.now;
-    }
-    paid.received += more;
-    paid.modified = model.modified(paid.modified);
-  }
-
-  /** Without a list of what is due, the application returns it at once. */
-  private void owe(Order order, String reason, String reference, long amount) {
-    Repayment owed = new Repayment();
-    owed.order = order;
-    owed.reason = reason;
-    owed.reference = reference;
-    owed.amount = amount;
-    owed.created = model.modified(order.lastChange());
-    owed.modified = owed.created;
-    owed.done = model.remembers ? null : owed.created;
-    model.owe(owed);
-  }
-
-  String due() {
-    Stream<Repayment> due = model.rows.repayments.stream().filter(owed -> owed.done == null);
-    List<String> told =
-        due.sorted(Comparator.comparing(owed -> owed.created)).map(Repayment::told).toList();
-    return model.remembers ? Text.line("due", told) : Text.OFF;
-  }
-
-  String repaid(Call.Repaid c) {
-    if (!model.remembers) {
-      return Text.OFF;
-    }
-    List<Repayment> owed = model.rows.repayments(c.order());
-    if (c.repayment() >= owed.size()) {
-      return Text.no("REPAYMENT_NOT_FOUND", Long.MAX_VALUE);
-    }
-    Repayment repaid = owed.get(c.repayment());
-    if (repaid.done == null) {
-      repaid.done = model.now;
-      repaid.modified = model.modified(repaid.modified);
-    }
-    return repaid.told();
   }
 }

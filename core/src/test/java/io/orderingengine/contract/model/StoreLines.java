@@ -14,6 +14,7 @@ import io.orderingengine.spi.Row;
 import io.orderingengine.spi.SalesRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -215,7 +216,7 @@ final class StoreLines {
                 l.mostUnits(),
                 l.unitsLeft()));
     add(Table.REFUNDS, this::refund);
-    add(Table.REPAYMENTS, this::repayment);
+    readRepayments();
     add(
         Table.OUTSIDE_PAYMENTS,
         p ->
@@ -231,20 +232,48 @@ final class StoreLines {
 
   private String refund(RefundRow r) {
     return Text.line(
-        "refund", number(Kind.ORDER, r.orderId()), r.amount(), r.balanceAmount(), r.createdAt());
+        "refund",
+        number(Kind.ORDER, r.orderId()),
+        r.amount(),
+        orZero(r.balanceAmount()),
+        orZero(r.releasedAmount()),
+        orZero(r.deductedAmount()),
+        r.createdAt());
   }
 
-  private String repayment(RepaymentRow r) {
-    String told =
-        Text.line(
-            "repayment",
-            number(Kind.ORDER, r.orderId()),
-            r.reason(),
-            r.reference(),
-            r.amount(),
-            r.createdAt(),
-            r.doneAt());
-    return Text.line(told, r.modifiedAt());
+  private static long orZero(Long amount) {
+    return amount == null ? 0 : amount;
+  }
+
+  /** Adds the sum of each order's open refunds, and a line for each payment that they exceed. */
+  private void readRepayments() {
+    Map<String, Long> left = new HashMap<>();
+    queries
+        .chunk(Table.OUTSIDE_PAYMENTS, 0, Integer.MAX_VALUE)
+        .forEach(payment -> left.put(payment.reference(), payment.received()));
+    List<RepaymentRow> rows = queries.chunk(Table.REPAYMENTS, 0, Integer.MAX_VALUE);
+    rows.stream()
+        .filter(row -> row.failedAt() == null)
+        .forEach(row -> left.merge(row.reference(), -row.amount(), Long::sum));
+    Map<Long, BigInteger> owed = new HashMap<>();
+    for (RepaymentRow row : rows) {
+      if (row.doneAt() == null) {
+        owed.merge(
+            number(Kind.ORDER, row.orderId()), BigInteger.valueOf(row.amount()), BigInteger::add);
+        if (row.amount() <= 0 || left.get(row.reference()) < 0) {
+          lines.add(Text.line("not covered by its payment:", row));
+        }
+      }
+    }
+    lines.addAll(owed(owed));
+  }
+
+  /** Returns a line for each order with the sum of its open refunds. */
+  static List<String> owed(Map<Long, BigInteger> byOrder) {
+    return byOrder.entrySet().stream()
+        .map(sum -> Text.line("owed", sum.getKey(), sum.getValue()))
+        .sorted()
+        .toList();
   }
 
   private String order(OrderRow o) {
@@ -261,11 +290,13 @@ final class StoreLines {
         o.fromBalance() == 0 ? null : o.fromBalance(),
         o.otherRefunds(),
         o.keptAmount(),
+        orZero(o.settledAmount()),
+        orZero(o.deductedAmount()),
         o.externalId(),
         o.expiresAt(),
         o.acceptedAt(),
         o.shippedAt(),
-        o.version(),
+        numbers.version(o.id(), o.version()),
         o.createdAt(),
         o.modifiedAt());
   }
@@ -289,7 +320,7 @@ final class StoreLines {
         number(subject(e.type()), e.subjectId()),
         e.userId() == 0 ? (Long) 0L : number(Kind.USER, e.userId()),
         e.amount(),
-        e.version(),
+        numbers.version(e.subjectId(), e.version()),
         e.createdAt());
   }
 

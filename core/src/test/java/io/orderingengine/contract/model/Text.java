@@ -8,6 +8,7 @@ final class Text {
   static final String BAD = "bad argument";
   static final String OFF = "off";
   static final String NOTHING = "nothing";
+  static final String ORDER_MONEY = "money of the order";
   private static final String NO = "no ";
 
   private Text() {}

@@ -1,0 +1,303 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.contract.model.Ledger.Identity;
+import io.orderingengine.contract.model.ModelRows.Order;
+import io.orderingengine.payment.PaymentEvent;
+import java.math.BigInteger;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/**
+ * The model's rules of provider payments. It stores only events, and derives what an order holds,
+ * what is due and what is owed. It does not decide through which payment a refund goes.
+ */
+final class PaymentRules {
+  private final Model model;
+
+  PaymentRules(Model model) {
+    this.model = model;
+  }
+
+  /** Returns the payments that count for the order. */
+  static List<Ledger> accepted(Order order) {
+    return order.payments.stream().filter(payment -> !payment.isRefused).toList();
+  }
+
+  private long held(Ledger payment) {
+    return payment.received - payment.unnamed - model.refunded(payment) - model.reversed(payment);
+  }
+
+  /** A refused payment counts only with what it has lost beyond what it brought. */
+  private LongStream shares(Order order) {
+    return order.payments.stream()
+        .mapToLong(payment -> payment.isRefused ? Math.min(0, held(payment)) : held(payment));
+  }
+
+  private long held(Order order) {
+    return shares(order).sum();
+  }
+
+  /** Returns whether what the order holds, or its amount due, exceeds 64 bits. */
+  private boolean overflows(Order order) {
+    BigInteger held =
+        shares(order).mapToObj(BigInteger::valueOf).reduce(BigInteger.ZERO, BigInteger::add);
+    BigInteger due = BigInteger.valueOf(entitled(order)).subtract(held);
+    return held.bitLength() >= Long.SIZE || due.bitLength() >= Long.SIZE;
+  }
+
+  /** Rejects an event that was undone, and removes its payment if the event has created it. */
+  private String outOfRange(Ledger payment) {
+    if (payment.received == 0 && payment.events.isEmpty()) {
+      payment.order.payments.remove(payment);
+      model.rows.paid.remove(payment.reference);
+    }
+    return Text.no("AMOUNT_OUT_OF_RANGE", Text.ORDER_MONEY);
+  }
+
+  /** Returns the provider money that the shop may keep, less what the balance has covered. */
+  long entitled(Order order) {
+    long returned = model.outside(order, model.returned(order));
+    return (order.is("CANCELLED") ? 0 : order.outside() - returned) - order.settled;
+  }
+
+  long due(Order order) {
+    return Math.max(0, entitled(order) - held(order));
+  }
+
+  private long surplus(Order order) {
+    return Math.max(0, held(order) - entitled(order));
+  }
+
+  /** Returns the sum of the open refunds. Several refused payments can exceed 64 bits. */
+  BigInteger owed(Order order) {
+    return order.payments.stream()
+        .filter(payment -> payment.isRefused)
+        .map(payment -> BigInteger.valueOf(Math.max(0, held(payment))))
+        .reduce(BigInteger.valueOf(model.owed(order, surplus(order))), BigInteger::add);
+  }
+
+  /** Returns the surplus that goes to the balance, because the balance has covered a chargeback. */
+  long releasable(Order order) {
+    return model.released(order, surplus(order));
+  }
+
+  /** Returns what a cancellation releases: all, unless more was taken back than was paid. */
+  long releasableOnCancel(Order order) {
+    return Math.max(0, order.settled + Math.min(0, held(order)));
+  }
+
+  /** Without tracking, the application sends each refund at once. */
+  void sendUntracked(Order order) {
+    if (!model.tracks) {
+      send(order);
+    }
+  }
+
+  private void send(Order order) {
+    long surplus = surplus(order);
+    accepted(order).stream().findFirst().ifPresent(payment -> payment.unnamed += surplus);
+    for (Ledger payment : order.payments) {
+      payment.unnamed += payment.isRefused ? Math.max(0, held(payment)) : 0;
+    }
+  }
+
+  /** Returns whether {@code payments()} can be used. */
+  private boolean hasLedger() {
+    return model.tracks || (model.followsShop && model.rows.paid.isEmpty());
+  }
+
+  String record(Call.RecordEvent c) {
+    if (c.amount() < (c.type() == PaymentEvent.Type.RECEIVED ? 0 : 1)) {
+      return Text.BAD;
+    }
+    return hasLedger()
+        ? model.onOrder("record", null, c.order(), null, c, order -> record(order, c))
+        : Text.OFF;
+  }
+
+  private String record(Order order, Call.RecordEvent c) {
+    Ledger known = model.rows.paid.get(c.reference());
+    if (known != null && known.order != order) {
+      return Text.no("PAYMENT_OF_ANOTHER_ORDER", c.reference(), known.order.id);
+    }
+    model.tracks = true;
+    if (c.type() == PaymentEvent.Type.RECEIVED) {
+      return receive(order, c.reference(), c.amount());
+    }
+    var identity = new Identity(c.type(), c.id());
+    Long recorded = known == null ? null : known.events.get(identity);
+    if (recorded != null) {
+      return recorded == c.amount()
+          ? Text.line("order", order.id)
+          : Text.no("CONFLICTING_PAYMENT_EVENT", c.type(), c.id(), c.amount(), recorded);
+    }
+    Ledger payment = payment(order, c.reference(), false);
+    long unnamed = payment.unnamed;
+    if (Ledger.isRefund(c.type())
+        && !payment.has(PaymentEvent.Type.REFUNDED, c.id())
+        && !payment.has(PaymentEvent.Type.REFUND_FAILED, c.id())) {
+      payment.unnamed -= model.usedUp(payment, c.amount());
+    }
+    payment.events.put(identity, c.amount());
+    if (overflows(order)) {
+      payment.events.remove(identity);
+      payment.unnamed = unnamed;
+      return outOfRange(payment);
+    }
+    if (c.type() == PaymentEvent.Type.REFUNDED
+        && payment.has(PaymentEvent.Type.REFUND_FAILED, c.id())) {
+      return Text.line("order", order.id); // the failure has implied the refund
+    }
+    return changed(order, payment, true);
+  }
+
+  String report(Call.Report c) {
+    if (c.amount() < 0) {
+      return Text.BAD;
+    }
+    return model.remembers
+        ? model.onOrder("report", null, c.order(), null, c, order -> report(order, c))
+        : Text.OFF;
+  }
+
+  private String report(Order order, Call.Report c) {
+    Ledger known = model.rows.paid.get(c.reference());
+    return known != null && known.order != order
+        ? Text.no("KEY_REUSED", c.reference())
+        : receive(order, c.reference(), c.amount());
+  }
+
+  String confirm(Order order, Call.Confirm c) {
+    Ledger known = model.rows.paid.get(c.reference());
+    if (known != null && known.order != order) {
+      return Text.no("KEY_REUSED", c.reference());
+    }
+    boolean isPlaced = order.is("PLACED");
+    long before = known == null ? 0 : model.known(known);
+    long due =
+        isPlaced
+            ? due(order)
+            : order.expires == null ? 0 : order.amount() - order.prepaid() - order.deducted;
+    long amount = c.amount() != null ? c.amount() : known != null ? before : due;
+    if (known == null ? isPlaced && amount == due : !known.isRefused) {
+      return receive(order, c.reference(), amount);
+    }
+    if ((model.tracks || !isPlaced) && amount > before) {
+      long lacked = due(order);
+      Ledger payment = payment(order, c.reference(), true);
+      payment.received = amount;
+      payment.modified = model.modified(payment.modified);
+      changed(order, payment, due(order) != lacked || releasable(order) > 0);
+    }
+    return isPlaced
+        ? Text.no("WRONG_PAYMENT_AMOUNT", order.id, due, known == null ? amount : before)
+        : Text.no("NOT_PAYABLE", order.id, order.status, model.toReturn(amount));
+  }
+
+  private String receive(Order order, String reference, long total) {
+    Ledger known = model.rows.paid.get(reference);
+    if (total <= (known == null ? 0 : known.received)) {
+      return Text.line("order", order.id);
+    }
+    long due = due(order);
+    Ledger payment = payment(order, reference, false);
+    long before = payment.received;
+    payment.received = total;
+    if (overflows(order)) {
+      payment.received = before;
+      return outOfRange(payment);
+    }
+    payment.modified = model.modified(payment.modified);
+    return changed(order, payment, due(order) != due || releasable(order) > 0);
+  }
+
+  private Ledger payment(Order order, String reference, boolean isRefused) {
+    return model.rows.paid.computeIfAbsent(
+        reference,
+        none -> {
+          var payment = new Ledger(order, reference, isRefused, model.now);
+          order.payments.add(payment);
+          return payment;
+        });
+  }
+
+  /** Derives what follows from a new event. */
+  private String changed(Order order, Ledger payment, boolean hasEvent) {
+    long released = releasable(order);
+    if (released > 0) {
+      order.settled -= released;
+      model.refund(order, released);
+    }
+    sendUntracked(order);
+    if (isCovered(order)) {
+      return paid(order, payment);
+    }
+    order.restate(model);
+    if (hasEvent) {
+      model.writeEvent("ORDER_MONEY_CHANGED", order, due(order));
+    } else if (order.payments.size() > 1) {
+      model.rows.optional.add(model.event("ORDER_MONEY_CHANGED", order, due(order)));
+    }
+    return Text.line("order", order.id);
+  }
+
+  /** Returns whether a placed order needs no more provider money. */
+  boolean isCovered(Order order) {
+    return order.is("PLACED") && (due(order) == 0 || entitled(order) == 0);
+  }
+
+  /**
+   * Marks an order as paid.
+   *
+   * @param last the payment whose event has completed it, or null
+   */
+  String paid(Order order, Ledger last) {
+    order.status = "PAID";
+    order.change(model, order.hasRefunds ? model.refundStatus(order) : "PAID");
+    order.paidAt = model.now;
+    if (entitled(order) > 0) {
+      Ledger largest = Collections.max(accepted(order), Comparator.comparingLong(this::held));
+      order.reference = (last == null || last.isRefused ? largest : last).reference;
+    }
+    model.writeEvent("ORDER_PAID", order, order.amount() - model.returned(order));
+    return Text.line("order", order.id);
+  }
+
+  /** Returns the sum of the open refunds of each order that has some. */
+  List<String> owed() {
+    return model.rows.orders.values().stream()
+        .filter(order -> owed(order).signum() > 0)
+        .map(order -> Text.line("owed", order.id, owed(order)))
+        .sorted()
+        .toList();
+  }
+
+  String findDue() {
+    return hasLedger() ? Text.line("due", owed()) : Text.OFF;
+  }
+
+  String repaid(Call.Repaid c) {
+    if (!model.remembers) {
+      return Text.OFF;
+    }
+    Order order = model.rows.orders.get(c.order());
+    if (order == null || owed(order).signum() == 0 || accepted(order).size() > 1) {
+      return Text.no("REPAYMENT_NOT_FOUND", Long.MAX_VALUE);
+    }
+    String sent = Text.line("repayment", order.id, owed(order));
+    send(order);
+    order.restate(model);
+    return sent;
+  }
+
+  /** Returns the amounts that the shop shows for an order. */
+  String money(Order order) {
+    long returned = model.returned(order);
+    boolean isOwed = order.is("CANCELLED") && order.reference != null;
+    long toReturn = isOwed ? order.outside() - model.outside(order, returned) : 0;
+    return Text.line(
+        "money", due(order), model.toReturn(toReturn), returned, hasLedger() ? owed(order) : null);
+  }
+}

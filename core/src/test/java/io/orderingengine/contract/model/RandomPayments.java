@@ -1,0 +1,53 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.payment.PaymentEvent;
+import java.util.List;
+import java.util.Random;
+
+/** Random reports of a provider. With few ids and amounts, they often repeat and conflict. */
+final class RandomPayments {
+  static final List<String> REFERENCES = List.of("r0", "r1", "r2", "r3");
+
+  /** One such total fits into 64 bits, and two do not. */
+  static final long LARGE = Long.MAX_VALUE / 4 * 3;
+
+  private static final long[] TOTALS = {0, 2, 2, 5, 5, 9, 9, 14, 14, 20, 30, 60, LARGE};
+  private static final long[] AMOUNTS = {1, 3, 3, 3, 8, 8, 25};
+  private static final PaymentEvent.Type[] TYPES = PaymentEvent.Type.values();
+
+  private final Random random;
+
+  RandomPayments(Random random) {
+    this.random = random;
+  }
+
+  /** Returns mostly the order's usual payment, and otherwise any. */
+  String reference(long order) {
+    int any = random.nextInt(REFERENCES.size());
+    return REFERENCES.get(random.nextInt(3) == 0 ? any : (int) (order % REFERENCES.size()));
+  }
+
+  Call event(long order) {
+    PaymentEvent.Type type =
+        random.nextInt(5) == 0 ? PaymentEvent.Type.RECEIVED : TYPES[random.nextInt(TYPES.length)];
+    String reference = reference(order);
+    return type == PaymentEvent.Type.RECEIVED
+        ? new Call.RecordEvent(order, type, reference, reference, amount(TOTALS))
+        : new Call.RecordEvent(order, type, reference, "m" + random.nextInt(2), amount(AMOUNTS));
+  }
+
+  Call report(long order) {
+    return new Call.Report(order, reference(order), amount(TOTALS));
+  }
+
+  /** Returns the payment of the first order, and a chargeback. */
+  List<Call> chargeback() {
+    return List.of(
+        new Call.Confirm(1, "r1", null),
+        new Call.RecordEvent(1, PaymentEvent.Type.REVERSED, "r1", "m0", amount(AMOUNTS)));
+  }
+
+  private long amount(long[] amounts) {
+    return random.nextInt(60) == 0 ? -random.nextInt(2) : amounts[random.nextInt(amounts.length)];
+  }
+}
