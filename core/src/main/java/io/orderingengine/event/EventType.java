@@ -30,8 +30,8 @@ public enum EventType {
   /** An order was placed, to be paid later; the amount is its payment amount. */
   ORDER_PLACED,
   /**
-   * An order was paid, in its checkout or later; the amount is its payment amount, less earlier
-   * refunds.
+   * An order was paid, in its checkout or later; the amount is its payment amount, less what
+   * earlier refunds have deducted.
    */
   ORDER_PAID,
   /**

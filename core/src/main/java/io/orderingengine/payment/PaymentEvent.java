@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A fact about a payment, as its provider reports it. Its identity is the type, the payment and the
- * id. Immutable.
+ * id. A refund and its failure share the id, and must agree on the amount. Immutable.
  *
  * @param type what has happened
  * @param paymentId the provider's id of the payment: 1 to 255 characters, unique among all

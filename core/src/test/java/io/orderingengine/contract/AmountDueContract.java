@@ -77,7 +77,9 @@ public abstract class AmountDueContract extends LedgerShopContract {
   void returnMakesAPartialPaymentTooMuch() {
     shipOnInvoice(0);
     received("c", 700);
-    returnMugs(1);
+    Refund refund = returnMugs(1);
+    assertThat(refund.deducted()).isEqualTo(Money.of(300));
+    assertThat(refund.reference()).isEqualTo("c");
     assertThat(current().status()).isEqualTo(OrderStatus.PAID);
     assertThat(owed()).containsExactly("c 200");
   }

@@ -79,7 +79,7 @@ public record LegacyConfirmations(OrderCalls calls) implements PaymentConfirmati
         isUnpaid
             ? state.amountDue()
             : state.wasPaidAtCheckout() ? 0 : state.payable() - state.chosenBalancePart();
-    long paid = amount != null ? amount.amount() : isKnown ? known : due;
+    long paid = amount != null ? amount.amount() : known > 0 ? known : due;
     if (isKnown ? !ledger.isRefused(reference) : isUnpaid && paid == due) {
       return receive(order, reference, paid);
     }

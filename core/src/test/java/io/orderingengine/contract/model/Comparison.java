@@ -126,7 +126,7 @@ final class Comparison {
       }
       next += some.size();
     }
-    return rowDifference(model.lines(), without(rowsKept.get(), model.rows.optional));
+    return rowDifference(model.lines(), rowsKept.get());
   }
 
   private static OrderingEngineBuilder settings(

@@ -44,6 +44,15 @@ final class Ledger {
     return events.containsKey(new Identity(type, id));
   }
 
+  /** Returns the recorded amount, or null. A refund and its failure have the same one. */
+  Long amountOf(Identity event) {
+    return isRefund(event.type())
+        ? events.getOrDefault(
+            new Identity(PaymentEvent.Type.REFUNDED, event.id()),
+            events.get(new Identity(PaymentEvent.Type.REFUND_FAILED, event.id())))
+        : events.get(event);
+  }
+
   long sum(PaymentEvent.Type type) {
     return events.entrySet().stream()
         .filter(event -> event.getKey().type() == type)

@@ -205,11 +205,8 @@ class Model {
   }
 
   final void writeEvent(String event, Order order, long amount) {
-    rows.entries.add(event(event, order, amount));
-  }
-
-  final String event(String type, Order order, long amount) {
-    return Text.line("event", type, order.id, order.user.id, amount, order.version, now);
+    rows.entries.add(
+        Text.line("event", event, order.id, order.user.id, amount, order.version, now));
   }
 
   /** Returns everything as lines, to be compared with the rows of a store. */

@@ -123,10 +123,7 @@ public abstract class ModelContract {
   private static void assertEqual(long seed, Function<List<Call>, Optional<String>> difference) {
     List<Call> calls = RandomCalls.of(seed);
     if (difference.apply(calls).isPresent()) {
-      List<Call> few =
-          KnownDefects.without(
-              Shrinking.of(
-                  calls, rest -> difference.apply(KnownDefects.without(rest)).isPresent()));
+      List<Call> few = Shrinking.of(calls, rest -> difference.apply(rest).isPresent());
       String steps = few.stream().map(Call::toString).collect(Collectors.joining("\n  "));
       throw new AssertionError(
           "seed %d differs (again with -Dmodel.seed=%d)\n  %s\n%s"

@@ -33,12 +33,6 @@ final class ModelRows {
   /** History, stock adjustments and events, as they happened. */
   final List<String> entries = new ArrayList<>();
 
-  /**
-   * Events that a store may have: a surplus has one if it changes how the order's money is spread
-   * over its payments, which the model does not decide.
-   */
-  final List<String> optional = new ArrayList<>();
-
   static final class Product {
     long id;
     String name = "Mug";

@@ -127,17 +127,16 @@ final class PaymentRules {
       return receive(order, c.reference(), c.amount());
     }
     var identity = new Identity(c.type(), c.id());
-    Long recorded = known == null ? null : known.events.get(identity);
-    if (recorded != null) {
-      return recorded == c.amount()
-          ? Text.line("order", order.id)
-          : Text.no("CONFLICTING_PAYMENT_EVENT", c.type(), c.id(), c.amount(), recorded);
+    Long recorded = known == null ? null : known.amountOf(identity);
+    if (recorded != null && recorded != c.amount()) {
+      return Text.no("CONFLICTING_PAYMENT_EVENT", c.type(), c.id(), c.amount(), recorded);
+    }
+    if (known != null && known.events.containsKey(identity)) {
+      return Text.line("order", order.id);
     }
     Ledger payment = payment(order, c.reference(), false);
     long unnamed = payment.unnamed;
-    if (Ledger.isRefund(c.type())
-        && !payment.has(PaymentEvent.Type.REFUNDED, c.id())
-        && !payment.has(PaymentEvent.Type.REFUND_FAILED, c.id())) {
+    if (Ledger.isRefund(c.type()) && recorded == null) {
       payment.unnamed -= model.usedUp(payment, c.amount());
     }
     payment.events.put(identity, c.amount());
@@ -150,7 +149,7 @@ final class PaymentRules {
         && payment.has(PaymentEvent.Type.REFUND_FAILED, c.id())) {
       return Text.line("order", order.id); // the failure has implied the refund
     }
-    return changed(order, payment, true);
+    return changed(order, payment, true, true);
   }
 
   String report(Call.Report c) {
@@ -180,7 +179,7 @@ final class PaymentRules {
         isPlaced
             ? due(order)
             : order.expires == null ? 0 : order.amount() - order.prepaid() - order.deducted;
-    long amount = c.amount() != null ? c.amount() : known != null ? before : due;
+    long amount = c.amount() != null ? c.amount() : before > 0 ? before : due;
     if (known == null ? isPlaced && amount == due : !known.isRefused) {
       return receive(order, c.reference(), amount);
     }
@@ -189,7 +188,7 @@ final class PaymentRules {
       Ledger payment = payment(order, c.reference(), true);
       payment.received = amount;
       payment.modified = model.modified(payment.modified);
-      changed(order, payment, due(order) != lacked || releasable(order) > 0);
+      changed(order, payment, due(order) != lacked || releasable(order) > 0, false);
     }
     return isPlaced
         ? Text.no("WRONG_PAYMENT_AMOUNT", order.id, due, known == null ? amount : before)
@@ -210,7 +209,7 @@ final class PaymentRules {
       return outOfRange(payment);
     }
     payment.modified = model.modified(payment.modified);
-    return changed(order, payment, due(order) != due || releasable(order) > 0);
+    return changed(order, payment, due(order) != due || releasable(order) > 0, true);
   }
 
   private Ledger payment(Order order, String reference, boolean isRefused) {
@@ -224,7 +223,7 @@ final class PaymentRules {
   }
 
   /** Derives what follows from a new event. */
-  private String changed(Order order, Ledger payment, boolean hasEvent) {
+  private String changed(Order order, Ledger payment, boolean hasEvent, boolean isAccepted) {
     long released = releasable(order);
     if (released > 0) {
       order.settled -= released;
@@ -234,11 +233,11 @@ final class PaymentRules {
     if (isCovered(order)) {
       return paid(order, payment);
     }
-    order.restate(model);
     if (hasEvent) {
+      order.restate(model);
       model.writeEvent("ORDER_MONEY_CHANGED", order, due(order));
-    } else if (order.payments.size() > 1) {
-      model.rows.optional.add(model.event("ORDER_MONEY_CHANGED", order, due(order)));
+    } else if (isAccepted) {
+      order.version++;
     }
     return Text.line("order", order.id);
   }
@@ -261,7 +260,7 @@ final class PaymentRules {
       Ledger largest = Collections.max(accepted(order), Comparator.comparingLong(this::held));
       order.reference = (last == null || last.isRefused ? largest : last).reference;
     }
-    model.writeEvent("ORDER_PAID", order, order.amount() - model.returned(order));
+    model.writeEvent("ORDER_PAID", order, order.amount() - order.deducted);
     return Text.line("order", order.id);
   }
 
@@ -288,7 +287,7 @@ final class PaymentRules {
     }
     String sent = Text.line("repayment", order.id, owed(order));
     send(order);
-    order.restate(model);
+    order.version++;
     return sent;
   }
 

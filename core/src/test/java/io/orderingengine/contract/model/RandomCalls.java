@@ -70,7 +70,7 @@ final class RandomCalls {
   }
 
   static List<Call> of(long seed) {
-    return KnownDefects.without(new RandomCalls(seed).sequence());
+    return new RandomCalls(seed).sequence();
   }
 
   private List<Call> sequence() {

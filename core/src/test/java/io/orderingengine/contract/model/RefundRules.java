@@ -159,10 +159,10 @@ final class RefundRules {
     payments.sendUntracked(order);
     order.change(model, order.is("PAID") ? model.refundStatus(order) : order.payment);
     model.writeEvent("ORDER_REFUNDED", order, amount);
-    String reference = order.reference;
     if (payments.isCovered(order)) {
       payments.paid(order, null);
     }
+    String reference = deducted > 0 && deducted == amount ? null : order.reference;
     long points = order.reference == null ? 0 : toBalance - released;
     model.write("refund", order.id, amount, points, released, deducted, model.now);
     long toReturn = model.toReturn(amount - toBalance - deducted);

@@ -246,7 +246,8 @@ public final class OrderAggregate {
 
   private Decision<Refund> acceptRefund() {
     long amount = order.refunded() - before.refunded();
-    long deducted = order.status == OrderStatus.PLACED ? Math.min(amount, order.providerPart()) : 0;
+    long due = Math.min(before.amountDue(), before.providerPart());
+    long deducted = order.status == OrderStatus.PLACED ? Math.min(amount, due) : 0;
     order.deducted += deducted;
     event = EventType.ORDER_REFUNDED;
     long id = context.nextId();

@@ -189,6 +189,10 @@ public final class OrderState {
         : PaymentStatus.PARTLY_REFUNDED;
   }
 
+  boolean differsFrom(OrderState other) {
+    return !toRow(false, 0, Instant.EPOCH).equals(other.toRow(false, 0, Instant.EPOCH));
+  }
+
   /**
    * Returns the order's row.
    *

@@ -98,7 +98,7 @@ public final class OrderViews {
   static Refund refund(RefundRow row, PaymentRow payment, boolean hidesToReturn) {
     Money deducted = money(row.deductedAmount());
     Money paidBack = Money.of(row.amount()).minus(deducted);
-    String paymentId = deducted.isPositive() ? null : payment.reference();
+    String paymentId = deducted.isPositive() && !paidBack.isPositive() ? null : payment.reference();
     Money toBalance =
         paymentId == null ? paidBack : money(row.balanceAmount()).plus(money(row.releasedAmount()));
     return new Refund(

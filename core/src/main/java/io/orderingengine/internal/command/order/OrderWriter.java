@@ -53,8 +53,7 @@ record OrderWriter(
     markPaidIfCovered();
     settle();
     OrderRow row = before.rows.order();
-    boolean hasMoneyChanged =
-        ledger.hasChangedEntries() || !row(row.version(), row.modifiedAt()).equals(row);
+    boolean hasMoneyChanged = ledger.hasChangedEntries() || order.differsFrom(before);
     boolean hasLedgerChanged = ledger.save();
     if (event == null && !hasMoneyChanged && !(hasLedgerChanged && countsLedger)) {
       return before.rows;
