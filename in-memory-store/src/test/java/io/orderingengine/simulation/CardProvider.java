@@ -1,110 +1,195 @@
 package io.orderingengine.simulation;
 
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.value.Money;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
- * A provider of card payments, which is slow, fails, or does what it is asked and then fails to
- * answer. It returns money once for each idempotency key that it has not forgotten, never more than
- * a payment has, and some of it comes back days later.
+ * A payment provider with its own books. It refunds once per idempotency key until the key expires,
+ * and never more than a payment holds. Used by one simulated thread at a time.
  */
 final class CardProvider {
-  private static final long SLOWEST = 50_000_000L;
+  /** The providers that are simulated. */
+  enum Kind {
+    /** Lists the events of a payment, but may forget a key at any time. */
+    FORGETS_KEYS,
+    /** Keeps keys for exactly their lifetime, but shows events only in its dashboard. */
+    CANNOT_LIST
+  }
+
+  /** A refund and the time at which its key expires. */
+  private record KeyedRefund(PaymentEvent refund, long expiresAt) {}
+
+  /** The books of one payment. */
+  private static final class Payment {
+    final OrderId order;
+    final List<PaymentEvent> events = new ArrayList<>();
+    long received;
+    long held;
+    long disputed;
+
+    Payment(OrderId order) {
+      this.order = order;
+    }
+  }
+
+  final Kind kind;
+
+  /** How long keys are kept at least. */
+  final Duration keyLifetime;
 
   private final Random random;
-  private final Map<String, Long> held = new LinkedHashMap<>();
-  private final List<Refund> refunds = new ArrayList<>();
-  private final Set<String> keys = new HashSet<>();
-  private boolean isReliable;
+  private final Consumer<PaymentEvent> webhooks;
+  private final boolean echoesKeys;
+  private final Map<String, Payment> payments = new LinkedHashMap<>();
+  private final Map<String, KeyedRefund> keys = new HashMap<>();
+  private final List<PaymentEvent> refundsThatMayFail = new ArrayList<>();
+  private int lastId;
 
-  /** Money that went back to a card. */
-  record Refund(String id, String reference, long amount) {}
-
-  /** No answer came, or the payment does not have the money. */
-  static final class NotReturned extends Exception {
-    private static final long serialVersionUID = 1;
-  }
-
-  CardProvider(Random random) {
+  CardProvider(Kind kind, Random random, Consumer<PaymentEvent> webhooks) {
+    this.kind = kind;
     this.random = random;
+    this.webhooks = webhooks;
+    echoesKeys = random.nextBoolean();
+    keyLifetime = Duration.ofMinutes(kind == Kind.FORGETS_KEYS ? 0 : 3L * random.nextInt(4));
   }
 
-  /** Lets it answer every call from now on, but it has forgotten all keys. */
-  void recover() {
-    isReliable = true;
-    keys.clear();
+  OrderId orderOf(String paymentId) {
+    return payments.get(paymentId).order;
   }
 
-  /** More is taken from a card. */
-  void charge(String reference, long amount) {
-    held.merge(reference, amount, Long::sum);
+  List<PaymentEvent> events(String paymentId) {
+    return List.copyOf(payments.get(paymentId).events);
   }
 
-  /** What was taken from each card and has not gone back. */
-  Map<String, Long> held() {
-    return held;
+  List<PaymentEvent> events(OrderId order) {
+    return payments(order).stream().flatMap(payment -> payment.events.stream()).toList();
   }
 
-  /** What has gone back to cards. */
-  List<Refund> refunds() {
-    return refunds.stream().filter(each -> each.amount() > 0).toList();
+  /** Returns the money that the shop has for an order. */
+  long held(OrderId order) {
+    return payments(order).stream().mapToLong(payment -> payment.held).sum();
   }
 
-  /** What has gone back to a card. */
-  List<Refund> refunds(String reference) {
-    return refunds().stream().filter(each -> each.reference().equals(reference)).toList();
+  private List<Payment> payments(OrderId order) {
+    return payments.values().stream().filter(payment -> payment.order.equals(order)).toList();
   }
 
-  void refund(String reference, long amount, String key) throws NotReturned {
-    int fate = isReliable ? 9 : random.nextInt(10);
-    if (fate < 4) {
-      Scheduler.sleep((long) (random.nextDouble() * SLOWEST));
+  void charge(OrderId order, String paymentId, long amount) {
+    Payment payment = payments.computeIfAbsent(paymentId, unknown -> new Payment(order));
+    payment.received += amount;
+    book(PaymentEvent.received(paymentId, Money.of(payment.received)), amount);
+  }
+
+  /**
+   * Returns the refund with this key, or empty if the payment does not hold the amount.
+   *
+   * @param onNewRefund called with the id of a refund before its money moves
+   */
+  Optional<PaymentEvent> refund(RefundRequest request, String key, Consumer<String> onNewRefund) {
+    KeyedRefund known = keys.get(key);
+    if (known != null && Scheduler.nanoTime() < known.expiresAt()) {
+      return Optional.of(known.refund());
     }
-    boolean isHeard = fate != 0 && fate != 4;
-    if (isHeard && !keys.contains(key)) {
-      if (held.get(reference) < amount) {
-        throw new NotReturned();
-      }
-      keys.add(key);
-      move(reference, amount);
+    if (payments.get(request.paymentId()).held < request.amount().amount()) {
+      return Optional.empty();
     }
-    if (fate == 0 || fate == 1 || fate == 4 || fate == 5) {
-      throw new NotReturned();
-    }
-    Scheduler.letOthersRun();
+    String id = nextId("re");
+    onNewRefund.accept(id);
+    PaymentEvent refund =
+        PaymentEvent.refunded(request.paymentId(), id, request.amount())
+            .withRefundKey(echoesKeys ? key : null);
+    Duration kept = kind == Kind.FORGETS_KEYS ? Duration.ofMinutes(random.nextInt(3)) : keyLifetime;
+    keys.put(key, new KeyedRefund(refund, Scheduler.nanoTime() + kept.toNanos()));
+    bookRefund(refund);
+    return Optional.of(refund);
   }
 
-  private Refund move(String reference, long amount) {
-    var refund = new Refund("refund-" + refunds.size(), reference, amount);
-    refunds.add(refund);
-    charge(reference, -amount);
-    return refund;
+  /** Lets a clerk refund a part or all of some payment. */
+  void refundInDashboard() {
+    anyPayment(payment -> payment.held > 0)
+        .ifPresent(
+            id -> bookRefund(PaymentEvent.refunded(id, nextId("re"), upTo(payments.get(id).held))));
   }
 
-  /** Somebody returns some money in the dashboard. */
-  Refund refundByHand() {
-    List<String> payments = held.keySet().stream().filter(each -> held.get(each) > 0).toList();
-    if (payments.isEmpty()) {
-      return null;
+  /** Lets some earlier refund fail. */
+  void failRefund() {
+    if (!refundsThatMayFail.isEmpty()) {
+      PaymentEvent refund = refundsThatMayFail.remove(random.nextInt(refundsThatMayFail.size()));
+      book(
+          PaymentEvent.refundFailed(refund.paymentId(), refund.id(), refund.amount())
+              .withRefundKey(refund.refundKey()),
+          refund.amount().amount());
     }
-    String reference = payments.get(random.nextInt(payments.size()));
-    return move(reference, 1 + random.nextInt(held.get(reference).intValue()));
   }
 
-  /** A card does not take the money, which comes back. */
-  Refund fail() {
-    List<Refund> arrived = refunds();
-    if (arrived.isEmpty()) {
-      return null;
-    }
-    Refund failed = arrived.get(random.nextInt(arrived.size()));
-    refunds.set(refunds.indexOf(failed), new Refund(failed.id(), "", 0));
-    charge(failed.reference(), failed.amount());
-    return failed;
+  /** Charges back a part or all of some payment, even if it was refunded. */
+  void chargeBack() {
+    anyPayment(payment -> payment.disputed < payment.received)
+        .ifPresent(
+            id -> {
+              Payment payment = payments.get(id);
+              Money amount = upTo(payment.received - payment.disputed);
+              payment.disputed += amount.amount();
+              book(PaymentEvent.reversed(id, nextId("dp"), amount), -amount.amount());
+            });
+  }
+
+  /** Lets the shop win a part or all of some dispute. */
+  void reinstate() {
+    anyPayment(payment -> payment.disputed > 0).ifPresent(id -> reinstate(id, payments.get(id)));
+  }
+
+  /** The first reinstatement has the id of the first chargeback. */
+  private void reinstate(String paymentId, Payment payment) {
+    boolean isFirst =
+        payment.events.stream().noneMatch(event -> event.type() == PaymentEvent.Type.REINSTATED);
+    PaymentEvent chargeback =
+        payment.events.stream()
+            .filter(event -> event.type() == PaymentEvent.Type.REVERSED)
+            .findFirst()
+            .orElseThrow();
+    Money amount = upTo(payment.disputed);
+    payment.disputed -= amount.amount();
+    String id = isFirst ? chargeback.id() : nextId("dp");
+    book(PaymentEvent.reinstated(paymentId, id, amount), amount.amount());
+  }
+
+  private Optional<String> anyPayment(Predicate<Payment> filter) {
+    List<String> ids =
+        payments.keySet().stream().filter(id -> filter.test(payments.get(id))).toList();
+    return ids.isEmpty() ? Optional.empty() : Optional.of(ids.get(random.nextInt(ids.size())));
+  }
+
+  /** Prefers a few amounts, so that unrelated events often have the same. */
+  private Money upTo(long max) {
+    return Money.of(random.nextBoolean() ? max : Math.min(max, 5L + 5L * random.nextInt(2)));
+  }
+
+  private String nextId(String prefix) {
+    return prefix + "_" + ++lastId;
+  }
+
+  private void bookRefund(PaymentEvent refund) {
+    refundsThatMayFail.add(refund);
+    book(refund, -refund.amount().amount());
+  }
+
+  private void book(PaymentEvent event, long change) {
+    Payment payment = payments.get(event.paymentId());
+    payment.held += change;
+    payment.events.add(event);
+    webhooks.accept(event);
   }
 }

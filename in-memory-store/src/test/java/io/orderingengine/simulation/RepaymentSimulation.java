@@ -6,53 +6,72 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.Repayment;
 import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.simulation.CardProvider.NotReturned;
-import io.orderingengine.simulation.CardProvider.Refund;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.simulation.CardProvider.Kind;
 import io.orderingengine.simulation.SimulatedStore.PlantedBug;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
- * Customers who pay by card: in time, too late, in parts, twice, or a wrong amount. Their orders
- * are refunded and cancelled meanwhile, two jobs return at the provider what is due, and some of it
- * goes back by hand or does not arrive. At the end, the shop must have exactly what its orders
- * keep.
+ * Customers who pay by card: in time, too late, in parts, twice, or too much. Their orders are
+ * refunded and cancelled while several engines with different clocks send the refunds. Webhooks
+ * arrive late, twice and in any order; clerks refund in the dashboard, refunds fail, and
+ * chargebacks are partly won. {@link RefundChecker} checks each refund and the final amounts.
  */
-public final class RepaymentSimulation implements Function<Map<String, String>, String> {
+public final class RepaymentSimulation implements Function<Map<String, String>, List<String>> {
   private static final int CUSTOMERS = 3;
-  private static final int ORDERS = 3;
-  private static final int JOBS = 2;
-  private static final int MOVES = 10;
-  private static final int MAX_RUNS = 1_000;
-  private static final long PAUSE = Duration.ofMillis(100).toNanos();
+  private static final int SENDERS = 3;
+  private static final int INCIDENTS = 8;
+  private static final int ATTEMPTS_PER_CALL = 3;
+  private static final int COMMANDS_PER_CALL = 50;
+  private static final int FINAL_ROUNDS = 20;
+  private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
+  private static final Duration LONGEST_BACKOFF = Duration.ofHours(9);
+  private static final List<Duration> PAUSES =
+      List.of(
+          Duration.ofMillis(5),
+          Duration.ofSeconds(1),
+          Duration.ofSeconds(30),
+          Duration.ofMinutes(3));
 
-  /** Longer than any call takes. */
-  private static final long OUTAGE = Duration.ofMinutes(1).toNanos();
-
-  private static final PageRequest ONE = PageRequest.oldestFirst(1);
+  /** Errors of the application that the simulation must find. */
+  enum Mistake {
+    NONE,
+    /** The handler lists no events, and claims that keys are kept for long. */
+    HIDES_LISTING,
+    /** The handler claims that a payment has no events. */
+    LISTS_NOTHING,
+    /** The handler sends each attempt under a new key. */
+    SENDS_NEW_KEYS,
+    /** The operator retries a refund without looking it up at the provider. */
+    RETRIES_WITHOUT_LOOKING,
+    /** Failed refunds are not recorded. */
+    IGNORES_FAILED_REFUNDS
+  }
 
   /**
    * Runs a history.
    *
-   * @param settings its seed, the name of a {@link PlantedBug}, and whether the jobs use "new keys"
-   *     for each try
-   * @return what is wrong, or an empty text
+   * @param settings the "seed" and the {@link Kind} of "provider"; optionally a {@link PlantedBug}
+   *     as "bug" and a {@link Mistake} as "mistake"
+   * @return what is wrong, or an empty text; and the history
    */
   @Override
-  public String apply(Map<String, String> settings) {
-    return new Run(settings).result();
+  public List<String> apply(Map<String, String> settings) {
+    var run = new Run(settings);
+    run.servers.run(run::live);
+    return List.of(run.servers.wrong.toString(), run.servers.history.toString());
   }
 
   /** One history. */
@@ -60,248 +79,239 @@ public final class RepaymentSimulation implements Function<Map<String, String>, 
     private final Servers servers;
     private final Random random;
     private final CardProvider provider;
-    private final boolean usesNewKeys;
+    private final Mistake mistake;
+    private final List<OrderId> orders = new ArrayList<>();
 
-    /** The order for which each card was charged, by the reference of the payment. */
-    private final Map<String, OrderId> orders = new LinkedHashMap<>();
+    /** An engine without faults, only for queries. */
+    private OrderingEngine reader;
 
+    private RefundChecker checker;
     private UserId customer;
     private ProductOptionId mug;
-    private int left = CUSTOMERS;
-    private int tries;
-    private final boolean hasDashboard;
-    private boolean isReporting = true;
+
+    /** The running customers, incidents and webhooks. */
+    private int activities;
+
+    /** The running senders and operators. */
+    private int jobs;
+
+    private boolean isReliable;
 
     Run(Map<String, String> settings) {
       servers =
           new Servers(
               Long.parseLong(settings.get("seed")),
-              PlantedBug.valueOf(settings.getOrDefault("bug", PlantedBug.NONE.name())));
+              PlantedBug.valueOf(settings.getOrDefault("bug", PlantedBug.NONE.name())),
+              CLOCK_SKEW,
+              UnaryOperator.identity());
       random = servers.random;
-      provider = new CardProvider(random);
-      hasDashboard = random.nextBoolean();
-      usesNewKeys = settings.containsKey("new keys");
-    }
-
-    String result() {
-      servers.run(this::live);
-      return servers.wrong.toString();
+      mistake = Mistake.valueOf(settings.getOrDefault("mistake", Mistake.NONE.name()));
+      provider = new CardProvider(Kind.valueOf(settings.get("provider")), random, this::webhook);
     }
 
     private void live() {
       servers.ask("open", this::open);
+      checker = new RefundChecker(provider, reader, servers.wrong);
       servers.beginFaults();
       for (int i = 0; i < CUSTOMERS; i++) {
-        String name = "c" + i;
-        servers.start(() -> buy(name));
+        String key = "c" + i;
+        startActivity(() -> buy(key));
       }
-      for (int i = 0; i < JOBS; i++) {
-        servers.start(this::repay);
+      startActivity(this::causeIncidents);
+      for (int i = 0; i < SENDERS; i++) {
+        startJob(this::sendRefunds);
       }
-      servers.start(this::moveByItself);
+      startJob(this::operate);
       servers.start(this::end);
     }
 
     private void open(OrderingEngine engine) {
+      reader = engine;
       NewUser ada = NewUser.named("Ada").openingBalance(Money.of(1_000));
       customer = engine.users().register(ada).orElseThrow().id();
-      NewProduct cups = NewProduct.named("Mug", Money.of(10), 1_000);
-      mug = engine.catalog().add(cups).orElseThrow().options().get(0).id();
+      NewProduct mugs = NewProduct.named("Mug", Money.of(10), 1_000);
+      mug = engine.catalog().add(mugs).orElseThrow().options().get(0).id();
     }
 
-    private void buy(String name) {
-      for (int i = 0; i < ORDERS; i++) {
-        String key = name + "-" + i;
-        Checkout cart =
-            Checkout.by(customer)
-                .item(mug, 1 + random.nextInt(3))
-                .fee(Money.of(random.nextInt(4)))
-                .fromBalance(Money.of(random.nextInt(12)));
-        Order[] order = {null};
-        servers.ask(key, engine -> order[0] = engine.orders().place(cart, key).orElseThrow());
-        if (random.nextInt(4) == 0) {
-          left++;
-          servers.start(() -> giveBack(order[0], key + "-early"));
-        }
-        pay(order[0], key);
-        giveBack(order[0], key);
-      }
-      left--;
+    private void startActivity(Runnable activity) {
+      activities++;
+      servers.start(
+          () -> {
+            activity.run();
+            activities--;
+          });
     }
 
-    /** Charges the card, mostly once, and lets the provider report it until somebody listens. */
-    private void pay(Order order, String key) {
-      if (random.nextInt(4) == 0) {
-        Scheduler.sleep(Servers.UNPAID_FOR.toNanos());
-      }
-      int payments = random.nextInt(4) == 0 ? 2 : 1;
-      for (int i = 0; i < payments; i++) {
-        String reference = key + "-card-" + i;
-        long amount = order.toPay().amount() + (random.nextInt(6) == 0 ? 1 : 0);
-        orders.put(reference, order.id());
-        long first = random.nextInt(3) == 0 ? random.nextInt((int) amount + 1) : amount;
-        charge(order, reference, first, first);
-        if (first < amount) {
-          charge(order, reference, amount - first, amount);
-        }
-      }
+    private void startJob(Runnable job) {
+      jobs++;
+      servers.start(
+          () -> {
+            while (activities > 0) {
+              job.run();
+              pause();
+            }
+            jobs--;
+          });
     }
 
-    /** Charges the card, and reports all that was charged so far. */
-    private void charge(Order order, String reference, long amount, long soFar) {
-      provider.charge(reference, amount);
-      int reports = 1 + random.nextInt(2);
-      for (int report = 0; report < reports; report++) {
-        boolean isConfirmed = random.nextInt(4) == 0;
-        Money money = Money.of(soFar);
-        servers.ask(
-            reference,
-            engine ->
-                tell(
-                    isConfirmed
-                        ? engine.orders().confirmPayment(order.id(), reference, money)
-                        : engine.orders().reportPayment(order.id(), reference, money)));
-      }
+    /** Pauses for milliseconds or for minutes, so that steps meet both calls and leases. */
+    private void pause() {
+      Scheduler.sleep(1 + random.nextLong(PAUSES.get(random.nextInt(PAUSES.size())).toNanos()));
     }
 
-    /** Money goes back without the engine, or comes back, and the provider reports it. */
-    private void moveByItself() {
-      for (int i = 0; i < MOVES && left > 0; i++) {
-        Scheduler.sleep(PAUSE);
-        boolean hasFailed = !hasDashboard || random.nextBoolean();
-        Refund moved = hasFailed ? provider.fail() : provider.refundByHand();
-        if (moved != null) {
-          untilKnown(moved, hasFailed);
-        }
+    private void buy(String key) {
+      Checkout cart =
+          Checkout.by(customer)
+              .item(mug, 2 + random.nextInt(3))
+              .fee(Money.of(5L * random.nextInt(2)))
+              .fromBalance(Money.of(5L * random.nextInt(3)));
+      Order[] placed = {null};
+      servers.ask(key, engine -> placed[0] = engine.orders().place(cart, key).orElseThrow());
+      Order order = placed[0];
+      orders.add(order.id());
+      startActivity(() -> pay(order, key + "-a"));
+      if (random.nextInt(3) == 0) {
+        startActivity(() -> pay(order, key + "-b"));
       }
-      isReporting = false;
-    }
-
-    private void untilKnown(Refund moved, boolean hasFailed) {
-      Money amount = Money.of(moved.amount());
-      boolean[] isKnown = {false};
-      while (!isKnown[0]) {
-        servers.ask(
-            moved,
-            engine ->
-                isKnown[0] =
-                    (hasFailed
-                            ? engine.repayments().failed(moved.reference(), moved.id(), amount)
-                            : engine.repayments().returned(moved.reference(), moved.id(), amount))
-                        .isAccepted());
-        Scheduler.letOthersRun();
-      }
-    }
-
-    /** Refunds or cancels the order, if that is possible. */
-    private void giveBack(Order order, String key) {
-      int steps = random.nextInt(3);
+      int steps = random.nextInt(6);
       for (int i = 0; i < steps; i++) {
-        String step = key + "-back-" + i;
-        int kind = random.nextInt(4);
-        Money some = Money.of(1 + random.nextInt(9));
-        servers.ask(step, engine -> tell(giveBack(engine, order.id(), kind, some, step)));
-      }
-      if (key.endsWith("-early")) {
-        left--;
+        pause();
+        pause();
+        giveBack(order.id(), key + "-" + i);
       }
     }
 
-    private Object giveBack(
-        OrderingEngine engine, OrderId order, int kind, Money some, String key) {
-      return switch (kind) {
-        case 0 -> engine.orders().cancel(order, key);
-        case 1 -> engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 1)), key);
-        case 2 -> engine.orders().refund(order, some, key);
-        default -> engine.orders().expireUnpaid(10);
-      };
-    }
-
-    private void tell(Object answer) {
-      servers.history.tell(answer);
-    }
-
-    /** Returns what is due, until nobody buys any more. */
-    private void repay() {
-      while (left > 0) {
-        servers.ask("repay", this::repay);
-        Scheduler.sleep(PAUSE);
+    /** Charges the card at once or in two parts, and sometimes too much. */
+    private void pay(Order order, String paymentId) {
+      long amount = order.toPay().amount() + (random.nextInt(6) == 0 ? 5 : 0);
+      long first = random.nextInt(3) == 0 ? 1 + random.nextLong(amount) : amount;
+      provider.charge(order.id(), paymentId, first);
+      if (first < amount) {
+        pause();
+        provider.charge(order.id(), paymentId, amount - first);
       }
     }
 
-    private void repay(OrderingEngine engine) {
-      for (Repayment due : engine.repayments().due(PageRequest.oldestFirst(5)).items()) {
-        String key = usesNewKeys ? "try " + ++tries : due.key();
-        try {
-          if (usesNewKeys || isNext(engine, due)) {
-            provider.refund(due.reference(), due.amount().amount(), key);
-            engine.repayments().done(due.id()).orElseThrow();
-          }
-        } catch (NotReturned later) {
-          // It is still due.
+    /** Refunds, cancels or expires the order, if that is possible. */
+    private void giveBack(OrderId order, String key) {
+      int kind = random.nextInt(8);
+      Money amount = Money.of(random.nextBoolean() ? 5 : 1 + random.nextInt(10));
+      List<ReturnedItem> oneMug = List.of(ReturnedItem.toStock(mug, 1));
+      servers.ask(
+          key,
+          engine ->
+              servers.history.tell(
+                  switch (kind) {
+                    case 0 -> engine.orders().cancel(order, key);
+                    case 1 -> engine.orders().expireUnpaid(10);
+                    case 2, 3, 4 -> engine.orders().refundItems(order, oneMug, key);
+                    default -> engine.orders().refund(order, amount, key);
+                  }));
+    }
+
+    /** Moves money without the engine. In some histories, only refunds fail. */
+    private void causeIncidents() {
+      int kinds = random.nextInt(3) == 0 ? 1 : 4;
+      for (int i = 0; i < INCIDENTS; i++) {
+        pause();
+        pause();
+        switch (random.nextInt(kinds)) {
+          case 0 -> provider.failRefund();
+          case 1 -> provider.refundInDashboard();
+          case 2 -> provider.chargeBack();
+          default -> provider.reinstate();
         }
       }
     }
 
-    /** Reports what the provider has returned, and looks again. */
-    private boolean isNext(OrderingEngine engine, Repayment due) {
-      for (Refund each : provider.refunds(due.reference())) {
-        engine
-            .repayments()
-            .returned(each.reference(), each.id(), Money.of(each.amount()))
-            .orElseThrow();
+    private void webhook(PaymentEvent event) {
+      servers.history.tell("provider: " + event);
+      int deliveries = random.nextInt(3) == 0 ? 2 : 1;
+      for (int i = 0; i < deliveries; i++) {
+        startActivity(
+            () -> {
+              pause();
+              if (random.nextInt(8) == 0) {
+                Scheduler.sleep(Duration.ofMinutes(5).toNanos());
+              }
+              record(event);
+            });
       }
-      return engine.repayments().next(due.reference()).equals(Optional.of(due));
+    }
+
+    private void record(PaymentEvent event) {
+      if (mistake == Mistake.IGNORES_FAILED_REFUNDS
+          && event.type() == PaymentEvent.Type.REFUND_FAILED) {
+        return;
+      }
+      OrderId order = provider.orderOf(event.paymentId());
+      checker.deliveryBegins(event);
+      servers.ask(event, engine -> engine.payments().record(order, event).orElseThrow());
+      checker.deliverySucceeded(event);
+      servers.history.tell("recorded " + event);
+    }
+
+    private void sendRefunds() {
+      servers.ask(
+          "sendRefunds",
+          COMMANDS_PER_CALL,
+          engine -> {
+            var handler = new SimulatedHandler(servers, provider, checker, mistake, isReliable);
+            engine.payments().sendRefunds(handler, ATTEMPTS_PER_CALL);
+          });
+    }
+
+    private List<PendingRefund> pendingRefunds() {
+      return reader.payments().pendingRefunds(PageRequest.oldestFirst(100)).items();
+    }
+
+    /** Resolves the oldest refund that needs an operator. */
+    private void operate() {
+      pendingRefunds().stream()
+          .filter(refund -> refund.status() == PendingRefund.Status.NEEDS_OPERATOR)
+          .findFirst()
+          .ifPresent(this::resolve);
+    }
+
+    /** Records what the dashboard shows for the order, and retries the refund. */
+    private void resolve(PendingRefund refund) {
+      servers.history.tell("operator looks up " + refund);
+      if (mistake != Mistake.RETRIES_WITHOUT_LOOKING) {
+        provider.events(refund.orderId()).forEach(this::record);
+      }
+      boolean[] isFirstCall = {true};
+      servers.ask(
+          "retryRefund",
+          engine -> {
+            // After a failure the lookup may be out of date, so the operator starts again.
+            if (isFirstCall[0]) {
+              isFirstCall[0] = false;
+              boolean isAccepted = engine.payments().retryRefund(refund.id()).isAccepted();
+              servers.history.tell("operator retried " + refund.id() + ": " + isAccepted);
+            }
+          });
     }
 
     private void end() {
-      while (left > 0 || isReporting) {
-        Scheduler.sleep(PAUSE);
-      }
+      awaitQuiet();
       OrderingEngine last = servers.endFaults();
-      Scheduler.sleep(OUTAGE);
-      provider.recover();
-      provider.refunds().forEach(late -> untilKnown(late, false));
-      for (int i = 0; i < MAX_RUNS && isDue(last); i++) {
-        servers.ask("repay", this::repay);
+      isReliable = true;
+      for (int i = 0; i < FINAL_ROUNDS && !pendingRefunds().isEmpty(); i++) {
+        Scheduler.sleep(LONGEST_BACKOFF.toNanos());
+        operate();
+        sendRefunds();
+        awaitQuiet();
       }
-      if (isDue(last)) {
-        servers.wrong.append("never returned: ").append(last.repayments().due(ONE).items());
-      }
-      new LinkedHashSet<>(orders.values()).forEach(order -> compare(last, order));
+      pendingRefunds().forEach(refund -> servers.wrong.append("never sent: " + refund + "\n"));
+      orders.forEach(checker::checkAtEnd);
       last.audit().drifts().forEach(drift -> servers.wrong.append(drift).append('\n'));
     }
 
-    private static boolean isDue(OrderingEngine engine) {
-      return !engine.repayments().due(ONE).items().isEmpty();
-    }
-
-    private void compare(OrderingEngine engine, OrderId id) {
-      Order order = engine.orders().find(id).orElseThrow();
-      long kept = kept(order);
-      long held =
-          orders.entrySet().stream()
-              .filter(payment -> payment.getValue().equals(id))
-              .mapToLong(payment -> provider.held().get(payment.getKey()))
-              .sum();
-      if (held != kept) {
-        servers
-            .wrong
-            .append(held > kept ? "forgotten: " : "returned twice: ")
-            .append("order %s has %d instead of %d%n".formatted(id, held, kept));
+    /** Waits for all activities and jobs, and for requests that are still on their way. */
+    private void awaitQuiet() {
+      for (int quiet = 0; quiet < 2; quiet = activities + jobs == 0 ? quiet + 1 : 0) {
+        Scheduler.sleep(SimulatedHandler.LEASE.toNanos());
       }
-    }
-
-    /** What an order keeps of the money from cards. Only the dashboard can take more. */
-    private long kept(Order order) {
-      long paid = order.paymentAmount().minus(order.balanceAmount()).amount();
-      long lacks = order.toPay().amount();
-      return switch (order.status()) {
-        case CANCELLED -> 0;
-        case PLACED -> paid - lacks;
-        case PAID ->
-            Math.max(0, paid - order.refundedAmount().amount()) - (hasDashboard ? lacks : 0);
-      };
     }
   }
 }

@@ -189,6 +189,12 @@ public final class Scheduler {
     own();
   }
 
+  /** Kills the process of the calling thread. */
+  static void crash() {
+    own().process.kill();
+    letOthersRun();
+  }
+
   static void sleep(long nanos) {
     Task task = own();
     task.wakes = task.scheduler.now + nanos;

@@ -1,6 +1,7 @@
 package io.orderingengine.simulation;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.memory.InMemoryStore;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -49,6 +51,8 @@ final class Servers {
 
   private final Scheduler scheduler;
   private final PlantedBug bug;
+  private final Duration clockSkew;
+  private final UnaryOperator<OrderingEngineBuilder> settings;
   private final List<Server> servers = new ArrayList<>();
   private Faults faults = Faults.NONE;
 
@@ -56,7 +60,18 @@ final class Servers {
   private record Server(ServerProcess process, OrderingEngine engine) {}
 
   Servers(long seed, PlantedBug bug) {
+    this(seed, bug, Duration.ZERO, engine -> engine.repayments(true));
+  }
+
+  /** Creates engines whose clocks are up to {@code clockSkew} apart. */
+  Servers(
+      long seed,
+      PlantedBug bug,
+      Duration clockSkew,
+      UnaryOperator<OrderingEngineBuilder> settings) {
     this.bug = bug;
+    this.clockSkew = clockSkew;
+    this.settings = settings;
     scheduler = new Scheduler(seed);
     random = new Random(~seed);
     clock = scheduler.clock(Instant.parse("2026-03-01T10:00:00Z"));
@@ -100,15 +115,16 @@ final class Servers {
   private Server server() {
     var process = new ServerProcess();
     int lanes = random.nextInt(3);
+    long ahead = clockSkew.isZero() ? 0 : random.nextLong(clockSkew.toMillis());
     OrderingEngine engine =
-        OrderingEngine.builder()
+        settings
+            .apply(OrderingEngine.builder())
             .store(new SimulatedStore(store, process, faults, bug, history))
-            .clock(clock)
+            .clock(Clock.offset(clock, Duration.ofMillis(ahead)))
             .commandTimeout(TIMEOUT)
             .unpaidOrdersExpireAfter(UNPAID_FOR)
             .events(true)
             .bestSellers(true)
-            .repayments(true)
             .grouping(lanes == 0 ? Grouping.none() : Grouping.of(lanes, 1_000))
             .build();
     return new Server(process, engine);
@@ -116,6 +132,11 @@ final class Servers {
 
   /** Makes a call on some engine, and again if it fails. */
   void ask(Object call, Consumer<OrderingEngine> made) {
+    ask(call, 1, made);
+  }
+
+  /** Makes a call that may take as long as this number of commands. */
+  void ask(Object call, int commands, Consumer<OrderingEngine> made) {
     boolean[] isDone = {false};
     while (!isDone[0]) {
       int chosen = random.nextInt(servers.size());
@@ -125,8 +146,8 @@ final class Servers {
       scheduler.start(
           new Thread(() -> ask(call, server, made, isDone, hasFailed)), server.process());
       while (!isDone[0] && !hasFailed[0] && !server.process().isKilled()) {
-        Scheduler.sleep(LOOK_AGAIN);
-        if (Scheduler.nanoTime() - begin > LONGEST) {
+        Scheduler.sleep(commands * LOOK_AGAIN);
+        if (Scheduler.nanoTime() - begin > commands * LONGEST) {
           wrong.append(call).append(" does not end\n");
           isDone[0] = true;
         }

@@ -2,6 +2,7 @@ package io.orderingengine.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.simulation.CardProvider.Kind;
 import io.orderingengine.simulation.SimulatedStore.PlantedBug;
 import java.time.Duration;
 import java.util.HashMap;
@@ -88,29 +89,48 @@ class SimulationTest {
             .formatted(fault(settings), settings.get("seed"), options));
   }
 
-  private final Function<Map<String, String>, String> repayments =
+  private final Function<Map<String, String>, List<String>> repayments =
       simulated(RepaymentSimulation.class);
 
+  /** Each provider gets half of the seeds. A single seed prints its history. */
   @Test
-  void allMoneyGoesBackToItsCardOnce() {
+  void everyRefundIsSentOnce() {
     long from = Long.getLong("repayments.from", 1);
-    LongStream.range(from, from + Long.getLong("repayments.seeds", REPAYMENT_SEEDS))
+    long seeds = Long.getLong("repayments.seeds", REPAYMENT_SEEDS);
+    LongStream.range(from, from + seeds)
         .parallel()
         .forEach(
-            seed ->
-                assertThat(repayments.apply(Map.of("seed", "" + seed)))
-                    .as("-Drepayments.from=%d -Drepayments.seeds=1", seed)
-                    .isEmpty());
+            seed -> {
+              Kind provider = seed % 2 == 0 ? Kind.FORGETS_KEYS : Kind.CANNOT_LIST;
+              List<String> run =
+                  repayments.apply(Map.of("seed", "" + seed, "provider", provider.name()));
+              if (seeds == 1) {
+                System.out.println(run.get(1));
+              }
+              assertThat(run.get(0))
+                  .as("-Drepayments.from=%d -Drepayments.seeds=1", seed)
+                  .isEmpty();
+            });
   }
 
   @Tag("everything")
   @ParameterizedTest
-  @CsvSource({"bug, REPAYS_LATER, forgotten", "new keys, true, returned twice"})
-  void moneyThatGoesBackWronglyIsFound(String setting, String value, String fault) {
+  @CsvSource({
+    "FORGETS_KEYS, mistake, HIDES_LISTING, sent too much",
+    "FORGETS_KEYS, mistake, LISTS_NOTHING, sent too much",
+    "CANNOT_LIST, mistake, SENDS_NEW_KEYS, sent too much",
+    "CANNOT_LIST, mistake, RETRIES_WITHOUT_LOOKING, sent too much",
+    "CANNOT_LIST, mistake, IGNORES_FAILED_REFUNDS, forgotten",
+    "CANNOT_LIST, bug, REPAYS_LATER, forgotten"
+  })
+  void aWrongRefundIsFound(Kind provider, String setting, String value, String fault) {
     assertThat(
-            LongStream.rangeClosed(1, 50)
-                .mapToObj(seed -> repayments.apply(Map.of("seed", "" + seed, setting, value))))
-        .anyMatch(found -> found.startsWith(fault));
+            LongStream.rangeClosed(1, 200)
+                .mapToObj(
+                    seed -> Map.of("seed", "" + seed, "provider", provider.name(), setting, value))
+                .anyMatch(settings -> repayments.apply(settings).get(0).contains(fault)))
+        .as("a history reports '%s'", fault)
+        .isTrue();
   }
 
   /** A few do not wait for the slow commit of many others. */

@@ -1,0 +1,162 @@
+package io.orderingengine.simulation;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundRequest;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Compares the engine's refunds with the provider's books, without using the engine's ledger.
+ *
+ * <p>A refund races with webhooks, so it is checked against the most that the engine could consider
+ * owed. An event that raises this amount counts once its delivery has begun. An event that lowers
+ * it counts if it was acknowledged before the sender began, or was listed for the sender. The
+ * engine's own refunds always count, even if their responses were lost.
+ */
+final class RefundChecker {
+  private final CardProvider provider;
+  private final OrderingEngine reader;
+  private final StringBuilder wrong;
+  private final Set<PaymentEvent> delivered = new HashSet<>();
+  private final Set<PaymentEvent> acknowledged = new HashSet<>();
+  private final Set<String> ownRefunds = new HashSet<>();
+  private final Map<String, RefundRequest> requests = new HashMap<>();
+
+  RefundChecker(CardProvider provider, OrderingEngine reader, StringBuilder wrong) {
+    this.provider = provider;
+    this.reader = reader;
+    this.wrong = wrong;
+  }
+
+  void deliveryBegins(PaymentEvent event) {
+    delivered.add(event);
+  }
+
+  void deliverySucceeded(PaymentEvent event) {
+    acknowledged.add(event);
+  }
+
+  /** Returns a modifiable copy of the events that the engine has acknowledged. */
+  Set<PaymentEvent> acknowledged() {
+    return new HashSet<>(acknowledged);
+  }
+
+  /** Checks that a key always stands for the same request. */
+  void checkRequest(RefundRequest request) {
+    RefundRequest first = requests.putIfAbsent(request.key(), request);
+    if (first != null && !first.equals(request)) {
+      report("key reused: %s after %s", request, first);
+    }
+  }
+
+  /** Checks a refund that the provider is about to make. */
+  void checkRefund(RefundRequest request, String refundId, Set<PaymentEvent> known) {
+    Map<String, List<PaymentEvent>> payments =
+        provider.events(request.orderId()).stream()
+            .filter(
+                event ->
+                    lowersRefund(event)
+                        ? known.contains(event) || ownRefunds.contains(event.id())
+                        : delivered.contains(event))
+            .collect(Collectors.groupingBy(PaymentEvent::paymentId));
+    long held = payments.values().stream().mapToLong(RefundChecker::held).sum();
+    long owed =
+        Math.min(
+            held - entitled(order(request.orderId())),
+            held(payments.getOrDefault(request.paymentId(), List.of())));
+    if (request.amount().amount() > owed) {
+      report("sent too much: %s as %s, but at most %s was owed", request, refundId, owed);
+    }
+    ownRefunds.add(refundId);
+  }
+
+  private static boolean lowersRefund(PaymentEvent event) {
+    return event.type() == PaymentEvent.Type.REFUNDED || event.type() == PaymentEvent.Type.REVERSED;
+  }
+
+  private static long held(List<PaymentEvent> events) {
+    Set<String> failed =
+        ofType(events, PaymentEvent.Type.REFUND_FAILED)
+            .map(PaymentEvent::id)
+            .collect(Collectors.toSet());
+    long received =
+        ofType(events, PaymentEvent.Type.RECEIVED)
+            .mapToLong(event -> event.amount().amount())
+            .max()
+            .orElse(0);
+    long refunded =
+        sum(ofType(events, PaymentEvent.Type.REFUNDED).filter(each -> !failed.contains(each.id())));
+    long disputed =
+        sum(ofType(events, PaymentEvent.Type.REVERSED))
+            - sum(ofType(events, PaymentEvent.Type.REINSTATED));
+    return received - refunded - Math.max(0, disputed);
+  }
+
+  private static Stream<PaymentEvent> ofType(List<PaymentEvent> events, PaymentEvent.Type type) {
+    return events.stream().filter(event -> event.type() == type);
+  }
+
+  private static long sum(Stream<PaymentEvent> events) {
+    return events.mapToLong(event -> event.amount().amount()).sum();
+  }
+
+  private Order order(OrderId id) {
+    return reader.orders().find(id).orElseThrow();
+  }
+
+  /** Returns the card money that the shop may keep. */
+  private static long entitled(Order order) {
+    long cardPart = order.paymentAmount().minus(order.balanceAmount()).amount();
+    return order.status() == OrderStatus.CANCELLED
+        ? 0
+        : Math.max(0, cardPart - order.refundedAmount().amount());
+  }
+
+  /**
+   * Checks an order after all webhooks and refunds. The shop must hold what it may keep. Only a
+   * clerk or a chargeback can leave it less, and then the difference must be due.
+   */
+  void checkAtEnd(OrderId id) {
+    Order order = order(id);
+    List<PaymentEvent> events = provider.events(id);
+    long held = provider.held(id);
+    long entitled = entitled(order);
+    Predicate<PaymentEvent> isTakenByOthers =
+        event -> lowersRefund(event) && !ownRefunds.contains(event.id());
+    if (held > entitled) {
+      report("forgotten: order %s holds %s instead of %s", id, held, entitled);
+    } else if (held < entitled && events.stream().noneMatch(isTakenByOthers)) {
+      report("refunded twice: order %s holds %s instead of %s", id, held, entitled);
+    } else if (order.toPay().amount() != entitled - held) {
+      report("order %s has %s due instead of %s", id, order.toPay(), entitled - held);
+    }
+    Set<PaymentEvent> recorded =
+        comparable(reader.payments().history(id).stream().map(each -> each.event()));
+    if (!recorded.equals(comparable(events.stream()))) {
+      report("the history of order %s is %s instead of %s", id, recorded, events);
+    }
+  }
+
+  /** Drops keys, and the totals, of which a history has only the largest. */
+  private static Set<PaymentEvent> comparable(Stream<PaymentEvent> events) {
+    return events
+        .filter(event -> event.type() != PaymentEvent.Type.RECEIVED)
+        .map(event -> event.withRefundKey(null))
+        .collect(Collectors.toSet());
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod")
+  private void report(String format, Object... arguments) {
+    wrong.append(format.formatted(arguments)).append('\n');
+  }
+}

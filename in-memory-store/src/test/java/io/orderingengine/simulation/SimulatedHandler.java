@@ -1,0 +1,132 @@
+package io.orderingengine.simulation;
+
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.simulation.CardProvider.Kind;
+import io.orderingengine.simulation.RepaymentSimulation.Mistake;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The handler of one call of {@code sendRefunds}, and the network behind it. Requests and responses
+ * are lost, requests arrive after the sender has given up, and the sender crashes.
+ */
+final class SimulatedHandler implements RefundHandler {
+  /** Longer than a commit, a request and the clock skew together. */
+  static final Duration LEASE = Duration.ofMinutes(1);
+
+  private static final long SLOWEST_RESPONSE = Duration.ofMillis(500).toNanos();
+  private static final long LATEST_REQUEST = Duration.ofSeconds(20).toNanos();
+
+  private final Servers servers;
+  private final CardProvider provider;
+  private final RefundChecker checker;
+  private final Mistake mistake;
+  private final boolean isReliable;
+
+  /** The events that this sender must take into account. */
+  private final Set<PaymentEvent> known;
+
+  /** What happens to a request. */
+  private enum Fate {
+    ANSWERED,
+    REQUEST_LOST,
+    REQUEST_LATE,
+    RESPONSE_LOST,
+    CRASH_BEFORE,
+    CRASH_AFTER
+  }
+
+  SimulatedHandler(
+      Servers servers,
+      CardProvider provider,
+      RefundChecker checker,
+      Mistake mistake,
+      boolean isReliable) {
+    this.servers = servers;
+    this.provider = provider;
+    this.checker = checker;
+    this.mistake = mistake;
+    this.isReliable = isReliable;
+    known = checker.acknowledged();
+  }
+
+  @Override
+  public String refund(RefundRequest request) throws IOException {
+    checker.checkRequest(request);
+    Fate fate =
+        isReliable || servers.random.nextBoolean()
+            ? Fate.ANSWERED
+            : Fate.values()[servers.random.nextInt(Fate.values().length)];
+    servers.history.tell(request + " " + fate);
+    Optional<PaymentEvent> refund = transmit(request, fate);
+    if (fate == Fate.CRASH_BEFORE || fate == Fate.CRASH_AFTER) {
+      Scheduler.crash();
+    }
+    travel();
+    if (fate != Fate.ANSWERED) {
+      throw new IOException("timeout");
+    }
+    return refund.orElseThrow(() -> new IOException("insufficient funds")).id();
+  }
+
+  private Optional<PaymentEvent> transmit(RefundRequest request, Fate fate) {
+    travel();
+    Set<PaymentEvent> knownNow = Set.copyOf(known);
+    if (fate == Fate.REQUEST_LATE) {
+      servers.start(
+          () -> {
+            Scheduler.sleep(servers.random.nextLong(LATEST_REQUEST));
+            var unused = execute(request, knownNow);
+          });
+    }
+    return fate == Fate.ANSWERED || fate == Fate.RESPONSE_LOST || fate == Fate.CRASH_AFTER
+        ? execute(request, knownNow)
+        : Optional.empty();
+  }
+
+  private Optional<PaymentEvent> execute(RefundRequest request, Set<PaymentEvent> knownThen) {
+    String key = mistake == Mistake.SENDS_NEW_KEYS ? "key-" + Scheduler.nanoTime() : request.key();
+    return provider.refund(request, key, id -> checker.checkRefund(request, id, knownThen));
+  }
+
+  @Override
+  public Optional<List<PaymentEvent>> events(String paymentId) throws IOException {
+    if (provider.kind == Kind.CANNOT_LIST || mistake == Mistake.HIDES_LISTING) {
+      return Optional.empty();
+    }
+    if (mistake == Mistake.LISTS_NOTHING) {
+      return Optional.of(List.of());
+    }
+    if (!isReliable && servers.random.nextInt(10) == 0) {
+      throw new IOException("unavailable");
+    }
+    List<PaymentEvent> events = new ArrayList<>(provider.events(paymentId));
+    Collections.shuffle(events, servers.random);
+    servers.history.tell("listed " + events);
+    events.forEach(checker::deliveryBegins);
+    known.addAll(events);
+    travel();
+    return Optional.of(events);
+  }
+
+  private void travel() {
+    Scheduler.sleep(servers.random.nextInt(4) == 0 ? servers.random.nextLong(SLOWEST_RESPONSE) : 1);
+  }
+
+  @Override
+  public Duration keyLifetime() {
+    return mistake == Mistake.HIDES_LISTING ? Duration.ofDays(30) : provider.keyLifetime;
+  }
+
+  @Override
+  public Duration lease() {
+    return LEASE;
+  }
+}
