@@ -4,148 +4,211 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.order.Repayment;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.PageRequest;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Optional;
 
 /**
- * The log of what was taken from cards and returned to them, kept outside of the database. It
- * returns money once for each idempotency key, but some of it comes back, and some is returned by
- * hand. Thread-safe.
+ * A payment provider whose books are kept outside of the database. It loses some requests and some
+ * responses. Thread-safe: its monitor guards all state.
  */
-final class CardProvider {
-  private static final int DUE_AT_ONCE = 100;
+final class CardProvider implements RefundHandler {
+  /** Longer than a commit during a restart of the database, and a request. */
+  static final Duration LEASE = Duration.ofMinutes(1);
 
-  /** Of so many movements, one goes wrong. */
+  /** One of this many refunds fails, and one of this many orders is refunded by a clerk. */
   private static final int SELDOM = 10;
 
-  private final Map<String, Charge> charges = new ConcurrentHashMap<>();
+  /** Of this many requests, one is lost, and the response to another. */
+  private static final int LOSS_CYCLE = 5;
 
-  /** What went back to cards, by its idempotency key. */
-  private final Map<String, Refund> refunds = new ConcurrentHashMap<>();
+  /** The providers that are tested. */
+  enum Kind {
+    FORGETS_KEYS("forgets keys", Duration.ZERO),
+    CANNOT_LIST("cannot list refunds", Duration.ofMinutes(4));
 
-  /** The orders whose customers got one back by hand. */
-  private final Set<OrderId> returnedByHand = new HashSet<>();
+    final String description;
+    final Duration keyLifetime;
 
-  private final AtomicLong told = new AtomicLong();
-
-  private record Charge(OrderId order, long amount) {}
-
-  private record Refund(String reference, long amount) {}
-
-  /** Does what a line of a {@link CardSeller} asks for. */
-  void tell(List<String> line) {
-    long amount = Long.parseLong(line.get(3));
-    if (line.get(0).equals("charge")) {
-      Charge charge = new Charge(OrderId.of(line.get(2)), amount);
-      charges.merge(
-          line.get(1), charge, (one, more) -> new Charge(one.order(), one.amount() + amount));
-      told.incrementAndGet();
-    } else {
-      refunds.putIfAbsent(line.get(2), new Refund(line.get(1), amount));
+    Kind(String description, Duration keyLifetime) {
+      this.description = description;
+      this.keyLifetime = keyLifetime;
     }
   }
 
-  /** How many payments there were. */
-  long told() {
-    return told.get();
+  /** The books of one payment. */
+  private static final class Payment {
+    final List<PaymentEvent> events = new ArrayList<>();
+    long received;
+    long held;
   }
 
-  /** Reports every payment again, and what has gone wrong, and returns what is due then. */
-  void settle(OrderingEngine engine) {
-    charges.forEach(
-        (reference, charge) -> {
-          Money soFar = Money.of(charge.amount());
-          engine.orders().reportPayment(charge.order(), reference, soFar).orElseThrow();
-        });
-    returnDue(engine);
-    int movements = 0;
-    for (Map.Entry<String, Refund> each : Map.copyOf(refunds).entrySet()) {
-      if (++movements % SELDOM == 0) {
-        fail(engine, each.getKey(), each.getValue());
+  /** A refund and the time at which its key expires. */
+  private record KeyedRefund(String id, Instant expiresAt) {}
+
+  private final Kind kind;
+  private final Clock clock;
+  private final Map<String, Payment> payments = new HashMap<>();
+  private final Map<OrderId, List<Payment>> orders = new LinkedHashMap<>();
+  private final Map<String, KeyedRefund> keys = new HashMap<>();
+  private final List<PaymentEvent> refunds = new ArrayList<>();
+  private final Map<OrderId, Long> refundedByClerk = new HashMap<>();
+  private long charges;
+  private long requests;
+  private long lostResponses;
+
+  CardProvider(Kind kind, Clock clock) {
+    this.kind = kind;
+    this.clock = clock;
+  }
+
+  Kind kind() {
+    return kind;
+  }
+
+  synchronized void charge(OrderId order, String paymentId, long amount) {
+    if (!payments.containsKey(paymentId)) {
+      var payment = new Payment();
+      payments.put(paymentId, payment);
+      orders.computeIfAbsent(order, unknown -> new ArrayList<>()).add(payment);
+    }
+    Payment payment = payment(paymentId);
+    payment.received += amount;
+    book(PaymentEvent.received(paymentId, Money.of(payment.received)), amount);
+    charges++;
+  }
+
+  synchronized long charges() {
+    return charges;
+  }
+
+  @Override
+  public String refund(RefundRequest request) throws IOException {
+    return refund(request.paymentId(), request.amount().amount(), request.key());
+  }
+
+  /** Returns the id of the refund with this key, unless the request or the response is lost. */
+  synchronized String refund(String paymentId, long amount, String key) throws IOException {
+    long fate = requests++ % LOSS_CYCLE;
+    if (fate == 0) {
+      throw new IOException("the request was lost");
+    }
+    KeyedRefund refund = keys.get(key);
+    if (refund == null || !clock.instant().isBefore(refund.expiresAt())) {
+      refund = new KeyedRefund(payOut(paymentId, amount), clock.instant().plus(kind.keyLifetime));
+      keys.put(key, refund);
+    }
+    if (fate == 2) {
+      lostResponses++;
+      throw new IOException("the response was lost");
+    }
+    return refund.id();
+  }
+
+  /** Refunds even more than a payment holds, so that {@link #compare} finds every such request. */
+  synchronized String payOut(String paymentId, long amount) {
+    PaymentEvent refund =
+        PaymentEvent.refunded(paymentId, "re_" + refunds.size(), Money.of(amount));
+    refunds.add(refund);
+    book(refund, -amount);
+    return refund.id();
+  }
+
+  @Override
+  public synchronized Optional<List<PaymentEvent>> events(String paymentId) {
+    return kind == Kind.CANNOT_LIST
+        ? Optional.empty()
+        : Optional.of(List.copyOf(payment(paymentId).events));
+  }
+
+  @Override
+  public Duration keyLifetime() {
+    return kind.keyLifetime;
+  }
+
+  @Override
+  public Duration lease() {
+    return LEASE;
+  }
+
+  synchronized List<OrderId> orders() {
+    return List.copyOf(orders.keySet());
+  }
+
+  /** Returns the events of an order, as webhooks and the dashboard report them. */
+  synchronized List<PaymentEvent> dashboard(OrderId order) {
+    return payments(order).stream().flatMap(payment -> payment.events.stream()).toList();
+  }
+
+  /** Lets some of the refunds so far fail. Call it once. */
+  synchronized void failSomeRefunds() {
+    for (int i = SELDOM - 1; i < refunds.size(); i += SELDOM) {
+      PaymentEvent refund = refunds.get(i);
+      book(
+          PaymentEvent.refundFailed(refund.paymentId(), refund.id(), refund.amount()),
+          refund.amount().amount());
+    }
+  }
+
+  /** Lets a clerk refund 1 of some orders that hold money. */
+  synchronized void refundSomeInDashboard() {
+    List<OrderId> all = orders();
+    for (int i = SELDOM - 1; i < all.size(); i += SELDOM) {
+      OrderId order = all.get(i);
+      Payment payment = payments(order).get(0);
+      if (payment.held > 0) {
+        payOut(payment.events.get(0).paymentId(), 1);
+        refundedByClerk.merge(order, 1L, Long::sum);
       }
     }
-    returnDue(engine);
-    for (Map.Entry<String, Charge> each : charges.entrySet()) {
-      if (++movements % SELDOM == 0 && held(each.getKey(), each.getValue()) > 0) {
-        returnByHand(engine, each.getKey(), each.getValue().order());
-      }
-    }
   }
 
-  private void returnDue(OrderingEngine engine) {
-    PageRequest oldest = PageRequest.oldestFirst(DUE_AT_ONCE);
-    List<Repayment> due = engine.repayments().due(oldest).items();
-    while (!due.isEmpty()) {
-      for (Repayment each : due) {
-        tell(List.of("return", each.reference(), each.key(), each.amount().toString()));
-        engine.repayments().done(each.id()).orElseThrow();
-      }
-      due = engine.repayments().due(oldest).items();
-    }
+  private Payment payment(String paymentId) {
+    return Optional.ofNullable(payments.get(paymentId)).orElseThrow();
   }
 
-  /** A card does not take the money. */
-  private void fail(OrderingEngine engine, String key, Refund refund) {
-    refunds.remove(key);
-    engine.repayments().failed(refund.reference(), key, Money.of(refund.amount())).orElseThrow();
+  private List<Payment> payments(OrderId order) {
+    return orders.getOrDefault(order, List.of());
   }
 
-  private void returnByHand(OrderingEngine engine, String reference, OrderId order) {
-    if (returnedByHand.add(order)) {
-      tell(List.of("return", reference, "by hand " + reference, "1"));
-      engine.repayments().returned(reference, "by hand", Money.of(1)).orElseThrow();
-    }
+  private void book(PaymentEvent event, long change) {
+    Payment payment = payment(event.paymentId());
+    payment.held += change;
+    payment.events.add(event);
   }
 
-  /** What the shop has of a payment. */
-  private long held(String reference, Charge charge) {
-    return charge.amount()
-        - refunds.values().stream()
-            .filter(each -> each.reference().equals(reference))
-            .mapToLong(Refund::amount)
-            .sum();
-  }
-
-  /** Compares what the shop has with what its orders keep. */
-  Finding compare(OrderingEngine engine) {
-    Map<OrderId, Long> held = new HashMap<>();
-    Map<OrderId, Long> charged = new HashMap<>();
-    Map<String, Long> returned = new HashMap<>();
-    refunds.values().forEach(each -> returned.merge(each.reference(), each.amount(), Long::sum));
-    charges.forEach(
-        (reference, charge) -> {
-          charged.merge(charge.order(), charge.amount(), Long::sum);
-          long left = charge.amount() - returned.getOrDefault(reference, 0L);
-          held.merge(charge.order(), left, Long::sum);
-        });
+  /** Compares the money of each order with what the shop may keep. */
+  synchronized Finding compare(OrderingEngine engine) {
     long forgotten = 0;
     long twice = 0;
-    for (Map.Entry<OrderId, Long> each : held.entrySet()) {
-      OrderId order = each.getKey();
-      long kept = engine.orders().find(order).map(CardProvider::most).orElse(0L);
-      long expected =
-          Math.min(kept, charged.getOrDefault(order, 0L))
-              - (returnedByHand.contains(order) ? 1 : 0);
-      int more = Long.compare(each.getValue(), expected);
-      forgotten += more > 0 ? 1 : 0;
-      twice += more < 0 ? 1 : 0;
+    for (OrderId order : orders.keySet()) {
+      List<Payment> ofOrder = payments(order);
+      long received = ofOrder.stream().mapToLong(payment -> payment.received).sum();
+      long held = ofOrder.stream().mapToLong(payment -> payment.held).sum();
+      long entitled = engine.orders().find(order).map(CardProvider::entitled).orElse(0L);
+      long expected = Math.min(entitled, received) - refundedByClerk.getOrDefault(order, 0L);
+      forgotten += held > expected ? 1 : 0;
+      twice += held < expected || ofOrder.stream().anyMatch(payment -> payment.held < 0) ? 1 : 0;
     }
     return new Finding(
         forgotten + twice == 0,
-        "%,d payments by card, %,d amounts returned, %d forgotten, %d returned twice"
-            .formatted(charges.size(), refunds.size(), forgotten, twice));
+        "%,d payments, %,d refunds, %,d lost responses, %d forgotten, %d refunded twice"
+            .formatted(payments.size(), refunds.size(), lostResponses, forgotten, twice));
   }
 
-  /** The most that an order keeps of the money from cards. */
-  private static long most(Order order) {
+  /** Returns the card money that the shop may keep. */
+  private static long entitled(Order order) {
     Money paid = order.paymentAmount().minus(order.balanceAmount());
     return order.status() == OrderStatus.CANCELLED
         ? 0

@@ -5,73 +5,95 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.Repayment;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.PageRequest;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sells to customers who pay by card, refunds and cancels their orders, and returns what is due, in
- * a process of its own. What it prints reaches the provider of the cards, even if it dies then.
+ * Sells to customers who pay by card, refunds and cancels their orders, and sends the refunds from
+ * two threads, in a process of its own.
  */
 final class CardSeller {
-  private static final int DUE_AT_ONCE = 20;
+  private static final int SENDERS = 2;
+  private static final int ATTEMPTS_PER_CALL = 20;
+  private static final long PAUSE = Duration.ofMillis(20).toNanos();
 
-  private CardSeller() {}
+  private final OrderingEngine engine;
+  private final ProviderClient provider;
 
-  static ShopProcess start(Shop shop, CardProvider provider, String url, String name)
-      throws IOException {
-    List<String> arguments = List.of(url, "" + shop.customer(), "" + shop.mug(), name);
-    return ShopProcess.start(CardSeller.class, arguments, provider::tell);
+  private CardSeller(OrderingEngine engine, ProviderClient provider) {
+    this.engine = engine;
+    this.provider = provider;
   }
 
-  /** The arguments are a URL, the ids of a user and an option, and a name for the keys. */
+  static ShopProcess start(Shop shop, ProviderClient provider, String url, String name)
+      throws IOException {
+    List<String> arguments =
+        List.of(
+            url,
+            "" + shop.customer(),
+            "" + shop.mug(),
+            name,
+            "" + provider.port(),
+            provider.kind().name());
+    return ShopProcess.start(CardSeller.class, arguments, line -> {});
+  }
+
+  /**
+   * The arguments are a URL, the ids of a user and an option, a name for the keys, and the port and
+   * the kind of the provider.
+   */
   public static void main(String[] arguments) throws Exception {
+    Refunds.hideFailedAttempts();
     ProductOptionId mug = ProductOptionId.of(arguments[2]);
     Checkout cart =
         Checkout.by(UserId.of(arguments[1])).item(mug, 3).fee(Money.of(2)).fromBalance(Money.of(1));
+    var provider =
+        new ProviderClient(Integer.parseInt(arguments[4]), CardProvider.Kind.valueOf(arguments[5]));
     ShopProcess.work(
         arguments[0],
         (engine, caller, isOpen) -> {
-          if (caller == 0) {
-            repay(engine, isOpen);
+          var seller = new CardSeller(engine, provider);
+          if (caller < SENDERS) {
+            seller.sendRefunds(isOpen);
           } else {
-            sell(engine, cart, arguments[3] + "-" + caller + "-", isOpen);
+            seller.sell(cart, arguments[3] + "-" + caller + "-", isOpen);
           }
         });
   }
 
-  private static void sell(
-      OrderingEngine engine, Checkout cart, String keys, BooleanSupplier isOpen) {
+  private void sell(Checkout cart, String keys, BooleanSupplier isOpen) {
     for (int i = 0; isOpen.getAsBoolean(); i++) {
       String key = keys + i;
       Order order = ShopProcess.untilAnswered(() -> engine.orders().place(cart, key).orElseThrow());
       int payments = i % 5 == 0 ? 2 : 1;
       for (int payment = 0; payment < payments; payment++) {
-        String reference = key + "-card-" + payment;
+        String paymentId = key + "-card-" + payment;
         Money first = Money.of(i % 3);
-        charge(engine, order, reference, first, first);
-        charge(engine, order, reference, order.toPay().minus(first), order.toPay());
+        charge(order, paymentId, first, first);
+        charge(order, paymentId, order.toPay().minus(first), order.toPay());
       }
       int way = i % 4;
-      ShopProcess.untilAnswered(() -> giveBack(engine, order, way, key));
+      ShopProcess.untilAnswered(() -> giveBack(order, way, key));
     }
   }
 
-  /** Charges a card, and reports all that was charged so far. */
-  private static void charge(
-      OrderingEngine engine, Order order, String reference, Money amount, Money soFar) {
-    System.out.println("charge " + reference + " " + order.id() + " " + amount + " .");
+  /** Charges a card, and records the payment's total. */
+  private void charge(Order order, String paymentId, Money amount, Money total) {
+    provider.charge(order.id(), paymentId, amount);
+    PaymentEvent received = PaymentEvent.received(paymentId, total);
     var unused =
         ShopProcess.untilAnswered(
-            () -> engine.orders().reportPayment(order.id(), reference, soFar).orElseThrow());
+            () -> engine.payments().record(order.id(), received).orElseThrow());
   }
 
-  private static OrderId giveBack(OrderingEngine engine, Order order, int way, String key) {
+  private OrderId giveBack(Order order, int way, String key) {
     ProductOptionId mug = order.items().get(0).optionId();
     if (way == 1) {
       engine.orders().refund(order.id(), Money.of(2), key).orElseThrow();
@@ -84,13 +106,13 @@ final class CardSeller {
     return order.id();
   }
 
-  private static void repay(OrderingEngine engine, BooleanSupplier isOpen) {
+  private void sendRefunds(BooleanSupplier isOpen) {
     while (isOpen.getAsBoolean()) {
-      PageRequest next = PageRequest.oldestFirst(DUE_AT_ONCE);
-      for (Repayment due : ShopProcess.untilAnswered(() -> engine.repayments().due(next).items())) {
-        System.out.println(
-            "return " + due.reference() + " " + due.key() + " " + due.amount() + " .");
-        var unused = ShopProcess.untilAnswered(() -> engine.repayments().done(due.id()));
+      int attempts =
+          ShopProcess.untilAnswered(
+              () -> engine.payments().sendRefunds(provider, ATTEMPTS_PER_CALL));
+      if (attempts < ATTEMPTS_PER_CALL) {
+        LockSupport.parkNanos(PAUSE);
       }
     }
   }

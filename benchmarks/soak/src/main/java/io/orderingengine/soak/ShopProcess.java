@@ -93,10 +93,7 @@ final class ShopProcess {
     Thread.setDefaultUncaughtExceptionHandler(ShopProcess::fail);
     try (HikariDataSource pool = Shop.pool(url);
         OrderingEngine engine =
-            OrderingEngine.builder()
-                .store(untilAnswered(JdbiStore.of(pool)::build))
-                .repayments(true)
-                .build()) {
+            OrderingEngine.builder().store(untilAnswered(JdbiStore.of(pool)::build)).build()) {
       var input = new Thread(ShopProcess::awaitEndOfInput);
       input.start();
       List<Thread> callers = new ArrayList<>();

@@ -6,32 +6,34 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.order.Checkout;
-import java.util.List;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.soak.CardProvider.Kind;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Money that did not go back, or twice, is found. */
+/** The provider's books reveal a refund that was forgotten or made twice. */
 @Tag("everything")
 class CardProviderTest {
   private final HikariDataSource pool = Shop.pool("jdbc:h2:mem:cards;DB_CLOSE_DELAY=-1");
   private final Shop shop = Shop.open(pool);
+  private final Settlement settlement = new Settlement();
   private final OrderingEngine engine =
-      OrderingEngine.builder().store(JdbiStore.of(pool).build()).repayments(true).build();
-  private final CardProvider provider = new CardProvider();
+      OrderingEngine.builder().store(JdbiStore.of(pool).build()).clock(settlement.clock()).build();
 
-  /** An order that was paid twice. */
-  @BeforeEach
-  void buy() {
-    buy("one", "two");
-  }
-
-  private void buy(String first, String second) {
+  /** Returns a provider at which each order was paid twice. */
+  private CardProvider provider(Kind kind, int orders) {
+    Refunds.hideFailedAttempts();
+    var provider = new CardProvider(kind, settlement.clock());
     Checkout cart = Checkout.by(shop.customer()).item(shop.mug(), 3);
-    String order = engine.orders().place(cart).orElseThrow().id().toString();
-    provider.tell(List.of("charge", first, order, "3", "."));
-    provider.tell(List.of("charge", second, order, "3", "."));
+    for (int i = 0; i < orders; i++) {
+      OrderId order = engine.orders().place(cart).orElseThrow().id();
+      provider.charge(order, "first-" + i, 3);
+      provider.charge(order, "second-" + i, 3);
+    }
+    return provider;
   }
 
   @AfterEach
@@ -40,40 +42,31 @@ class CardProviderTest {
     pool.close();
   }
 
-  @Test
-  void aSecondPaymentGoesBackOnce() {
-    provider.settle(engine);
-    provider.settle(engine);
-    assertThat(provider.compare(engine))
-        .isEqualTo(
-            new Finding(
-                true, "2 payments by card, 1 amounts returned, 0 forgotten, 0 returned twice"));
-  }
-
-  /** Of many movements, some fail, and some are made by hand. */
-  @Test
-  void whatGoesWrongIsSettled() {
-    for (int i = 0; i < 30; i++) {
-      buy("card-" + i, "again-" + i);
-    }
-    provider.settle(engine);
-    assertThat(provider.compare(engine).figures()).endsWith("0 forgotten, 0 returned twice");
+  @ParameterizedTest
+  @EnumSource(Kind.class)
+  void secondPaymentsAreRefundedOnce(Kind kind) {
+    CardProvider provider = provider(kind, 30);
+    settlement.run(engine, provider);
+    assertThat(provider.compare(engine).figures())
+        .endsWith(" 0 forgotten, 0 refunded twice")
+        .doesNotContain(" 0 lost responses");
     assertThat(engine.audit().isClean()).isTrue();
   }
 
   @Test
-  void moneyThatIsForgotten() {
-    assertFound("1 forgotten, 0 returned twice");
+  void aForgottenRefundIsFound() {
+    assertFound(provider(Kind.FORGETS_KEYS, 1), "1 forgotten, 0 refunded twice");
   }
 
   @Test
-  void moneyThatIsReturnedUnderAnotherKey() {
-    provider.settle(engine);
-    provider.tell(List.of("return", "one", "another key", "3", "."));
-    assertFound("0 forgotten, 1 returned twice");
+  void aSecondRefundIsFound() {
+    CardProvider provider = provider(Kind.FORGETS_KEYS, 1);
+    settlement.run(engine, provider);
+    provider.payOut("first-0", 3);
+    assertFound(provider, "0 forgotten, 1 refunded twice");
   }
 
-  private void assertFound(String figures) {
+  private void assertFound(CardProvider provider, String figures) {
     Finding found = provider.compare(engine);
     assertThat(found.isRight()).isFalse();
     assertThat(found.figures()).contains(figures);

@@ -1,0 +1,74 @@
+package io.orderingengine.soak;
+
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Serves a {@link CardProvider} on loopback to the {@link ProviderClient}s of other processes, one
+ * request per connection. A lost request or response closes the connection. Thread-safe.
+ */
+final class ProviderServer implements AutoCloseable {
+  static final String CANNOT_LIST = "-";
+
+  private final CardProvider provider;
+  private final ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+
+  private ProviderServer(CardProvider provider) throws IOException {
+    this.provider = provider;
+  }
+
+  static ProviderServer start(CardProvider provider) throws IOException {
+    var server = new ProviderServer(provider);
+    var thread = new Thread(server::serve, "provider");
+    thread.setDaemon(true);
+    thread.start();
+    return server;
+  }
+
+  int port() {
+    return socket.getLocalPort();
+  }
+
+  private void serve() {
+    while (!socket.isClosed()) {
+      try (Socket client = socket.accept()) {
+        String request = new DataInputStream(client.getInputStream()).readUTF();
+        String response = respond(List.of(request.split(" ", -1)));
+        new DataOutputStream(client.getOutputStream()).writeUTF(response);
+      } catch (IOException lost) {
+        // The client gets no response, or was killed.
+      }
+    }
+  }
+
+  private String respond(List<String> words) throws IOException {
+    String paymentId = words.get(1);
+    return switch (words.get(0)) {
+      case "charge" -> {
+        provider.charge(OrderId.of(words.get(3)), paymentId, Long.parseLong(words.get(2)));
+        yield "";
+      }
+      case "refund" -> provider.refund(paymentId, Long.parseLong(words.get(2)), words.get(3));
+      default -> provider.events(paymentId).map(ProviderServer::lines).orElse(CANNOT_LIST);
+    };
+  }
+
+  private static String lines(List<PaymentEvent> events) {
+    return events.stream()
+        .map(event -> event.type() + " " + event.id() + " " + event.amount().amount())
+        .collect(Collectors.joining("\n"));
+  }
+
+  @Override
+  public void close() throws IOException {
+    socket.close();
+  }
+}

@@ -1,0 +1,94 @@
+package io.orderingengine.soak;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.Payments;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The days after a sale, on a clock that skips the waiting: pending refunds are sent, an operator
+ * resolves those with an unknown outcome, webhooks arrive, refunds fail, and clerks refund in the
+ * dashboard. Only the clock is thread-safe.
+ */
+final class Settlement {
+  private static final int MAX_ROUNDS = 12;
+  private static final Duration AFTER_KEYS_EXPIRED = Duration.ofMinutes(10);
+  private static final int PAGE = 1_000;
+
+  private final Set<PaymentEvent> delivered = new HashSet<>();
+  private volatile Duration skipped = Duration.ZERO;
+  private long lookups;
+
+  /** Returns the clock for the provider and the engine. */
+  Clock clock() {
+    InstantSource time = () -> Instant.now().plus(skipped);
+    return time.withZone(ZoneOffset.UTC);
+  }
+
+  /** Returns how many refunds the operator has looked up. */
+  long lookups() {
+    return lookups;
+  }
+
+  /** Sends refunds before the first webhooks, which would resolve the lost responses. */
+  void run(OrderingEngine engine, CardProvider provider) {
+    Payments payments = engine.payments();
+    sendAll(payments, provider, CardProvider.LEASE);
+    deliverWebhooks(payments, provider);
+    provider.failSomeRefunds();
+    deliverWebhooks(payments, provider);
+    sendAll(payments, provider, AFTER_KEYS_EXPIRED);
+    provider.refundSomeInDashboard();
+    deliverWebhooks(payments, provider);
+    sendAll(payments, provider, AFTER_KEYS_EXPIRED);
+  }
+
+  /** Delivers the new events of each order, newest first. */
+  private void deliverWebhooks(Payments payments, CardProvider provider) {
+    for (OrderId order : provider.orders()) {
+      List<PaymentEvent> events = provider.dashboard(order);
+      for (int i = events.size() - 1; i >= 0; i--) {
+        if (delivered.add(events.get(i))) {
+          payments.record(order, events.get(i)).orElseThrow();
+        }
+      }
+    }
+  }
+
+  /** Sends until nothing is pending. The pause doubles with each round, as the backoff does. */
+  private void sendAll(Payments payments, CardProvider provider, Duration firstPause) {
+    for (int round = 0; round < MAX_ROUNDS && !pending(payments).isEmpty(); round++) {
+      skipped = skipped.plus(firstPause.multipliedBy(1L << round));
+      while (payments.sendRefunds(provider, PAGE) == PAGE) {
+        // More may be ready.
+      }
+      pending(payments).stream()
+          .filter(refund -> refund.status() == PendingRefund.Status.NEEDS_OPERATOR)
+          .forEach(refund -> resolve(payments, provider, refund));
+    }
+  }
+
+  private static List<PendingRefund> pending(Payments payments) {
+    return Page.stream(PageRequest.oldestFirst(PAGE), payments::pendingRefunds).toList();
+  }
+
+  /** The retry is rejected if the dashboard shows that the refund was made. */
+  private void resolve(Payments payments, CardProvider provider, PendingRefund refund) {
+    lookups++;
+    for (PaymentEvent event : provider.dashboard(refund.orderId())) {
+      payments.record(refund.orderId(), event).orElseThrow();
+    }
+    var unused = payments.retryRefund(refund.id());
+  }
+}
