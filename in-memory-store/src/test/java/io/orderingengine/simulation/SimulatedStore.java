@@ -101,7 +101,6 @@ final class SimulatedStore extends ForwardingStore {
       super.commit(bent(changes));
     }
     if (bug == PlantedBug.REPAYS_LATER) {
-      crash();
       repay(changes);
     }
     history.tell("commit");
@@ -114,7 +113,12 @@ final class SimulatedStore extends ForwardingStore {
     pass();
   }
 
+  /** Crashes often, because any later command on the order would add the missing refund. */
   private void repay(Changes changes) {
+    if (faults.crashes() > 0 && !changes.inserts(Table.REPAYMENTS).isEmpty() && isOne(300)) {
+      process.kill();
+      Scheduler.letOthersRun();
+    }
     Changes.Builder later = Changes.builder();
     changes.inserts(Table.REPAYMENTS).forEach(row -> later.insert(Table.REPAYMENTS, row));
     super.commit(later.build());
