@@ -37,6 +37,7 @@ public final class RepaymentSimulation implements Function<Map<String, String>, 
   private static final int COMMANDS_PER_CALL = 50;
   private static final int FINAL_ROUNDS = 20;
   private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
+  private static final Duration SLOWEST_CLICK = Duration.ofSeconds(20);
   private static final Duration LONGEST_BACKOFF = Duration.ofHours(9);
   private static final List<Duration> PAUSES =
       List.of(
@@ -265,30 +266,25 @@ public final class RepaymentSimulation implements Function<Map<String, String>, 
       return reader.payments().pendingRefunds(PageRequest.oldestFirst(100)).items();
     }
 
-    /** Resolves the oldest refund that needs an operator. */
+    /** Works through the refunds that need an operator, while the senders keep running. */
     private void operate() {
       pendingRefunds().stream()
           .filter(refund -> refund.status() == PendingRefund.Status.NEEDS_OPERATOR)
-          .findFirst()
-          .ifPresent(this::resolve);
+          .forEach(this::resolve);
     }
 
-    /** Records what the dashboard shows for the order, and retries the refund. */
+    /** Records what the dashboard shows for the order, and retries the refund seconds later. */
     private void resolve(PendingRefund refund) {
       servers.history.tell("operator looks up " + refund);
       if (mistake != Mistake.RETRIES_WITHOUT_LOOKING) {
         provider.events(refund.orderId()).forEach(this::record);
       }
-      boolean[] isFirstCall = {true};
+      Scheduler.sleep(1 + random.nextLong(SLOWEST_CLICK.toNanos()));
       servers.ask(
           "retryRefund",
           engine -> {
-            // After a failure the lookup may be out of date, so the operator starts again.
-            if (isFirstCall[0]) {
-              isFirstCall[0] = false;
-              boolean isAccepted = engine.payments().retryRefund(refund.id()).isAccepted();
-              servers.history.tell("operator retried " + refund.id() + ": " + isAccepted);
-            }
+            boolean isAccepted = engine.payments().retryRefund(refund.id()).isAccepted();
+            servers.history.tell("operator retried " + refund.id() + ": " + isAccepted);
           });
     }
 
