@@ -66,9 +66,9 @@ public interface Payments {
   int sendRefunds(RefundHandler handler, int max);
 
   /**
-   * Lets the next {@link #sendRefunds} try a refund at once. If the provider cannot list its
-   * events, first check that earlier attempts for the order moved no money, or record their
-   * refunds.
+   * Lets {@link #sendRefunds} try a refund as soon as the {@link RefundHandler#lease} of the last
+   * attempt has ended. If the refund needs an operator and the provider cannot list its events,
+   * first check that earlier attempts for the order moved no money, or record their refunds.
    *
    * <p>Rejections: {@link RefundNotPending}, {@link RefundInProgress}.
    */

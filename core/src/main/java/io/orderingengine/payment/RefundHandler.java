@@ -40,7 +40,7 @@ public interface RefundHandler {
   /**
    * Returns how long an attempt blocks the next one for its order, unless it succeeds: by default
    * five minutes. It must exceed the time that the provider may work on a request, plus the
-   * difference between the clocks of your servers.
+   * engine's command timeout and the difference between the clocks of your servers.
    */
   default Duration lease() {
     return Duration.ofMinutes(5);

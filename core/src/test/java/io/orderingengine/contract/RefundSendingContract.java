@@ -121,6 +121,41 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
+  void operatorsCheckDoesNotCoverALaterAttempt() {
+    provider.lists = false;
+    provider.isDown = true;
+    refund(300);
+    refund(200);
+    send();
+    provider.isDown = false;
+    clock.advance(HOUR);
+    sendFor(HOUR);
+    List<PendingRefund> stuck = pending();
+    engine.payments().retryRefund(stuck.get(0).id()).orElseThrow();
+    provider.responsesToLose = 1;
+    send();
+    provider.forgetKeys();
+    clock.advance(HOUR);
+    engine.payments().retryRefund(stuck.get(1).id()).orElseThrow();
+    sendFor(HOUR);
+    assertThat(provider.refunds()).containsExactly("c 300");
+    assertThat(pending()).extracting(PendingRefund::status).containsOnly(Status.NEEDS_OPERATOR);
+  }
+
+  @Test
+  void retryWaitsForARequestThatTheProviderMayStillProcess() {
+    provider.isDown = true;
+    refund(300);
+    send();
+    provider.isDown = false;
+    engine.payments().retryRefund(pending().get(0).id()).orElseThrow();
+    assertThat(send()).isZero();
+    clock.advance(provider.lease());
+    send();
+    assertThat(provider.refunds()).containsExactly("c 300");
+  }
+
+  @Test
   void withoutListingAWithdrawnAttemptBlocksTheNextUntilItsKeyIsReported() {
     provider.lists = false;
     provider.responsesToLose = 1;

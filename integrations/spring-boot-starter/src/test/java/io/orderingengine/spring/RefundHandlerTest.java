@@ -22,6 +22,7 @@ import io.orderingengine.value.PageRequest;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -108,8 +109,16 @@ final class RefundHandlerTest {
           jobs.stop();
           owe(engine, 1);
           RefundHandler down =
-              request -> {
-                throw new IOException("no response");
+              new RefundHandler() {
+                @Override
+                public String refund(RefundRequest request) {
+                  throw new AssertionError("sent although the listing has failed");
+                }
+
+                @Override
+                public Optional<List<PaymentEvent>> events(String paymentId) throws IOException {
+                  throw new IOException("no response");
+                }
               };
           engine.payments().sendRefunds(down, 1);
           jobs.start();

@@ -159,15 +159,19 @@ public record RefundAttempts(PaymentLedger ledger) {
             .replaceAll("[\\p{Cntrl}\\p{Cs}]", " ");
   }
 
-  /** Lets all open refunds be tried at once. The operator has checked earlier attempts. */
+  /**
+   * Ends the backoff of all open refunds. Unknown outcomes count as checked only if this refund
+   * needs an operator: otherwise an attempt may have been made after the operator looked.
+   */
   public void retry(long refundId) {
-    requirePending(refundId);
+    boolean isChecked =
+        requirePending(refundId).attempts >= MAX_ATTEMPTS
+            && ledger.entries().noneMatch(entry -> entry.isLeased(ledger.now()));
     for (LedgerEntry entry :
         ledger.entries().filter(each -> each.isOpen() || each.hasUnknownOutcome()).toList()) {
       entry.attempts = 0;
-      entry.attemptedAt = null;
-      entry.leasedUntil = null;
-      entry.retryAt = null;
+      entry.attemptedAt = isChecked ? null : entry.attemptedAt;
+      entry.retryAt = entry.leasedUntil;
     }
   }
 
