@@ -1,6 +1,5 @@
 package io.orderingengine.contract;
 
-
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRequest;

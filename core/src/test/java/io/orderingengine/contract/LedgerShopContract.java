@@ -1,6 +1,5 @@
 package io.orderingengine.contract;
 
-
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.catalog.ProductOptionId;
