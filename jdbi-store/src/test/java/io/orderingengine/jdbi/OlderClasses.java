@@ -6,6 +6,7 @@ import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.function.BiFunction;
 import javax.sql.DataSource;
@@ -14,11 +15,16 @@ import javax.sql.DataSource;
 final class OlderClasses extends URLClassLoader {
   private static final Path JARS = Path.of("src", "test", "resources", "released-jars");
 
-  private OlderClasses(String version) throws MalformedURLException {
+  /** The types through which a test talks to a process, with their nested types. */
+  private static final List<String> SHARED =
+      List.of(CardShop.class.getName(), CardProvider.class.getName());
+
+  OlderClasses(String version) throws MalformedURLException {
     super(
         new URL[] {
           JARS.resolve(version).resolve("core.jar").toUri().toURL(),
           JARS.resolve(version).resolve("jdbi-store.jar").toUri().toURL(),
+          JARS.resolve(version).resolve("shop-import.jar").toUri().toURL(), // if it has one
           OlderClasses.class.getProtectionDomain().getCodeSource().getLocation()
         },
         OlderClasses.class.getClassLoader());
@@ -45,9 +51,17 @@ final class OlderClasses extends URLClassLoader {
     }
   }
 
+  /** Starts a {@link RepaymentsShop} of this version. */
+  CardShop start(DataSource database, Clock clock, boolean repayments) throws ReflectiveOperationException {
+    return (CardShop)
+        loadClass(RepaymentsShop.class.getName())
+            .getConstructor(DataSource.class, Clock.class, boolean.class)
+            .newInstance(database, clock, repayments);
+  }
+
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    if (!name.startsWith("io.orderingengine.")) {
+    if (!name.startsWith("io.orderingengine.") || SHARED.stream().anyMatch(name::startsWith)) {
       return super.loadClass(name, resolve);
     }
     synchronized (getClassLoadingLock(name)) {

@@ -1,0 +1,290 @@
+package io.orderingengine.jdbi;
+
+import static io.orderingengine.jdbi.CardShop.PRICE;
+import static io.orderingengine.jdbi.EachDatabase.MARIADB;
+import static io.orderingengine.jdbi.EachDatabase.MYSQL;
+import static io.orderingengine.jdbi.EachDatabase.POSTGRESQL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.contract.SettableClock;
+import io.orderingengine.jdbi.CardProvider.Webhook;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * A process of version 5 of the tables, from its jars, shares a shop with a process of this
+ * version. The provider's own books show whether the money is right.
+ */
+@Tag("everything")
+class RollingUpgradeTest {
+  private static final String PREVIOUS = "435f855";
+
+  private final SettableClock clock = new SettableClock(StoredShop.OPENED);
+  private final CardProvider provider = new CardProvider();
+  private final List<CardShop> running = new ArrayList<>();
+
+  /** Keeps its connections, and so their prepared statements, across the upgrade. */
+  private final HikariDataSource database = new HikariDataSource();
+
+  private OlderClasses previous;
+  private CardShop older;
+  private CardShop newer;
+
+  @AfterEach
+  void stop() throws IOException {
+    running.forEach(CardShop::close);
+    database.close();
+    if (previous != null) {
+      previous.close();
+    }
+  }
+
+  private void startOlder(EachDatabase kind) throws Exception {
+    database.setDataSource(kind.newDatabase());
+    database.setMinimumIdle(1);
+    previous = new OlderClasses(PREVIOUS);
+    older = started(previous.start(database, clock, true));
+    assertThat(SchemaSuite.versions(database)).isEqualTo(SchemaSuite.upTo(5));
+  }
+
+  private CardShop started(CardShop shop) {
+    running.add(shop);
+    return shop;
+  }
+
+  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
+  void olderProcessSellsDuringTheUpgradeAndAfterItsRestart(EachDatabase kind) throws Exception {
+    startOlder(kind);
+    for (int i = 0; i < 6; i++) { // PostgreSQL's driver prepares a statement at its fifth use
+      sellAndRefund(older);
+    }
+    long owedBefore = paidOrder(older);
+    older.refund(owedBefore, 400);
+    var upgrade = CompletableFuture.runAsync(() -> Schema.in(database).createIfMissing());
+    do {
+      sellAndRefund(older);
+    } while (!upgrade.isDone());
+    upgrade.join();
+    assertThat(SchemaSuite.versions(database)).isEqualTo(SchemaSuite.upTo(SchemaSuite.NEWEST));
+
+    CardShop withDefaults = started(new PaymentsShop(database, clock, false));
+    assertThatIllegalStateException()
+        .as("version 5 has not stored that it tracks refunds")
+        .isThrownBy(() -> withDefaults.sendRefunds(provider))
+        .withMessageContaining("repayments(true)");
+    newer = started(new PaymentsShop(database, clock, true));
+    sellAndRefund(older);
+    sellAndRefund(newer);
+    sellAndRefund(withDefaults);
+    older.close();
+    older = started(previous.start(database, clock, true));
+    sellAndRefund(older);
+    assertSettled(owedBefore, PRICE - 400, 400);
+    assertAuditsAreClean();
+  }
+
+  private void sellAndRefund(CardShop shop) {
+    shop.checkout();
+    long order = paidOrder(shop);
+    shop.refund(order, 300);
+    shop.sendRefunds(provider);
+    assertThat(provider.held(order)).isEqualTo(PRICE - 300);
+  }
+
+  /** The cases share one database, because creating it takes longer than all of them. */
+  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
+  void eachVersionUnderstandsTheOthersRefunds(EachDatabase kind) throws Exception {
+    startOlder(kind);
+    newer = started(new PaymentsShop(database, clock, true));
+    inBothDirections(this::refundIsSentOnceByTheOther);
+    inBothDirections(this::lostResponseIsResolvedByTheOther);
+    inBothDirections(this::manualRefundCountsOnce);
+    inBothDirections(this::failedRefundIsSentAgainOnce);
+    inBothDirections(this::chargebackAndReinstatementCountOnce);
+    partialReinstatementLeavesTheSameAmountDue();
+    newerCorrectsThePartialReinstatementOfTheOlder();
+    claimAndLeaseExcludeEachOther();
+    jobWithoutClaimsIgnoresTheLeaseButSendsTheSameKey();
+    olderProcessIgnoresTheStoredTracking();
+    assertAuditsAreClean();
+  }
+
+  private void inBothDirections(BiConsumer<CardShop, CardShop> steps) {
+    steps.accept(older, newer);
+    steps.accept(newer, older);
+  }
+
+  private void refundIsSentOnceByTheOther(CardShop first, CardShop second) {
+    long order = paidOrder(first);
+    first.refund(order, 300);
+    first.refund(order, 300);
+    assertAmounts(order, 0, 600);
+    second.sendRefunds(provider);
+    assertAmounts(order, 0, 0);
+    second.cancel(order);
+    first.sendRefunds(provider);
+    assertSettled(order, 0, 300, 300, 400);
+  }
+
+  private void lostResponseIsResolvedByTheOther(CardShop first, CardShop second) {
+    long order = paidOrder(first);
+    first.refund(order, 300);
+    provider.loseNextResponse();
+    first.sendRefunds(provider);
+    second.refund(order, 300);
+    runJob(second);
+    runJob(second);
+    assertAmounts(order, 0, 0);
+    assertSettled(order, PRICE - 600, 300, 300);
+  }
+
+  private void manualRefundCountsOnce(CardShop first, CardShop second) {
+    long order = paidOrder(first);
+    Webhook refund = provider.refundManually(order, 250);
+    first.report(refund);
+    second.report(refund);
+    assertAmounts(order, 250, 0);
+    second.cancel(order);
+    assertSettled(order, 0, 750);
+  }
+
+  private void failedRefundIsSentAgainOnce(CardShop first, CardShop second) {
+    long order = paidOrder(first);
+    first.refund(order, 300);
+    first.sendRefunds(provider);
+    Webhook failure = provider.fail(provider.sent(order).get(0));
+    second.report(failure);
+    first.report(failure);
+    assertAmounts(order, 0, 300);
+    runJob(second);
+    assertSettled(order, PRICE - 300, 300, 300);
+  }
+
+  private void chargebackAndReinstatementCountOnce(CardShop first, CardShop second) {
+    long order = paidOrder(first);
+    Webhook chargeback = provider.chargeBack(order, PRICE);
+    first.report(chargeback);
+    second.report(chargeback);
+    assertAmounts(order, PRICE, 0);
+    Webhook reinstatement = provider.reinstate(chargeback, PRICE);
+    second.report(reinstatement);
+    assertAmounts(order, 0, 0);
+    first.report(reinstatement);
+    assertSettled(order, PRICE);
+    first.cancel(order);
+    assertSettled(order, 0, PRICE);
+  }
+
+  private void partialReinstatementLeavesTheSameAmountDue() {
+    for (CardShop first : List.of(older, newer)) {
+      long order = paidOrder(first);
+      Webhook chargeback = provider.chargeBack(order, PRICE);
+      first.report(chargeback);
+      newer.report(provider.reinstate(chargeback, 300));
+      assertAmounts(order, 700, 0);
+      assertSettled(order, PRICE);
+      assertAuditsAreClean();
+      older.cancel(order);
+      assertSettled(order, 0, 300);
+    }
+  }
+
+  /** Version 5 counts any reinstatement as the whole chargeback. */
+  private void newerCorrectsThePartialReinstatementOfTheOlder() {
+    for (CardShop first : List.of(older, newer)) {
+      long order = paidOrder(first);
+      Webhook chargeback = provider.chargeBack(order, PRICE);
+      first.report(chargeback);
+      Webhook reinstatement = provider.reinstate(chargeback, 300);
+      older.report(reinstatement);
+      assertAmounts(order, 0, 0);
+      newer.report(reinstatement);
+      assertAmounts(order, 700, 0);
+      assertSettled(order, PRICE);
+    }
+  }
+
+  private void claimAndLeaseExcludeEachOther() {
+    long order = paidOrder(older);
+    older.refund(order, 300);
+    assertThat(older.claim(order)).isTrue();
+    newer.sendRefunds(provider);
+    assertThat(provider.sent(order)).isEmpty();
+    List<Boolean> claims = new ArrayList<>();
+    provider.duringNextRefund(() -> claims.add(older.claim(order)));
+    runJob(newer);
+    assertThat(claims).containsExactly(false);
+    assertSettled(order, PRICE - 300, 300);
+  }
+
+  private void jobWithoutClaimsIgnoresTheLeaseButSendsTheSameKey() {
+    long order = paidOrder(older);
+    older.refund(order, 300);
+    List<Webhook> sentByOlder = new ArrayList<>();
+    provider.duringNextRefund(
+        () -> {
+          older.sendRefunds(provider);
+          sentByOlder.addAll(provider.sent(order));
+        });
+    newer.sendRefunds(provider);
+    assertThat(sentByOlder).hasSize(1);
+    assertSettled(order, PRICE - 300, 300);
+  }
+
+  private void olderProcessIgnoresTheStoredTracking() throws ReflectiveOperationException {
+    long order = paidOrder(newer);
+    try (CardShop withDefaults = previous.start(database, clock, false)) {
+      withDefaults.refund(order, 300);
+    }
+    assertAmounts(order, 0, 0);
+    provider.refundManually(order, 300); // the application's duty without tracking
+    assertSettled(order, PRICE - 300);
+  }
+
+  private long paidOrder(CardShop shop) {
+    long order = shop.place();
+    shop.report(provider.charge(order, PRICE));
+    return order;
+  }
+
+  /** Runs a job after all leases, pauses and idempotency keys have expired. */
+  private void runJob(CardShop shop) {
+    clock.advance(Duration.ofMinutes(10));
+    provider.forgetKeys();
+    shop.sendRefunds(provider);
+  }
+
+  private void assertAmounts(long order, long due, long owed) {
+    assertThat(List.of(older.toPay(order), newer.toPay(order))).as("due").containsOnly(due);
+    assertThat(List.of(older.owed(order), newer.owed(order))).as("owed").containsOnly(owed);
+  }
+
+  /**
+   * Lets both versions run their jobs and receive all webhooks again, and checks the books.
+   *
+   * @param entitled the money that the shop may keep
+   * @param sent all refunds that the jobs must have made
+   */
+  private void assertSettled(long order, long entitled, long... sent) {
+    for (CardShop shop : List.of(newer, older, newer, older)) {
+      runJob(shop);
+      provider.list(CardProvider.paymentOf(order)).forEach(shop::report);
+    }
+    assertThat(provider.sent(order).stream().mapToLong(Webhook::amount).toArray())
+        .containsExactlyInAnyOrder(sent);
+    assertAmounts(order, entitled - provider.held(order), 0);
+  }
+
+  private void assertAuditsAreClean() {
+    assertThat(older.drifts()).as("audit of version 5").isEmpty();
+    assertThat(newer.drifts()).as("audit of this version").isEmpty();
+  }
+}
