@@ -81,6 +81,7 @@ class IndexesTest {
               + " SELECT x, x, 'PENDING', 1, AT, AT",
           "outside_payment (id, order_id, reference, received, is_refused, created_at, modified_at)"
               + " SELECT x, x, CONCAT('x-', x), 9, FALSE, AT, AT",
+          "setting (id, name, created_at) SELECT x, 'unused', AT",
           "refund (id, order_id, amount, created_at) SELECT x, x, 1, AT",
           "customer_limit (id, user_id, product_detail_id, most_units, units_left, created_at,"
               + " modified_at) SELECT x, x, x, 5, 5, AT, AT",

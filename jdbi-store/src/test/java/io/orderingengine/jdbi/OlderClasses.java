@@ -52,7 +52,8 @@ final class OlderClasses extends URLClassLoader {
   }
 
   /** Starts a {@link RepaymentsShop} of this version. */
-  CardShop start(DataSource database, Clock clock, boolean repayments) throws ReflectiveOperationException {
+  CardShop start(DataSource database, Clock clock, boolean repayments)
+      throws ReflectiveOperationException {
     return (CardShop)
         loadClass(RepaymentsShop.class.getName())
             .getConstructor(DataSource.class, Clock.class, boolean.class)

@@ -18,7 +18,8 @@ final class PaymentsShop extends EngineCardShop {
 
   private static PaymentEvent event(CardProvider.Webhook webhook) {
     var type = PaymentEvent.Type.valueOf(webhook.type().name());
-    return new PaymentEvent(type, webhook.payment(), webhook.id(), Money.of(webhook.amount()), null);
+    return new PaymentEvent(
+        type, webhook.payment(), webhook.id(), Money.of(webhook.amount()), null);
   }
 
   @Override
@@ -32,7 +33,8 @@ final class PaymentsShop extends EngineCardShop {
         new RefundHandler() {
           @Override
           public String refund(RefundRequest request) {
-            return provider.refund(request.orderId().value(), request.amount().amount(), request.key());
+            return provider.refund(
+                request.orderId().value(), request.amount().amount(), request.key());
           }
 
           @Override

@@ -77,7 +77,9 @@ class ReleasedDataTest {
 
   private static void assertOpensAndSellsOn(DataSource database, String dump) {
     Dump.load(database, dump);
-    SchemaSuite.execute(database, KILLED_IN_ANOTHER_TRY);
+    if (SchemaSuite.versions(database).size() < 5) {
+      SchemaSuite.execute(database, KILLED_IN_ANOTHER_TRY);
+    }
     Schema.in(database).migrate();
     Schema.in(database).validate();
 

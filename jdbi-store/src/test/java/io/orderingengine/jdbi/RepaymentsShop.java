@@ -22,9 +22,11 @@ public final class RepaymentsShop extends EngineCardShop {
     Money amount = Money.of(webhook.amount());
     var outcome =
         switch (webhook.type()) {
-          case RECEIVED -> engine.orders().reportPayment(OrderId.of(webhook.order()), payment, amount);
+          case RECEIVED ->
+              engine.orders().reportPayment(OrderId.of(webhook.order()), payment, amount);
           case REFUNDED, REVERSED -> engine.repayments().returned(payment, webhook.id(), amount);
-          case REFUND_FAILED, REINSTATED -> engine.repayments().failed(payment, webhook.id(), amount);
+          case REFUND_FAILED, REINSTATED ->
+              engine.repayments().failed(payment, webhook.id(), amount);
         };
     outcome.orElseThrow();
   }

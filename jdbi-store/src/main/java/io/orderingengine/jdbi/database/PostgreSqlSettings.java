@@ -35,7 +35,8 @@ final class PostgreSqlSettings {
           + " 'statement_timeout', 'plan_cache_mode', '"
           + String.join("', '", SCANS)
           + "']) AS s UNION ALL SELECT 'deadlock_millis', CAST(CAST(1000 * EXTRACT(EPOCH FROM"
-          + " CAST(current_setting('deadlock_timeout') AS INTERVAL)) AS BIGINT) AS TEXT)";
+          + " CAST(current_setting(s) AS INTERVAL)) AS BIGINT) AS TEXT)"
+          + " FROM UNNEST(ARRAY['deadlock_timeout']) AS s"; // Druid rejects a union without FROM
 
   private static final String BLOCKS_OTHERS =
       "SELECT EXISTS (SELECT 1 FROM pg_locks"
