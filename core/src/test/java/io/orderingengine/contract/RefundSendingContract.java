@@ -239,6 +239,15 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
+  void refundOfTheDeprecatedJobCountsOnceAfterAnotherWasReported() {
+    refund(200);
+    engine.repayments().done(pending().get(0).id()).orElseThrow();
+    record(PaymentEvent.refunded("c", "re_dashboard", Money.of(7)));
+    engine.repayments().returned("c", "re_job", Money.of(200)).orElseThrow();
+    assertThat(due()).isEqualTo(7);
+  }
+
+  @Test
   void reportsUseUpRefundsThatWereRecordedWithoutAnId() {
     try (OrderingEngine old = anotherEngine().repayments(false).build()) {
       old.orders().refund(order, Money.of(500)).orElseThrow();

@@ -82,7 +82,7 @@ class DependentObjectsTest {
     List<String> statements = new ArrayList<>(List.of("CREATE SCHEMA " + other));
     objects
         .lines()
-        .filter(line -> line.charAt(kind.ordinal()) != '-')
+        .filter(line -> line.charAt(List.of(EachDatabase.values()).indexOf(kind)) != '-')
         .map(line -> line.substring(5).replace("$own", own).replace("$other", other))
         .forEach(statements::add);
     execute(database, statements.toArray(String[]::new));

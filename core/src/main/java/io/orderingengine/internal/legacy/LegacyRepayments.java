@@ -161,6 +161,7 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
 
   /**
    * The money may be a chargeback, so it uses up only lump sums, and only if they can contain it.
+   * The rest of a sent refund is such a sum, if another refund was reported first and took a part.
    */
   private static LedgerEntry identify(
       ProviderEvents events, String reference, String movement, Money amount) {
@@ -170,11 +171,15 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
                 .ledger()
                 .entries(reference)
                 .filter(entry -> entry.isUnidentified() && entry.isLumpSum()));
+    boolean isContained =
+        amount.amount() <= lumpSums
+            || events
+                .ledger()
+                .entries(reference)
+                .anyMatch(
+                    entry -> entry.kind() == Kind.REPLACED && entry.amount() == amount.amount());
     return events.identify(
-        reference,
-        movement,
-        amount.amount(),
-        entry -> entry.isLumpSum() && amount.amount() <= lumpSums);
+        reference, movement, amount.amount(), entry -> entry.isLumpSum() && isContained);
   }
 
   private Outcome<Order> report(

@@ -1,7 +1,6 @@
 package io.orderingengine.internal.command.ledger;
 
 import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.payment.PaymentEvent.Type;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
@@ -43,20 +42,21 @@ public final class LedgerHistory {
           entry.isWithdrawn()
               ? Stream.empty()
               : Stream.concat(
-                  event(entry, Type.REFUNDED, entry.doneAt),
-                  event(entry, Type.REFUND_FAILED, entry.failedAt));
+                  event(entry, PaymentEvent.Type.REFUNDED, entry.doneAt),
+                  event(entry, PaymentEvent.Type.REFUND_FAILED, entry.failedAt));
       case REVERSAL ->
           Stream.concat(
-              event(entry, Type.REVERSED, entry.doneAt),
-              event(entry, Type.REINSTATED, entry.failedAt));
-      case OFFSET_REVERSAL -> event(entry, Type.REVERSED, entry.doneAt);
-      case REINSTATEMENT, NET_REVERSAL -> event(entry, Type.REINSTATED, entry.failedAt);
+              event(entry, PaymentEvent.Type.REVERSED, entry.doneAt),
+              event(entry, PaymentEvent.Type.REINSTATED, entry.failedAt));
+      case OFFSET_REVERSAL -> event(entry, PaymentEvent.Type.REVERSED, entry.doneAt);
+      case REINSTATEMENT, NET_REVERSAL ->
+          event(entry, PaymentEvent.Type.REINSTATED, entry.failedAt);
       case REPLACED -> Stream.empty();
     };
   }
 
   private static Stream<RecordedPaymentEvent> event(
-      LedgerEntry entry, Type type, @Nullable Instant at) {
+      LedgerEntry entry, PaymentEvent.Type type, @Nullable Instant at) {
     String id = Objects.requireNonNullElse(entry.eventId, "unidentified-" + entry.id());
     var event = new PaymentEvent(type, entry.paymentId, id, Money.of(entry.amount()), null);
     return at == null ? Stream.empty() : Stream.of(new RecordedPaymentEvent(event, at));
