@@ -241,9 +241,11 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   @Test
   void refundOfTheDeprecatedJobCountsOnceAfterAnotherWasReported() {
     refund(200);
-    engine.repayments().done(pending().get(0).id()).orElseThrow();
-    record(PaymentEvent.refunded("c", "re_dashboard", Money.of(7)));
-    engine.repayments().returned("c", "re_job", Money.of(200)).orElseThrow();
+    try (OrderingEngine old = anotherEngine().repayments(true).build()) {
+      old.repayments().done(pending().get(0).id()).orElseThrow();
+      record(PaymentEvent.refunded("c", "re_dashboard", Money.of(7)));
+      old.repayments().returned("c", "re_job", Money.of(200)).orElseThrow();
+    }
     assertThat(due()).isEqualTo(7);
   }
 

@@ -35,6 +35,10 @@ final class PrimaryDataSource {
 
   private static Map<String, DataSource> targets(DataSource application) {
     try {
+      if (!application.isWrapperFor(AbstractRoutingDataSource.class)) {
+        throw new IllegalStateException(
+            SETTING + " is set, but the DataSource is no AbstractRoutingDataSource: remove it");
+      }
       AbstractRoutingDataSource router = application.unwrap(AbstractRoutingDataSource.class);
       Map<String, DataSource> targets = new TreeMap<>();
       DataSource fallback = router.getResolvedDefaultDataSource();
@@ -43,10 +47,8 @@ final class PrimaryDataSource {
       }
       router.getResolvedDataSources().forEach((key, target) -> targets.put(key.toString(), target));
       return targets;
-    } catch (SQLException notRouting) {
-      throw new IllegalStateException(
-          SETTING + " is set, but the DataSource is no AbstractRoutingDataSource: remove it",
-          notRouting);
+    } catch (SQLException e) {
+      throw new IllegalStateException("The DataSource cannot be unwrapped for " + SETTING, e);
     }
   }
 }
