@@ -93,13 +93,15 @@ final class ShopEngine implements OrderingEngine {
     orders =
         new EngineOrders(
             calls, new LegacyConfirmations(calls), settings.unpaidFor, settings.sharesRefunds);
-    payments = new EnginePayments(calls);
+    Runnable startTracking =
+        () -> ShopSettings.turnOn(RefundTracking.setting(clock.instant()), store);
+    payments = new EnginePayments(calls, startTracking);
     repayments = tracking == RefundTracking.ON ? new LegacyRepayments(calls) : null;
     events = new EngineEvents(gateway, new Outbox(store, clock, ids, retry));
     hasEvents = settings.events;
     keys = new IdempotencyKeys(gateway, store, retry);
     if (tracking == RefundTracking.ON) {
-      ShopSettings.turnOn(RefundTracking.setting(clock.instant()), store);
+      startTracking.run();
     }
   }
 

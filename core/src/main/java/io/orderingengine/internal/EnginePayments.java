@@ -33,12 +33,14 @@ public final class EnginePayments implements Payments {
 
   private final OrderCalls calls;
   private final CommandGateway gateway;
+  private final Runnable startTracking;
 
   /** Whether the shop is known to track refunds. */
   private volatile boolean isTracked;
 
-  public EnginePayments(OrderCalls calls) {
+  public EnginePayments(OrderCalls calls, Runnable startTracking) {
     this.calls = calls;
+    this.startTracking = startTracking;
     gateway = calls.gateway();
     isTracked = calls.tracking() == RefundTracking.ON;
   }
@@ -129,6 +131,9 @@ public final class EnginePayments implements Payments {
         "sending refunds",
         () -> {
           requireTracking();
+          if (!isTracked) {
+            startTracking.run();
+          }
           return new RefundSender(calls, this, handler).send(max);
         });
   }

@@ -183,6 +183,24 @@ public abstract class LedgerContract extends LedgerShopContract {
   }
 
   @Test
+  void engineWithoutTrackingLeavesAPartialPaymentOwed() {
+    received("c", 600);
+    try (OrderingEngine off = anotherEngine().repayments(false).build()) {
+      assertThat(off.orders().cancel(order).orElseThrow().toReturn()).isEqualTo(Money.ZERO);
+    }
+    assertThat(owed()).containsExactly("c 600");
+  }
+
+  @Test
+  void refundJobTurnsTrackingOnInANewShop() {
+    send();
+    engine.orders().confirmPayment(order, "c").orElseThrow();
+    assertThat(cancel().toReturn()).isEqualTo(Money.ZERO);
+    send();
+    assertThat(provider.refunds()).containsExactly("c 1000");
+  }
+
+  @Test
   void shopWithUntrackedPaymentsMustTurnTrackingOn() {
     engine.orders().confirmPayment(order, "c").orElseThrow();
     assertThat(refund(100).toReturn()).isEqualTo(Money.of(100));

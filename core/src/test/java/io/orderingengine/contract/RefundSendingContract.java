@@ -240,9 +240,8 @@ public abstract class RefundSendingContract extends LedgerShopContract {
 
   @Test
   void refundOfTheDeprecatedJobCountsOnceAfterAnotherWasReported() {
-    refund(200);
+    refundWithoutAnId(200);
     try (OrderingEngine old = anotherEngine().repayments(true).build()) {
-      old.repayments().done(pending().get(0).id()).orElseThrow();
       record(PaymentEvent.refunded("c", "re_dashboard", Money.of(7)));
       old.repayments().returned("c", "re_job", Money.of(200)).orElseThrow();
     }
@@ -262,12 +261,54 @@ public abstract class RefundSendingContract extends LedgerShopContract {
     assertThat(owed()).isEmpty();
   }
 
-  @Test
-  void ownRefundNeverUsesUpABankTransferEvenIfItsWebhookIsFirst() {
-    refund(300);
+  private void refundWithoutAnId(long amount) {
+    refund(amount);
     try (OrderingEngine old = anotherEngine().repayments(true).build()) {
       old.repayments().done(pending().get(0).id()).orElseThrow();
     }
+  }
+
+  @Test
+  void ownRefundNeverUsesUpABankTransferEvenIfItsResponseIsLost() {
+    refundWithoutAnId(300);
+    refund(300);
+    provider.responsesToLose = 1;
+    send();
+    provider.forgetKeys();
+    sendFor(HOUR);
+    assertThat(provider.refunds()).containsExactly("c 300");
+    cancel();
+    assertThat(owed()).containsExactly("c 400");
+  }
+
+  @Test
+  void earlierRefundThatIsReportedDuringAnAttemptCountsOnce() {
+    provider.lists = false;
+    refundWithoutAnId(300);
+    refund(300);
+    provider.beforeResponse = own -> record(PaymentEvent.refunded("c", "earlier", Money.of(300)));
+    send();
+    assertThat(due()).isZero();
+    cancel();
+    assertThat(owed()).containsExactly("c 400");
+  }
+
+  @Test
+  void onlyOneReportStandsForAnAttemptWithoutAResponse() {
+    provider.lists = false;
+    refundWithoutAnId(300);
+    refund(300);
+    provider.responsesToLose = 1;
+    send();
+    record(PaymentEvent.refunded("c", "earlier", Money.of(300)));
+    record(PaymentEvent.refunded("c", "re_1", Money.of(300)));
+    assertThat(due()).isZero();
+    assertThat(owed()).isEmpty();
+  }
+
+  @Test
+  void ownRefundNeverUsesUpABankTransferEvenIfItsWebhookIsFirst() {
+    refundWithoutAnId(300);
     refund(300);
     provider.beforeResponse = this::record;
     sendFor(HOUR);

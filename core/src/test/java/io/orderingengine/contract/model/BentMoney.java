@@ -21,7 +21,7 @@ record BentMoney(String name, String sign, BentRules.Bent bent) {
           new BentMoney("takes a coupon's percentage off the fee", "order", ReducesTheFee::new),
           new BentMoney("forgets what must go back", "owed", Forgetful::new),
           new BentMoney("returns the money of a cancelled order twice", "owed", Twice::new),
-          new BentMoney("returns a late payment each time", "_PAY", EachTime::new),
+          new BentMoney("returns a late payment each time", "owed", EachTime::new),
           new BentMoney("counts a refund that has failed", "MONEY_CHANGED", CountsFailed::new),
           new BentMoney(
               "counts more as reinstated than was reversed", "MONEY_CHANGED", Uncapped::new),

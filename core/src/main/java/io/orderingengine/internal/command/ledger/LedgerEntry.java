@@ -38,7 +38,10 @@ public final class LedgerEntry {
   Kind kind;
   long matched;
   long attempts;
+
+  /** When an unresolved attempt began: this entry's own, or the one whose result it may be. */
   @Nullable Instant attemptedAt;
+
   @Nullable Instant leasedUntil;
   @Nullable Instant retryAt;
   @Nullable String lastError;

@@ -6,7 +6,10 @@ import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.payment.ConflictingPaymentEvent;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A refund that was recorded without the provider's id must not count again when the provider
  * reports it. So a reported refund first uses up such entries, unless it is the result of one of
  * the engine's own attempts. It stores how much it has used, and gives that back if it turns out to
- * be one.
+ * be one. A report without a key that may be the result of an unresolved attempt uses up nothing
+ * until the attempt turns out to have another result.
  */
 public record ProviderEvents(PaymentLedger ledger) {
   /** Records an event, or throws {@link Rejected}. */
@@ -58,6 +62,7 @@ public record ProviderEvents(PaymentLedger ledger) {
             .filter(entry -> entry.key().equals(event.refundKey()))
             .findAny()
             .orElse(null);
+    Instant attemptedAt = attempt == null ? null : attempt.attemptedAt;
     LedgerEntry refund = find(event.paymentId(), event.id(), Kind.REFUND, Kind.UNKNOWN);
     if (refund != null) {
       requireSameAmount(refund, event);
@@ -73,6 +78,7 @@ public record ProviderEvents(PaymentLedger ledger) {
     refund.kind = Kind.REFUND;
     if (attempt != null) {
       resolve(attempt, refund);
+      possibleResult(event.paymentId(), attemptedAt).ifPresent(this::rematch);
     }
     return refund;
   }
@@ -80,6 +86,7 @@ public record ProviderEvents(PaymentLedger ledger) {
   /** Ends an attempt whose refund is known. That may have been recorded before, without the key. */
   private void resolve(LedgerEntry attempt, LedgerEntry refund) {
     refund.attempts = Math.max(refund.attempts, Math.max(1, attempt.attempts));
+    refund.attemptedAt = null;
     attempt.attemptedAt = null;
     attempt.leasedUntil = null;
     if (attempt.isOpen()) {
@@ -87,6 +94,20 @@ public record ProviderEvents(PaymentLedger ledger) {
       ledger.replaced = refund.hasFailed() ? refund : attempt;
     }
     unmatch(refund);
+  }
+
+  /** Returns the report that may be the result of the attempt that began at this time. */
+  private Optional<LedgerEntry> possibleResult(String paymentId, @Nullable Instant attemptedAt) {
+    return ledger
+        .entries(paymentId)
+        .filter(entry -> entry.isReported() && attemptedAt != null)
+        .filter(entry -> Objects.equals(attemptedAt, entry.attemptedAt))
+        .findAny();
+  }
+
+  private void rematch(LedgerEntry report) {
+    report.attemptedAt = null;
+    report.matched = useUp(report.paymentId, report.amount(), entry -> true);
   }
 
   /**
@@ -98,13 +119,25 @@ public record ProviderEvents(PaymentLedger ledger) {
   public LedgerEntry identify(
       String paymentId, String id, long amount, Predicate<LedgerEntry> mayUseUp) {
     Predicate<LedgerEntry> isSame = entry -> entry.amount() == amount;
-    LedgerEntry entry =
+    Instant attemptedAt =
         ledger
             .entries(paymentId)
-            .filter(isSame.and(LedgerEntry::isUnidentified))
-            .findFirst()
+            .filter(isSame.and(LedgerEntry::hasUnknownOutcome))
+            .filter(attempt -> possibleResult(paymentId, attempt.attemptedAt).isEmpty())
+            .findAny()
+            .map(attempt -> attempt.attemptedAt)
             .orElse(null);
-    long matched = entry == null ? useUp(paymentId, amount, mayUseUp) : amount;
+    LedgerEntry entry = null;
+    long matched = 0;
+    if (attemptedAt == null) {
+      entry =
+          ledger
+              .entries(paymentId)
+              .filter(isSame.and(LedgerEntry::isUnidentified))
+              .findFirst()
+              .orElse(null);
+      matched = entry == null ? useUp(paymentId, amount, mayUseUp) : amount;
+    }
     if (matched == 0) {
       entry =
           ledger
@@ -122,6 +155,7 @@ public record ProviderEvents(PaymentLedger ledger) {
     }
     entry.payOut(id, ledger.now());
     entry.matched = matched;
+    entry.attemptedAt = attemptedAt;
     return entry;
   }
 

@@ -121,8 +121,10 @@ record OrderWriter(
             : order.status == OrderStatus.CANCELLED && !ledger.hasReceivedMore()
                 ? RepaymentReason.CANCELLATION
                 : RepaymentReason.UNUSABLE_PAYMENT;
-    new RefundQueue(ledger)
-        .settle(owed, ledger.hasReceivedMore() ? reportedPayment : null, reason, isTracked);
+    // No result tells an application to send back a partial payment, so it is always tracked.
+    boolean isPartial = order.paymentId == null && before.held > 0;
+    String preferred = ledger.hasReceivedMore() ? reportedPayment : null;
+    new RefundQueue(ledger).settle(owed, preferred, reason, isTracked || isPartial);
   }
 
   /**
