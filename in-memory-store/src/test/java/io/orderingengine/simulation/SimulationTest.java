@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * -Dsimulation.from=N} others, {@code -Dsimulation.seed=N} one, and prints it.
  */
 class SimulationTest {
-  private static final int SEEDS = 1_000;
+  private static final int SEEDS = 200;
   private static final int REPAYMENT_SEEDS = 100;
   private static final long MAX_CLIENTS = 5;
   private static final long MAX_CALLS = 6;

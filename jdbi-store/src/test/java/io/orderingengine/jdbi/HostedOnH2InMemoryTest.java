@@ -1,6 +1,9 @@
 package io.orderingengine.jdbi;
 
+import org.junit.jupiter.api.Tag;
+
 /** The store contract in a host's transactions on H2 in memory. */
+@Tag("soak")
 class HostedOnH2InMemoryTest extends HostedSuite {
   private static final TestDatabase.Supply DATABASES = H2Databases.IN_MEMORY;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * More random sequences of calls on each database than the contract runs there. {@code
  * -Dmodel.sequences=N} sets how many.
  */
-@Tag("everything")
+@Tag("soak")
 class LongModelTest {
   private abstract static class On extends ModelContract {
     private final Supplier<StoreFixture> databases;
