@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** H2 databases opened with unsafe settings are rejected, with the URL to use instead. */
-@Tag("everything")
+@Tag("soak")
 class H2SettingsTest {
   private static final String INTERRUPT = "interrupting one thread closes the file for all";
   private static final String PROCESSES = "other processes may write to the file";

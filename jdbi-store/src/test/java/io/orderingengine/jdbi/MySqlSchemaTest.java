@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tables on MySQL. */
 @OnMySql
-@Tag("everything")
+@Tag("soak")
 class MySqlSchemaTest extends InnoDbSchemaSuite {
   MySqlSchemaTest() {
     super(Dialect.MYSQL);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * Eight processes create the same tables at once, in several rounds. Takes seconds to start the
  * JVMs.
  */
-@Tag("everything")
+@Tag("soak")
 class SchemaProcessesTest {
   private static final int PROCESSES = 8;
   private static final int ROUNDS = 2;

@@ -51,6 +51,7 @@ final class NightOnDutyTest {
    * would find it too.
    */
   static class Night {
+    static final Duration LEASE = Duration.ofSeconds(10);
     static volatile CountDownLatch hanging = new CountDownLatch(0);
     static volatile boolean warehouseFails;
     static volatile boolean refundsFail;
@@ -70,11 +71,24 @@ final class NightOnDutyTest {
     @Bean
     @Primary
     RefundHandler provider() {
-      return (RefundRequest request) -> {
-        if (refundsFail) {
-          throw new IllegalStateException("the card has expired");
+      return new RefundHandler() {
+        @Override
+        public String refund(RefundRequest request) {
+          if (refundsFail) {
+            throw new IllegalStateException("the card has expired");
+          }
+          return "re_" + request.key();
         }
-        return "re_" + request.key();
+
+        @Override
+        public Duration keyLifetime() {
+          return Duration.ofDays(1);
+        }
+
+        @Override
+        public Duration lease() {
+          return LEASE;
+        }
       };
     }
 
@@ -242,6 +256,7 @@ final class NightOnDutyTest {
     engine.orders().cancel(order.id()).orElseThrow();
     isNamed("was refused: the card has expired");
     Night.refundsFail = false;
+    Night.passed = Night.passed.plus(Night.LEASE); // the backoff is longer
     click("was refused");
     click("Try again now");
     confirm();
