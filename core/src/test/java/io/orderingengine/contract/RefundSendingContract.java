@@ -249,6 +249,18 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
+  void claimOfTheDeprecatedJobBlocksSendingButNotAManualRefund() {
+    refund(300);
+    long id = pending().get(0).id();
+    try (OrderingEngine old = anotherEngine().repayments(true).build()) {
+      assertThat(old.repayments().claim(id, HOUR)).isTrue();
+    }
+    assertThat(send()).isZero();
+    engine.payments().recordManualRefund(id).orElseThrow();
+    assertThat(owed()).isEmpty();
+  }
+
+  @Test
   void reportsUseUpRefundsThatWereRecordedWithoutAnId() {
     try (OrderingEngine old = anotherEngine().repayments(false).build()) {
       old.orders().refund(order, Money.of(500)).orElseThrow();

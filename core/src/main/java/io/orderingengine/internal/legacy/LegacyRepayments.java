@@ -60,7 +60,7 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
               Instant now = order.now();
               boolean isFree = entry.isOpen() && !entry.isLeased(now);
               if (isFree) {
-                entry.leaseUntil(now.plus(time));
+                entry.claimUntil(now.plus(time));
               }
               return isFree;
             })

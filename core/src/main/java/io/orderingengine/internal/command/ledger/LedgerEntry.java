@@ -161,8 +161,13 @@ public final class LedgerEntry {
     return leasedUntil != null && now.isBefore(leasedUntil) && eventId == null && !isPaidOut();
   }
 
-  public void leaseUntil(Instant end) {
+  /**
+   * Keeps other senders away. Its holder reports no failure, so a claim does not count as a running
+   * attempt, and blocks no operator.
+   */
+  public void claimUntil(Instant end) {
     leasedUntil = end;
+    retryAt = end;
   }
 
   /** Records that the money went back, under the provider's id if there is one. */
