@@ -6,7 +6,7 @@ import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.internal.command.ledger.LedgerEntry;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.internal.command.ledger.ProviderEvents;
-import io.orderingengine.internal.command.order.OrderState;
+import io.orderingengine.internal.command.order.OrderFacts;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.BalanceHistoryRow;
@@ -138,7 +138,7 @@ final class AuditRules {
         limits.expected(item.customerLimitId(), item.refunded() - item.quantity());
       }
     }
-    var state = new OrderState(rows);
+    var state = new OrderFacts(rows);
     refunds.expected(id, state.refunded());
     deducted.expected(id, state.deducted());
     toBalance.expected(id, rows.payment().reference() == null ? 0 : state.balanceRefunds());
@@ -177,6 +177,6 @@ final class AuditRules {
       reversals.actual(id, PaymentLedger.sum(events.countedReversals(payment)));
       reversals.expected(id, events.netReversal(payment));
     }
-    owed.expected(id, refused + Math.max(0, ledger.held() - new OrderState(rows).entitled()));
+    owed.expected(id, refused + Math.max(0, ledger.held() - new OrderFacts(rows).entitled()));
   }
 }

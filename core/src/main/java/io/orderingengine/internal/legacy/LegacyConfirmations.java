@@ -6,8 +6,8 @@ import io.orderingengine.internal.PaymentConfirmations;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.internal.command.order.OrderAggregate;
+import io.orderingengine.internal.command.order.OrderFacts;
 import io.orderingengine.internal.command.order.OrderOperation;
-import io.orderingengine.internal.command.order.OrderState;
 import io.orderingengine.internal.command.order.RefundTracking;
 import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.Order;
@@ -70,7 +70,7 @@ public record LegacyConfirmations(OrderCalls calls) implements PaymentConfirmati
    */
   private static Decision<Order> confirm(
       OrderAggregate order, String reference, @Nullable Money amount) {
-    OrderState state = order.state();
+    OrderFacts state = order.state();
     PaymentLedger ledger = order.ledger();
     boolean isUnpaid = state.status() == OrderStatus.PLACED;
     boolean isKnown = ledger.paymentIds().contains(reference);

@@ -58,7 +58,7 @@ public record ExpireOrders(List<KnownOrder> orders, RefundTracking tracking)
     return context.accept(new Result(expired, broken), 0);
   }
 
-  private static boolean isBroken(OrderState order, DecisionContext context) {
+  private static boolean isBroken(OrderFacts order, DecisionContext context) {
     long points = order.takenFromBalance();
     return order.items.stream()
             .anyMatch(item -> context.find(Table.PRODUCT_OPTIONS, item.productDetailId()) == null)

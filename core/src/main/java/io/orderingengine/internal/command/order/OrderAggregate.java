@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
 public final class OrderAggregate {
   private final DecisionContext context;
   private final RefundTracking tracking;
-  private final OrderState before;
-  private final OrderState order;
+  private final OrderFacts before;
+  private final OrderFacts order;
   private final PaymentLedger ledger;
   private boolean isShopTracked;
 
@@ -59,8 +59,8 @@ public final class OrderAggregate {
     this.context = context;
     this.tracking = tracking;
     OrderRows rows = known.current(context);
-    before = new OrderState(rows);
-    order = new OrderState(rows);
+    before = new OrderFacts(rows);
+    order = new OrderFacts(rows);
     List<RepaymentRow> repayments =
         known.repayments().stream().map(row -> context.get(Table.REPAYMENTS, row.id())).toList();
     ledger = new PaymentLedger(context, rows, known.payments(), repayments);
@@ -73,7 +73,7 @@ public final class OrderAggregate {
     }
   }
 
-  public OrderState state() {
+  public OrderFacts state() {
     return order;
   }
 
@@ -259,16 +259,16 @@ public final class OrderAggregate {
             order.id(),
             amount,
             context.now(),
-            OrderState.nullIfZero(toBalance),
-            OrderState.nullIfZero(deducted),
-            OrderState.nullIfZero(before.settled - order.settled));
+            OrderFacts.nullIfZero(toBalance),
+            OrderFacts.nullIfZero(deducted),
+            OrderFacts.nullIfZero(before.settled - order.settled));
     context.insert(Table.REFUNDS, row);
     return context.accept(OrderViews.refund(row, payment, hidesToReturn()), id);
   }
 
   /** Saves the order, and accepts the command with it. */
   public Decision<Order> accept() {
-    return context.accept(OrderViews.order(new OrderState(save()), hidesToReturn()), order.id());
+    return context.accept(OrderViews.order(new OrderFacts(save()), hidesToReturn()), order.id());
   }
 
   /** Saves the order, and accepts the command with another result. */

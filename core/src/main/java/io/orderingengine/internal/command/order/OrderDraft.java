@@ -204,7 +204,7 @@ final class OrderDraft {
     }
     context.emit(paid ? EventType.ORDER_PAID : EventType.ORDER_PLACED, order, bill.payment());
     return context.accept(
-        OrderViews.order(new OrderState(new OrderRows(order, items, payment)), false), orderId);
+        OrderViews.order(new OrderFacts(new OrderRows(order, items, payment)), false), orderId);
   }
 
   private List<OrderItemRow> items(long orderId) {
@@ -215,7 +215,7 @@ final class OrderDraft {
       ProductOptionRow option = options[i];
       CheckoutItem wanted = checkout.items().get(i);
       Long limit = option.limitCounterId() == null ? null : limits.get(option.limitCounterId());
-      Long charge = OrderState.nullIfZero(checkout.charge(wanted.optionId()).amount());
+      Long charge = OrderFacts.nullIfZero(checkout.charge(wanted.optionId()).amount());
       var item =
           new OrderItemRow(
               context.nextId(),
@@ -256,8 +256,8 @@ final class OrderDraft {
         now,
         now,
         null,
-        OrderState.nullIfZero(checkout.fee().amount()),
-        paid ? null : OrderState.nullIfZero(fromBalance),
+        OrderFacts.nullIfZero(checkout.fee().amount()),
+        paid ? null : OrderFacts.nullIfZero(fromBalance),
         null,
         null,
         null,

@@ -28,7 +28,7 @@ public final class OrderViews {
   /** Converts stored orders, and reads the shop's refund tracking only if one of them needs it. */
   public static List<Order> orders(
       List<OrderRows> stored, RefundTracking tracking, StoreQueries queries) {
-    List<OrderState> states = stored.stream().map(OrderState::new).toList();
+    List<OrderFacts> states = stored.stream().map(OrderFacts::new).toList();
     Instant since =
         states.stream().anyMatch(order -> toReturn(order) > 0)
             ? tracking.hiddenSince(queries)
@@ -42,7 +42,7 @@ public final class OrderViews {
     return orders(List.of(stored), tracking, queries).get(0);
   }
 
-  static Order order(OrderState order, boolean hidesToReturn) {
+  static Order order(OrderFacts order, boolean hidesToReturn) {
     OrderRow row = order.rows.order();
     PaymentRow payment = order.rows.payment();
     OrderItem[] items = new OrderItem[order.items.size()];
@@ -76,7 +76,7 @@ public final class OrderViews {
         Money.of(hidesToReturn ? 0 : toReturn(order)));
   }
 
-  private static long toReturn(OrderState order) {
+  private static long toReturn(OrderFacts order) {
     return order.status == OrderStatus.CANCELLED && order.paymentId != null
         ? order.providerPart() - order.providerRefunds()
         : 0;

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 record OrderWriter(
     DecisionContext context,
-    OrderState before,
-    OrderState order,
+    OrderFacts before,
+    OrderFacts order,
     PaymentLedger ledger,
     @Nullable EventType event,
     @Nullable String reportedPayment,

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Refunds go to the provider first and then to the balance, or to both in proportion. They are
  * split as one running total, so refunds of any kind and in any order add up to what was paid.
  */
-public final class OrderState {
+public final class OrderFacts {
   final OrderRows rows;
   OrderStatus status;
   List<OrderItemRow> items;
@@ -53,7 +53,7 @@ public final class OrderState {
   /** The provider money that stays with the order once its open refunds are sent. */
   long held;
 
-  public OrderState(OrderRows rows) {
+  public OrderFacts(OrderRows rows) {
     OrderRow row = rows.order();
     this.rows = rows;
     status = row.status();
@@ -189,7 +189,7 @@ public final class OrderState {
         : PaymentStatus.PARTLY_REFUNDED;
   }
 
-  boolean differsFrom(OrderState other) {
+  boolean differsFrom(OrderFacts other) {
     return !toRow(false, 0, Instant.EPOCH).equals(other.toRow(false, 0, Instant.EPOCH));
   }
 
