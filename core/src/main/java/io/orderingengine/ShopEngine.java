@@ -89,10 +89,10 @@ final class ShopEngine implements OrderingEngine {
     coupons = new EngineCoupons(gateway);
     balances = new EngineBalances(gateway);
     RefundTracking tracking = tracking(settings.repayments);
-    var calls = new OrderCalls(gateway, tracking, null);
+    var calls = new OrderCalls(gateway, tracking);
     orders =
         new EngineOrders(
-            calls, new LegacyConfirmations(calls), settings.unpaidFor, settings.sharesRefunds);
+            calls, LegacyConfirmations::new, settings.unpaidFor, settings.sharesRefunds);
     Runnable startTracking =
         () -> ShopSettings.turnOn(RefundTracking.setting(clock.instant()), store);
     payments = new EnginePayments(calls, startTracking);

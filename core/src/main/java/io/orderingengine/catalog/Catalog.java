@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -69,11 +70,30 @@ public interface Catalog {
    */
   Outcome<ProductOption> changePrice(ProductOptionId id, Money price);
 
-  /** {@link #changePrice(ProductOptionId, Money)} under an idempotency key. */
+  /**
+   * {@link #changePrice(ProductOptionId, Money)} under an idempotency key.
+   *
+   * @deprecated Setting a price is idempotent. Use {@link #compareAndSetPrice} if a late retry must
+   *     not overwrite a newer price.
+   */
+  @Deprecated
   Outcome<ProductOption> changePrice(ProductOptionId id, Money price, String key);
 
   /**
-   * Adds units to the stock, or removes some.
+   * Sets the price of one unit if the option still has the price that the caller saw.
+   *
+   * <p>Rejections: {@link ProductOptionNotFound}, {@link PriceChanged}.
+   *
+   * @param price zero or more
+   */
+  default Outcome<ProductOption> compareAndSetPrice(
+      ProductOptionId id, Money expected, Money price) {
+    throw new UnsupportedOperationException("this catalog has no conditional commands");
+  }
+
+  /**
+   * Adds units to the stock, or removes some. Added units first cover a {@linkplain
+   * StockLevel#shortage shortage}.
    *
    * <p>Rejections: {@link ProductOptionNotFound}, {@link OutOfStock} if the stock would fall below
    * zero, {@link StockOutOfRange} if it would exceed {@link NewProductOption#MAX_STOCK}.
@@ -86,21 +106,60 @@ public interface Catalog {
   Outcome<ProductOption> adjustStock(ProductOptionId id, long units, String key);
 
   /**
-   * Sets the stock to the units that were counted. Orders that are placed at the same time are
-   * subtracted from the new stock. If two callers set the same count at once, the difference is
-   * added only once.
+   * Sets the units on the shelf, including those that unshipped orders have reserved. The rest can
+   * be sold. It is safe while orders are placed and cancelled, and if two callers set the same
+   * count at once. The shop must record its shipments, because units count as reserved until then.
    *
-   * <p>Units of orders that still wait to be shipped are already sold: do not count them. If the
-   * count took a while, {@linkplain #adjustStock adjust} the stock by the difference to what it was
-   * at that time.
+   * <p>If orders have reserved more units than were counted, nothing can be sold, and the result
+   * has a {@linkplain StockLevel#shortage shortage}. Units that arrive, or that cancelled and
+   * expired orders give back, cover the shortage before they go on sale.
    *
    * <p>Rejections: {@link ProductOptionNotFound}.
    *
    * @param units 0 to {@link NewProductOption#MAX_STOCK}
    */
+  default Outcome<StockLevel> setStockOnHand(ProductOptionId id, long units) {
+    throw new UnsupportedOperationException("this catalog cannot count reserved units");
+  }
+
+  /** Returns an option's units on hand, and how many of them are reserved and available. */
+  default Optional<StockLevel> stockLevel(ProductOptionId id) {
+    throw new UnsupportedOperationException("this catalog cannot count reserved units");
+  }
+
+  /**
+   * Sets the units that can be sold, if the option still has the {@linkplain ProductOption#stock
+   * stock} that the caller saw. An order that is placed during the call is subtracted from the new
+   * stock. A stock above zero ends a {@linkplain StockLevel#shortage shortage}.
+   *
+   * <p>Rejections: {@link ProductOptionNotFound}, {@link StockChanged}.
+   *
+   * @param units 0 to {@link NewProductOption#MAX_STOCK}
+   */
+  default Outcome<ProductOption> compareAndSetStock(ProductOptionId id, long expected, long units) {
+    throw new UnsupportedOperationException("this catalog has no conditional commands");
+  }
+
+  /**
+   * Sets the units that can be sold, which excludes those in unshipped orders. Orders that are
+   * placed at the same time are subtracted from the new stock. If two callers set the same count at
+   * once, the difference is added only once.
+   *
+   * <p>Rejections: {@link ProductOptionNotFound}.
+   *
+   * @param units 0 to {@link NewProductOption#MAX_STOCK}
+   * @deprecated Use {@link #setStockOnHand} for a count of the shelf, or {@link
+   *     #compareAndSetStock} to correct a stock that was shown.
+   */
+  @Deprecated
   Outcome<ProductOption> setStock(ProductOptionId id, long units);
 
-  /** {@link #setStock(ProductOptionId, long)} under an idempotency key. */
+  /**
+   * {@link #setStock(ProductOptionId, long)} under an idempotency key.
+   *
+   * @deprecated Use {@link #setStockOnHand} or {@link #compareAndSetStock}.
+   */
+  @Deprecated
   Outcome<ProductOption> setStock(ProductOptionId id, long units, String key);
 
   /**
@@ -120,7 +179,12 @@ public interface Catalog {
   /** Puts an option on sale, or takes it off sale. Rejections: {@link ProductOptionNotFound}. */
   Outcome<ProductOption> setForSale(ProductOptionId id, boolean forSale);
 
-  /** {@link #setForSale(ProductOptionId, boolean)} under an idempotency key. */
+  /**
+   * {@link #setForSale(ProductOptionId, boolean)} under an idempotency key.
+   *
+   * @deprecated Use {@link #setForSale(ProductOptionId, boolean)}, which is idempotent.
+   */
+  @Deprecated
   Outcome<ProductOption> setForSale(ProductOptionId id, boolean forSale, String key);
 
   /**
@@ -147,6 +211,16 @@ public interface Catalog {
 
   /** The option with this id. */
   Optional<ProductOption> findOption(ProductOptionId id);
+
+  /**
+   * Returns the options with these ids, in the order of the ids, with one query. Unknown ids are
+   * left out.
+   *
+   * @param ids at most 1,000
+   */
+  default Map<ProductOptionId, ProductOption> findOptions(Collection<ProductOptionId> ids) {
+    throw new UnsupportedOperationException("this catalog finds only one option at a time");
+  }
 
   /** The product with this external id. */
   Optional<Product> findByExternalId(String externalId);

@@ -122,4 +122,9 @@ public interface Coupons {
 
   /** One page of the coupons in a status that were issued to a user. */
   Page<IssuedCoupon> issuedTo(UserId userId, IssuedCouponStatus status, PageRequest request);
+
+  /** Returns one page of a coupon's issued coupons, used or not, ordered by the time of issue. */
+  default Page<IssuedCoupon> holders(CouponId couponId, PageRequest request) {
+    throw new UnsupportedOperationException("these coupons cannot list their holders");
+  }
 }

@@ -15,8 +15,8 @@ public enum EventType {
   /** A price was changed; the amount is the new price. */
   PRICE_CHANGED,
   /**
-   * A stock or a limit for customers was changed; the amount is the difference in stock, 0 for a
-   * limit.
+   * A stock was changed; the amount is the difference. With {@link EventSubtype#LIMIT_CHANGED}, a
+   * limit per customer was changed instead.
    */
   STOCK_ADJUSTED,
   /** An option was put on sale. */
@@ -35,8 +35,8 @@ public enum EventType {
    */
   ORDER_PAID,
   /**
-   * Units or an amount of an order were refunded, or its coupon was given back; the amount is the
-   * refund, 0 for a coupon.
+   * Units or an amount of an order were refunded; the amount is the refund. With {@link
+   * EventSubtype#COUPON_RETURNED}, its coupon was given back instead.
    */
   ORDER_REFUNDED,
   /** An order was cancelled; the amount is its payment amount, including earlier refunds. */
@@ -52,8 +52,8 @@ public enum EventType {
   /** A product, its brand or one of its options was renamed. */
   PRODUCT_RENAMED,
   /**
-   * The quantity, the end or the name of a coupon was changed; the amount is the difference in
-   * quantity, 0 for an end or a name.
+   * The quantity of a coupon was changed; the amount is the difference. With an {@link
+   * EventSubtype}, its name or its end was changed instead.
    */
   COUPON_EXTENDED,
   /** A coupon was stopped: it has ended. */

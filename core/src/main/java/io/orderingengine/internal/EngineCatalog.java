@@ -9,7 +9,9 @@ import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductNotFound;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.catalog.StockEntry;
+import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.check.Require;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.internal.command.FromRows;
@@ -17,15 +19,19 @@ import io.orderingengine.internal.command.catalog.AddOption;
 import io.orderingengine.internal.command.catalog.AddProduct;
 import io.orderingengine.internal.command.catalog.AdjustStock;
 import io.orderingengine.internal.command.catalog.ChangePrice;
+import io.orderingengine.internal.command.catalog.CountStock;
 import io.orderingengine.internal.command.catalog.LimitOptions;
 import io.orderingengine.internal.command.catalog.RenameOption;
 import io.orderingengine.internal.command.catalog.RenameProduct;
 import io.orderingengine.internal.command.catalog.SetForSale;
+import io.orderingengine.internal.command.catalog.Stock;
 import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.internal.sales.SalesLedger;
 import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -36,16 +42,20 @@ import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 public final class EngineCatalog implements Catalog {
   private static final int MAX_BEST_SELLERS = 100;
-  private static final int MAX_LIMITED = 1_000;
+  private static final int MAX_OPTIONS = 1_000;
   private static final Duration SHORTEST_WINDOW = Duration.ofHours(1);
 
   private final CommandGateway gateway;
@@ -149,7 +159,7 @@ public final class EngineCatalog implements Catalog {
   }
 
   private static List<ProductOptionId> sorted(Collection<ProductOptionId> options) {
-    Require.within(1, MAX_LIMITED, "options", Require.present("options", options).size());
+    Require.within(1, MAX_OPTIONS, "options", Require.present("options", options).size());
     return options.stream()
         .map(id -> Require.present("options", id))
         .distinct()
@@ -159,18 +169,25 @@ public final class EngineCatalog implements Catalog {
 
   @Override
   public Outcome<ProductOption> changePrice(ProductOptionId id, Money price) {
-    return gateway.run(pricing(id, price));
+    return gateway.run(pricing(id, price, null));
+  }
+
+  @Deprecated
+  @Override
+  public Outcome<ProductOption> changePrice(ProductOptionId id, Money price, String key) {
+    return gateway.run(pricing(id, price, null), Require.key(key));
   }
 
   @Override
-  public Outcome<ProductOption> changePrice(ProductOptionId id, Money price, String key) {
-    return gateway.run(pricing(id, price), Require.key(key));
+  public Outcome<ProductOption> compareAndSetPrice(
+      ProductOptionId id, Money expected, Money price) {
+    return gateway.run(pricing(id, price, Require.present("expected", expected)));
   }
 
-  private static ChangePrice pricing(ProductOptionId id, Money price) {
+  private static ChangePrice pricing(ProductOptionId id, Money price, @Nullable Money expected) {
     Require.present("id", id);
     Require.notNegative("price", Require.present("price", price).amount());
-    return new ChangePrice(id, price);
+    return new ChangePrice(id, price, expected);
   }
 
   @Override
@@ -189,23 +206,59 @@ public final class EngineCatalog implements Catalog {
     if (units == 0) {
       throw new InvalidArgumentException("units", units, "must not be 0");
     }
-    return new AdjustStock(id, units, false, reason);
+    return new AdjustStock(id, units, false, null, reason);
   }
 
+  @Deprecated
   @Override
   public Outcome<ProductOption> setStock(ProductOptionId id, long units) {
-    return gateway.run(counted(id, units));
+    return gateway.run(counted(id, units, null));
+  }
+
+  @Deprecated
+  @Override
+  public Outcome<ProductOption> setStock(ProductOptionId id, long units, String key) {
+    return gateway.run(counted(id, units, null), Require.key(key));
   }
 
   @Override
-  public Outcome<ProductOption> setStock(ProductOptionId id, long units, String key) {
-    return gateway.run(counted(id, units), Require.key(key));
+  public Outcome<ProductOption> compareAndSetStock(ProductOptionId id, long expected, long units) {
+    return gateway.run(counted(id, units, Require.notNegative("expected", expected)));
   }
 
-  private AdjustStock counted(ProductOptionId id, long units) {
+  /**
+   * Counts again if a cancellation restocked units just before the count stored a shortage. No
+   * guard notices that, but from then on the shortage guards each cancellation.
+   */
+  @Override
+  public Outcome<StockLevel> setStockOnHand(ProductOptionId id, long units) {
     Require.present("id", id);
     Require.within(0, NewProductOption.MAX_STOCK, "units", units);
-    return new AdjustStock(id, units, true, reason);
+    Outcome<StockLevel> first = count(id, units);
+    return first instanceof Outcome.Accepted<StockLevel> counted
+            && Math.min(counted.value().available(), counted.value().shortage()) > 0
+        ? count(id, units)
+        : first;
+  }
+
+  private Outcome<StockLevel> count(ProductOptionId id, long units) {
+    Deadline deadline = gateway.deadline();
+    return gateway
+        .readLatest(queries -> Optional.ofNullable(queries.stock(id.value())), deadline)
+        .map(known -> gateway.run(new CountStock(known, units, reason), deadline))
+        .orElseGet(() -> Outcome.rejected(new ProductOptionNotFound(id)));
+  }
+
+  @Override
+  public Optional<StockLevel> stockLevel(ProductOptionId id) {
+    Require.present("id", id);
+    return gateway.find(queries -> queries.stock(id.value()), Stock::level);
+  }
+
+  private AdjustStock counted(ProductOptionId id, long units, @Nullable Long expected) {
+    Require.present("id", id);
+    Require.within(0, NewProductOption.MAX_STOCK, "units", units);
+    return new AdjustStock(id, units, true, expected, reason);
   }
 
   @Override
@@ -230,6 +283,7 @@ public final class EngineCatalog implements Catalog {
     return gateway.run(new SetForSale(Require.present("id", id), forSale));
   }
 
+  @Deprecated
   @Override
   public Outcome<ProductOption> setForSale(ProductOptionId id, boolean forSale, String key) {
     return gateway.run(new SetForSale(Require.present("id", id), forSale), Require.key(key));
@@ -246,6 +300,23 @@ public final class EngineCatalog implements Catalog {
     Require.present("id", id);
     return gateway.find(
         queries -> queries.find(Table.PRODUCT_OPTIONS, id.value()), FromRows::productOption);
+  }
+
+  @Override
+  public Map<ProductOptionId, ProductOption> findOptions(Collection<ProductOptionId> ids) {
+    Require.within(0, MAX_OPTIONS, "ids", Require.present("ids", ids).size());
+    RowIds wanted = RowIds.of(ids, id -> Require.present("ids", id).value());
+    Map<ProductOptionId, ProductOption> found = new LinkedHashMap<>();
+    Map<Long, ProductOptionRow> rows =
+        gateway.read(queries -> queries.find(Table.PRODUCT_OPTIONS, wanted)).stream()
+            .collect(Collectors.toMap(ProductOptionRow::id, Function.identity()));
+    for (ProductOptionId id : ids) {
+      ProductOptionRow row = rows.get(id.value());
+      if (row != null) {
+        found.put(id, FromRows.productOption(row));
+      }
+    }
+    return Collections.unmodifiableMap(found);
   }
 
   @Override

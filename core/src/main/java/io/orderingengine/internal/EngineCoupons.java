@@ -172,6 +172,16 @@ public final class EngineCoupons implements Coupons {
         this::allWithTerms);
   }
 
+  @Override
+  public Page<IssuedCoupon> holders(CouponId couponId, PageRequest request) {
+    Require.present("couponId", couponId);
+    return gateway.pageOf(
+        request,
+        (queries, keyset) -> queries.holders(couponId.value(), keyset),
+        CommandGateway::position,
+        this::allWithTerms);
+  }
+
   private IssuedCoupon withTerms(IssuedCouponRow row) {
     return allWithTerms(List.of(row)).get(0);
   }

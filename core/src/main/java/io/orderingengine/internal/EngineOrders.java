@@ -1,6 +1,7 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
+import io.orderingengine.internal.command.order.ChangeOptions;
 import io.orderingengine.internal.command.order.ExpireOrders;
 import io.orderingengine.internal.command.order.KnownOrder;
 import io.orderingengine.internal.command.order.OrderOperation;
@@ -8,6 +9,8 @@ import io.orderingengine.internal.command.order.PlaceOrder;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
@@ -25,15 +28,18 @@ import io.orderingengine.value.PageRequest;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 public final class EngineOrders extends OrderAccess implements Orders {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.orders");
+  private static final int MAX_COUNTED = 100_000;
   private static final int MAX_EXPIRED = 1_000;
 
   private static final int EXPIRED_AT_ONCE = 100;
@@ -49,12 +55,12 @@ public final class EngineOrders extends OrderAccess implements Orders {
 
   private final Duration unpaidFor;
 
-  private final PaymentConfirmations confirmations;
+  private final Function<OrderCalls, PaymentConfirmations> confirmations;
   private final boolean sharesRefunds;
 
   public EngineOrders(
       OrderCalls calls,
-      PaymentConfirmations confirmations,
+      Function<OrderCalls, PaymentConfirmations> confirmations,
       Duration unpaidFor,
       boolean sharesRefunds) {
     super(calls);
@@ -100,25 +106,31 @@ public final class EngineOrders extends OrderAccess implements Orders {
 
   private PlaceOrder placing(Checkout checkout, @Nullable Duration unpaidFor) {
     Require.positive("items", Require.present("checkout", checkout).items().size());
-    return new PlaceOrder(checkout, unpaidFor, sharesRefunds, calls.tracking());
+    if (calls.options().version() != null) {
+      throw new IllegalStateException("a new order has no version: place it without ifVersion");
+    }
+    return new PlaceOrder(
+        checkout, unpaidFor, sharesRefunds, calls.tracking(), calls.options().reason());
   }
 
   @Deprecated
   @Override
   public Outcome<Order> confirmPayment(OrderId orderId, String reference) {
-    return confirmations.confirm(orderId, reference, null);
+    return confirmations.apply(calls).confirm(orderId, reference, null);
   }
 
   @Deprecated
   @Override
   public Outcome<Order> confirmPayment(OrderId orderId, String reference, Money amount) {
-    return confirmations.confirm(orderId, reference, Require.present("amount", amount));
+    return confirmations
+        .apply(calls)
+        .confirm(orderId, reference, Require.present("amount", amount));
   }
 
   @Deprecated
   @Override
   public Outcome<Order> reportPayment(OrderId orderId, String reference, Money amount) {
-    return confirmations.report(orderId, reference, amount);
+    return confirmations.apply(calls).report(orderId, reference, amount);
   }
 
   @Override
@@ -152,6 +164,7 @@ public final class EngineOrders extends OrderAccess implements Orders {
     return List.copyOf(items);
   }
 
+  @Deprecated
   @Override
   public Outcome<Order> cancelUnpaid(OrderId orderId) {
     return calls.run(
@@ -262,10 +275,58 @@ public final class EngineOrders extends OrderAccess implements Orders {
                 .map(OutsidePaymentRow::orderId));
   }
 
+  @Deprecated
   @Override
   public Page<Order> page(OrderStatus status, PageRequest request) {
     Require.present("status", status);
     return calls.page(request, (queries, keyset) -> queries.orders(status, keyset));
+  }
+
+  @Override
+  public Page<Order> page(OrderQuery query, PageRequest request) {
+    var search = new OrderSearch(Require.present("query", query));
+    return calls.page(request, search::rows);
+  }
+
+  @Override
+  public int count(OrderQuery query, int max) {
+    Require.within(1, MAX_COUNTED, "max", max);
+    int count = 0;
+    PageRequest next = PageRequest.newestFirst(Math.min(max, PageRequest.MAX_SIZE));
+    while (next != null && count < max) {
+      Page<Order> page = page(query, next);
+      count += page.items().size();
+      next = page.next().orElse(null);
+    }
+    return Math.min(count, max);
+  }
+
+  @Override
+  public List<OrderReason> reasons(OrderId orderId) {
+    long id = Require.present("orderId", orderId).value();
+    return gateway.read(queries -> queries.orderReasons(id)).stream()
+        .map(row -> new OrderReason(row.version(), row.kind(), row.reason(), row.createdAt()))
+        .sorted(Comparator.comparingLong(OrderReason::version))
+        .toList();
+  }
+
+  @Override
+  public Orders ifVersion(long version) {
+    return with(calls.options().ifVersion(version));
+  }
+
+  @Override
+  public Orders withReason(String reason) {
+    return with(calls.options().withReason(reason));
+  }
+
+  @Override
+  public Orders withoutRestocking() {
+    return with(calls.options().withoutRestocking());
+  }
+
+  private Orders with(ChangeOptions options) {
+    return new EngineOrders(calls.with(options), confirmations, unpaidFor, sharesRefunds);
   }
 
   @Override

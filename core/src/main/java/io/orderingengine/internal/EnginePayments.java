@@ -5,6 +5,7 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.ledger.LedgerEntry;
 import io.orderingengine.internal.command.ledger.LedgerHistory;
 import io.orderingengine.internal.command.ledger.RefundAttempts;
+import io.orderingengine.internal.command.order.ChangeOptions;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.RefundTracking;
 import io.orderingengine.order.Order;
@@ -134,7 +135,8 @@ public final class EnginePayments implements Payments {
           if (!isTracked) {
             startTracking.run();
           }
-          return new RefundSender(calls, this, handler).send(max);
+          EnginePayments plain = with(ChangeOptions.NONE);
+          return new RefundSender(plain.calls, plain, handler).send(max);
         });
   }
 
@@ -146,6 +148,22 @@ public final class EnginePayments implements Payments {
   @Override
   public Outcome<Order> recordManualRefund(long refundId) {
     return onRefund("manual refund", refundId, attempts -> attempts.payManually(refundId));
+  }
+
+  @Override
+  public Payments ifVersion(long version) {
+    return with(calls.options().ifVersion(version));
+  }
+
+  @Override
+  public Payments withReason(String reason) {
+    return with(calls.options().withReason(reason));
+  }
+
+  private EnginePayments with(ChangeOptions options) {
+    var view = new EnginePayments(calls.with(options), startTracking);
+    view.isTracked = isTracked;
+    return view;
   }
 
   private Outcome<Order> onRefund(String kind, long refundId, Consumer<RefundAttempts> change) {

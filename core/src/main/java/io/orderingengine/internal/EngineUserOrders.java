@@ -20,7 +20,7 @@ final class EngineUserOrders extends OrderAccess implements UserOrders {
   private final UserId userId;
 
   EngineUserOrders(OrderCalls shop, UserId userId) {
-    super(new OrderCalls(shop.gateway(), shop.tracking(), userId));
+    super(new OrderCalls(shop.gateway(), shop.tracking(), userId, shop.options()));
     this.userId = userId;
   }
 
@@ -42,6 +42,7 @@ final class EngineUserOrders extends OrderAccess implements UserOrders {
         queries -> Optional.ofNullable(queries.find(used)).map(CommandKeyRow::resultId));
   }
 
+  @Deprecated
   @Override
   public Page<Order> page(PageRequest request) {
     return calls.page(request, (queries, keyset) -> queries.orders(userId.value(), keyset));

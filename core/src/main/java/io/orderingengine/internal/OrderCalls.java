@@ -4,6 +4,7 @@ import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.KeyedCommand;
 import io.orderingengine.internal.command.Lookup;
 import io.orderingengine.internal.command.NotFound;
+import io.orderingengine.internal.command.order.ChangeOptions;
 import io.orderingengine.internal.command.order.KnownOrder;
 import io.orderingengine.internal.command.order.OrderCommand;
 import io.orderingengine.internal.command.order.OrderOperation;
@@ -31,7 +32,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param caller the user, who cannot see other users' orders, or null for the shop
  */
-public record OrderCalls(CommandGateway gateway, RefundTracking tracking, @Nullable UserId caller) {
+public record OrderCalls(
+    CommandGateway gateway,
+    RefundTracking tracking,
+    @Nullable UserId caller,
+    ChangeOptions options) {
+  /** Creates the calls of the shop. */
+  public OrderCalls(CommandGateway gateway, RefundTracking tracking) {
+    this(gateway, tracking, null, ChangeOptions.NONE);
+  }
+
+  OrderCalls with(ChangeOptions others) {
+    return new OrderCalls(gateway, tracking, caller, others);
+  }
+
   public <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation) {
     return gateway.run(lookup(orderId, operation, null));
   }
@@ -76,7 +90,11 @@ public record OrderCalls(CommandGateway gateway, RefundTracking tracking, @Nulla
       }
       var command =
           new OrderCommand<>(
-              KnownOrder.of(rows, operation.needsLedger(), queries), operation, scope(), tracking);
+              KnownOrder.of(rows, operation.needsLedger(), queries),
+              operation,
+              scope(),
+              tracking,
+              options);
       return key == null ? command : new KeyedCommand<>(command, key);
     };
   }

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param toPay what is still to be paid, outside the engine or with {@link Orders#pay}. A paid
  *     order lacks it again if its money has gone back without a refund, as in a dispute
  * @param toReturn see {@link #toReturn()}
+ * @param state where the order is in its life, such as awaiting shipment
  */
 public record Order(
     OrderId id,
@@ -56,9 +57,11 @@ public record Order(
     Money balanceAmount,
     Money otherRefunds,
     Money toPay,
-    Money toReturn) {
+    Money toReturn,
+    OrderState state) {
   /**
-   * An order with a copy of the items. Amounts that an older JSON text lacks follow from others.
+   * Copies the items, and derives the state and the amounts that an older JSON text lacks. The
+   * given state only tells an expired order from a cancelled one.
    */
   public Order {
     items = List.copyOf(items);
@@ -74,9 +77,23 @@ public record Order(
       boolean isOwed = status == OrderStatus.CANCELLED && payment.reference() != null;
       toReturn = isOwed && left.isPositive() ? left : Money.ZERO;
     }
+    if (status == OrderStatus.CANCELLED) {
+      state = state == OrderState.EXPIRED ? state : OrderState.CANCELLED;
+    } else {
+      boolean isRefunded = isRefunded(items, otherRefunds, paymentAmount);
+      state =
+          status == OrderStatus.PLACED
+              ? unpaidState(shippedAt != null, expiresAt == null && !isRefunded)
+              : paidState(toPay.isPositive(), isRefunded, shippedAt != null);
+    }
   }
 
-  /** An order whose refunds have gone to the provider first. */
+  /**
+   * An order whose refunds have gone to the provider first.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
   @SuppressWarnings("NullAway") // the last values follow from the others
   public Order(
       OrderId id,
@@ -118,10 +135,16 @@ public record Order(
         balanceAmount,
         otherRefunds,
         toPay,
+        null,
         null);
   }
 
-  /** An order whose {@code toPay} follows from its status: zero unless it is unpaid. */
+  /**
+   * An order whose {@code toPay} follows from its status: zero unless it is unpaid.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
   @SuppressWarnings("NullAway") // the last amount follows from the others
   public Order(
       OrderId id,
@@ -162,10 +185,16 @@ public record Order(
         balanceAmount,
         otherRefunds,
         null,
+        null,
         null);
   }
 
-  /** An order without a fee, with one kind of payment, and refunds of units only. */
+  /**
+   * An order without a fee, with one kind of payment, and refunds of units only.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
   public Order(
       OrderId id,
       UserId userId,
@@ -203,7 +232,12 @@ public record Order(
         Money.ZERO);
   }
 
-  /** An order that is not shipped. */
+  /**
+   * An order that is not shipped.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
   public Order(
       OrderId id,
       UserId userId,
@@ -237,29 +271,50 @@ public record Order(
         null);
   }
 
+  private static OrderState unpaidState(boolean isShipped, boolean isShippable) {
+    if (isShipped) {
+      return OrderState.SHIPPED_UNPAID;
+    }
+    return isShippable ? OrderState.AWAITING_SHIPMENT : OrderState.AWAITING_PAYMENT;
+  }
+
+  private static OrderState paidState(boolean isDue, boolean isRefunded, boolean isShipped) {
+    if (isDue || isRefunded) {
+      return isDue ? OrderState.PAYMENT_REVERSED : OrderState.REFUNDED;
+    }
+    return isShipped ? OrderState.SHIPPED : OrderState.AWAITING_SHIPMENT;
+  }
+
+  /** Returns whether all units or all money were refunded. */
+  private static boolean isRefunded(List<OrderItem> items, Money others, Money payment) {
+    boolean hasUnits = false;
+    boolean hasRefunds = others.isPositive();
+    for (OrderItem item : items) {
+      hasUnits |= item.refunded() < item.quantity();
+      hasRefunds |= item.refunded() > 0;
+    }
+    return !hasUnits
+        || (hasRefunds && payment.isPositive() && refunded(items, others, payment).equals(payment));
+  }
+
   /**
-   * Whether it is still to be paid: it was placed, and neither paid nor cancelled since. Ask this
-   * before you charge somebody, because a repeated call returns the order as it is now.
+   * Returns whether the order was placed, and neither paid nor cancelled since.
+   *
+   * @deprecated Use {@link #state}, or {@link #toPay} to decide what to charge.
    */
+  @Deprecated
   public boolean awaitsPayment() {
     return status == OrderStatus.PLACED;
   }
 
   /**
-   * Whether it is to be shipped: it is paid and lacks no money, or was {@linkplain
-   * Orders#acceptUnpaid accepted unpaid}; and it is not shipped, and neither all of its units nor
-   * all of its money went back.
+   * Returns whether the order is ready to be shipped.
+   *
+   * @deprecated Compare {@link #state} with {@link OrderState#AWAITING_SHIPMENT}.
    */
+  @Deprecated
   public boolean awaitsShipping() {
-    boolean isGivenBack = paymentAmount.isPositive() && refundedAmount().equals(paymentAmount);
-    boolean isReady =
-        status == OrderStatus.PAID
-            ? !toPay.isPositive()
-            : status == OrderStatus.PLACED && expiresAt == null;
-    return isReady
-        && shippedAt == null
-        && !isGivenBack
-        && items.stream().anyMatch(item -> item.refunded() < item.quantity());
+    return state == OrderState.AWAITING_SHIPMENT;
   }
 
   /**

@@ -211,15 +211,18 @@ public interface Orders {
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotCancellable}, {@link AlreadyShipped}, {@link AmountOutOfRange}.
+   *
+   * @deprecated Use {@code ifVersion(order.version()).cancel(order.id())}.
    */
+  @Deprecated
   Outcome<Order> cancelUnpaid(OrderId orderId);
 
   /**
    * Accepts a placed order that is paid after it was shipped: on delivery, by invoice, or by a card
    * that is charged when the parcel leaves. It does not expire any more, and {@linkplain
-   * Order#awaitsShipping awaits shipping}. Pay it as any other; if the customer refuses the parcel,
-   * {@link #returnUnpaid} takes all of it back. For an order that is paid or was accepted before,
-   * the call changes nothing.
+   * OrderState#AWAITING_SHIPMENT awaits shipment}. Pay it as any other; if the customer refuses the
+   * parcel, {@link #returnUnpaid} takes all of it back. For an order that is paid or was accepted
+   * before, the call changes nothing.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotPayable}.
@@ -280,8 +283,72 @@ public interface Orders {
    */
   Optional<Order> findByPaymentReference(String reference);
 
-  /** One page of all orders in a status, ordered by creation time. */
+  /**
+   * Returns one page of all orders in a status, ordered by creation time.
+   *
+   * @deprecated Use {@link #page(OrderQuery, PageRequest)}.
+   */
+  @Deprecated
   Page<Order> page(OrderStatus status, PageRequest request);
+
+  /**
+   * Returns one page of the orders that match a query, ordered by creation time.
+   *
+   * <p>Indexes find the orders of a user, an option or a coupon, and those that await payment or
+   * shipment. A query for another state alone, if few orders are in it, may scan all paid or all
+   * cancelled orders of its time range.
+   */
+  default Page<Order> page(OrderQuery query, PageRequest request) {
+    throw new UnsupportedOperationException("these orders cannot be queried");
+  }
+
+  /**
+   * Counts the orders that match a query, up to a limit. It reads each order that it counts.
+   *
+   * @param max the number at which to stop, 1 to 100,000
+   * @return the number of orders, or {@code max} if there are at least that many
+   */
+  default int count(OrderQuery query, int max) {
+    throw new UnsupportedOperationException("these orders cannot be counted");
+  }
+
+  /**
+   * Returns a view whose commands change an order only if it has this {@linkplain Order#version
+   * version}, such as the one that an operator was shown. Otherwise they are rejected with {@link
+   * OrderChanged}, which is checked after {@link OrderNotFound} and the idempotency key. The view
+   * cannot place orders: it throws an {@link IllegalStateException}.
+   *
+   * <pre>{@code
+   * engine.orders().ifVersion(shown.version()).withReason("ticket 4711").cancel(shown.id());
+   * }</pre>
+   */
+  default Orders ifVersion(long version) {
+    throw new UnsupportedOperationException("these orders have no conditional commands");
+  }
+
+  /**
+   * Returns a view whose commands store a reason with their change, such as the operator and a
+   * ticket. A command that changes nothing stores no reason.
+   *
+   * @param reason 1 to 255 characters
+   */
+  default Orders withReason(String reason) {
+    throw new UnsupportedOperationException("these orders cannot store reasons");
+  }
+
+  /**
+   * Returns a view in which {@link #cancel} and {@link #returnUnpaid} do not put the order's units
+   * back into stock, because they are missing or damaged. For refunds, each {@link ReturnedItem}
+   * decides that itself.
+   */
+  default Orders withoutRestocking() {
+    throw new UnsupportedOperationException("these orders always restock");
+  }
+
+  /** Returns the reasons that were stored with an order's changes, oldest first. */
+  default List<OrderReason> reasons(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders cannot store reasons");
+  }
 
   /** Returns the orders of one user, for calls on behalf of that user. */
   UserOrders forUser(UserId userId);

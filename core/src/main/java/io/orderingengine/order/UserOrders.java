@@ -43,6 +43,11 @@ public interface UserOrders {
    */
   Optional<Order> findByKey(String key);
 
-  /** One page of the orders, ordered by creation time. */
+  /**
+   * Returns one page of the orders, ordered by creation time.
+   *
+   * @deprecated Use {@code orders().page(OrderQuery.all().ofUser(userId), request)}.
+   */
+  @Deprecated
   Page<Order> page(PageRequest request);
 }

@@ -82,4 +82,19 @@ public interface Payments {
    * <p>Rejections: {@link RefundNotPending}, {@link RefundInProgress}.
    */
   Outcome<Order> recordManualRefund(long refundId);
+
+  /**
+   * Returns a view whose commands change an order only if it has this version, like {@link
+   * io.orderingengine.order.Orders#ifVersion}. Use it for what an operator enters, not for
+   * webhooks.
+   */
+  Payments ifVersion(long version);
+
+  /**
+   * Returns a view whose commands store a reason with their change, like {@link
+   * io.orderingengine.order.Orders#withReason}.
+   *
+   * @param reason 1 to 255 characters
+   */
+  Payments withReason(String reason);
 }

@@ -3,6 +3,7 @@ package io.orderingengine.spi;
 import io.orderingengine.value.Position;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +20,16 @@ public record Keyset(boolean newestFirst, @Nullable Position after, int limit) {
 
   /** This part of the rows, which come in any order. */
   public <R extends Row> List<R> page(Stream<R> rows) {
+    return page(rows, row -> row);
+  }
+
+  /** Returns this part of items that come in any order, each at the position of its row. */
+  public <T> List<T> page(Stream<T> items, Function<? super T, ? extends Row> row) {
     Comparator<Position> order = newestFirst ? OLDEST_FIRST.reversed() : OLDEST_FIRST;
-    return rows.filter(row -> after == null || order.compare(place(row), after) > 0)
-        .sorted(Comparator.comparing(Keyset::place, order))
+    Function<T, Position> place = item -> place(row.apply(item));
+    return items
+        .filter(item -> after == null || order.compare(place.apply(item), after) > 0)
+        .sorted(Comparator.comparing(place, order))
         .limit(limit)
         .toList();
   }

@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  *     paid, or null
  * @param settledAmount what the balance has paid in place of provider money that was taken back, or
  *     null
+ * @param couponId the coupon that it was placed with, so that an index finds a coupon's orders; 0
+ *     for none; null if the row was written before version 6, and only {@code issuedCouponId} tells
+ * @param isExpired whether it was cancelled because it was not paid in time
  */
 public record OrderRow(
     long id,
@@ -60,14 +63,21 @@ public record OrderRow(
     @Column(STATE) @Nullable Long keptAmount,
     @Column(STATE) @Nullable Long chosenBalanceAmount,
     @Column(STATE) @Nullable Long deductedAmount,
-    @Column(STATE) @Nullable Long settledAmount)
+    @Column(STATE) @Nullable Long settledAmount,
+    @Nullable Long couponId,
+    @Column(STATE) boolean isExpired)
     implements Row {
   /** Any {@code moneyVersion} will do. */
   public OrderRow {
     moneyVersion = version;
   }
 
-  /** An order without returns before its payment, whose balance has covered no chargeback. */
+  /**
+   * An order without returns before its payment, whose balance has covered no chargeback.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
   public OrderRow(
       long id,
       long userId,
@@ -117,10 +127,17 @@ public record OrderRow(
         keptAmount,
         chosenBalanceAmount,
         null,
-        null);
+        null,
+        null,
+        false);
   }
 
-  /** An order that was paid with one payment, or not at all. */
+  /**
+   * An order that was paid with one payment, or not at all.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
   public OrderRow(
       long id,
       long userId,
@@ -166,7 +183,12 @@ public record OrderRow(
         null);
   }
 
-  /** An order without a fee, with one kind of payment, and refunds of units only. */
+  /**
+   * An order without a fee, with one kind of payment, and refunds of units only.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
   public OrderRow(
       long id,
       long userId,
@@ -203,7 +225,12 @@ public record OrderRow(
         null);
   }
 
-  /** An order that is not shipped. */
+  /**
+   * An order that is not shipped.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
   public OrderRow(
       long id,
       long userId,
@@ -333,7 +360,9 @@ public record OrderRow(
         keptAmount,
         chosenBalanceAmount,
         deductedAmount,
-        settledAmount);
+        settledAmount,
+        couponId,
+        isExpired);
   }
 
   /**
@@ -423,6 +452,8 @@ public record OrderRow(
         kept,
         chosen,
         deductedAmount,
-        settledAmount);
+        settledAmount,
+        couponId,
+        isExpired);
   }
 }

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param limitOptionId the option that stands for all that share the limit, or null
  * @param countedAt when the stock was last set to what was counted, or null. It guards a count, so
  *     that two at once do not both add the difference
+ * @param shortage the units in unshipped orders that the last count did not find, or null for none.
+ *     Units that come back or arrive cover it before they can be sold
  */
 public record ProductOptionRow(
     long id,
@@ -36,7 +38,8 @@ public record ProductOptionRow(
     @Column(value = STATE, isRetired = true) boolean onLimitedSale,
     @Column(value = STATE, isRetired = true) boolean onSharedSale,
     @Column(STATE) @Nullable Long limitOptionId,
-    @Column(STATE) @Nullable Instant countedAt)
+    @Column(STATE) @Nullable Instant countedAt,
+    @Column(STATE) @Nullable Long shortage)
     implements Row {
   /** Is on sale if any of the three says so, as earlier versions wrote it. */
   public ProductOptionRow {
@@ -45,7 +48,53 @@ public record ProductOptionRow(
     onSharedSale = false;
   }
 
-  /** An option whose stock was never counted. */
+  /**
+   * An option without a shortage.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
+  public ProductOptionRow(
+      long id,
+      long productId,
+      String optionValue,
+      long price,
+      long stock,
+      boolean onSale,
+      @Nullable String externalId,
+      Instant createdAt,
+      Instant modifiedAt,
+      @Nullable String itemName,
+      @Nullable Long perCustomer,
+      boolean onLimitedSale,
+      boolean onSharedSale,
+      @Nullable Long limitOptionId,
+      @Nullable Instant countedAt) {
+    this(
+        id,
+        productId,
+        optionValue,
+        price,
+        stock,
+        onSale,
+        externalId,
+        createdAt,
+        modifiedAt,
+        itemName,
+        perCustomer,
+        onLimitedSale,
+        onSharedSale,
+        limitOptionId,
+        countedAt,
+        null);
+  }
+
+  /**
+   * An option whose stock was never counted.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
   public ProductOptionRow(
       long id,
       long productId,
@@ -79,7 +128,12 @@ public record ProductOptionRow(
         null);
   }
 
-  /** An option that shares no limit with others. */
+  /**
+   * An option that shares no limit with others.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
   public ProductOptionRow(
       long id,
       long productId,
@@ -110,7 +164,12 @@ public record ProductOptionRow(
         null);
   }
 
-  /** An option without a limit and without a name for orders. */
+  /**
+   * An option without a limit and without a name for orders.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
   public ProductOptionRow(
       long id,
       long productId,
@@ -136,7 +195,12 @@ public record ProductOptionRow(
         false);
   }
 
-  /** The same as {@link #onSale}. */
+  /**
+   * Returns {@link #onSale}.
+   *
+   * @deprecated Use {@link #onSale}.
+   */
+  @Deprecated
   public boolean isForSale() {
     return onSale;
   }
@@ -159,6 +223,27 @@ public record ProductOptionRow(
     Instant last = countedAt == null ? Instant.MIN : countedAt;
     Instant next = at.isAfter(last) ? at : last.plus(1, ChronoUnit.MICROS);
     return with(optionValue, price, stock, itemName, next, at);
+  }
+
+  /** Returns the row with another shortage, which may be zero. */
+  public ProductOptionRow withShortage(long units) {
+    return new ProductOptionRow(
+        id,
+        productId,
+        optionValue,
+        price,
+        stock,
+        onSale,
+        externalId,
+        createdAt,
+        modifiedAt,
+        itemName,
+        perCustomer,
+        false,
+        false,
+        limitOptionId,
+        countedAt,
+        units == 0 ? null : (Long) units);
   }
 
   /** The row with another price. */
@@ -198,7 +283,8 @@ public record ProductOptionRow(
         false,
         false,
         limitOptionId,
-        countedAt);
+        countedAt,
+        shortage);
   }
 
   /** The row on sale, or not. */
@@ -232,6 +318,7 @@ public record ProductOptionRow(
         false,
         false,
         limitOptionId,
-        countedAt);
+        countedAt,
+        shortage);
   }
 }

@@ -1,10 +1,12 @@
 package io.orderingengine.spi;
 
 import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.order.OrderStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +89,13 @@ public interface StoreQueries {
     }
   }
 
+  /** Returns the issued coupons of one coupon. This default reads all issued coupons. */
+  default List<IssuedCouponRow> holders(long couponId, Keyset keyset) {
+    return keyset.page(
+        chunk(Table.ISSUED_COUPONS, 0, Integer.MAX_VALUE).stream()
+            .filter(row -> row.couponId() == couponId));
+  }
+
   /** The history of a user's balance. */
   List<BalanceHistoryRow> balanceHistory(long userId, Keyset keyset);
 
@@ -109,6 +118,51 @@ public interface StoreQueries {
 
   /** The orders in a status with their items and payments. */
   List<OrderRows> orders(OrderStatus status, Keyset keyset);
+
+  /**
+   * Returns orders with their items and payments. It must skip no order that matches the filter,
+   * but may include others, which the engine then skips. This default uses only the filter's user
+   * or status.
+   */
+  default List<OrderRows> orders(OrderFilter filter, Keyset keyset) {
+    if (filter.userId() != null) {
+      return orders(filter.userId(), keyset);
+    }
+    Stream<OrderRows> orders =
+        Stream.of(OrderStatus.values())
+            .filter(status -> filter.status() == null || filter.status() == status)
+            .flatMap(status -> orders(status, keyset).stream());
+    return keyset.page(orders, OrderRows::order);
+  }
+
+  /** Returns the reasons that were stored for an order, by id. This default reads all reasons. */
+  default List<OrderReasonRow> orderReasons(long orderId) {
+    return chunk(Table.ORDER_REASONS, 0, Integer.MAX_VALUE).stream()
+        .filter(reason -> reason.orderId() == orderId)
+        .toList();
+  }
+
+  /**
+   * Returns an option with its reserved units. This default reads all orders in one query, and
+   * fails if the option changes meanwhile.
+   *
+   * @throws StoreConflictException if the engine should try again
+   */
+  default @Nullable StockRows stock(long optionId) {
+    ProductOptionRow option = find(Table.PRODUCT_OPTIONS, optionId);
+    long reserved =
+        orderChunk(0, Integer.MAX_VALUE).stream()
+            .filter(rows -> rows.order().status() != OrderStatus.CANCELLED)
+            .filter(rows -> rows.order().shippedAt() == null)
+            .flatMap(rows -> rows.items().stream())
+            .filter(item -> item.productDetailId() == optionId)
+            .mapToLong(item -> item.quantity() - item.refunded())
+            .sum();
+    if (option != null && !option.equals(find(Table.PRODUCT_OPTIONS, optionId))) {
+      throw new StoreConflictException("option " + optionId + " changed while it was read");
+    }
+    return option == null ? null : new StockRows(option, reserved);
+  }
 
   /**
    * The orders of a {@link #chunk}, with their items and payments. Orders without a payment or

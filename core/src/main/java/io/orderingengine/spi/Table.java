@@ -85,9 +85,13 @@ public final class Table<R> {
   /** Features that are on for the whole shop. Its ids are constants, and are never reserved. */
   public static final Table<SettingRow> SETTINGS = new Table<>(19, "setting", SettingRow.class);
 
+  /** The reasons for changes of orders. */
+  public static final Table<OrderReasonRow> ORDER_REASONS =
+      new Table<>(20, "order_reason", OrderReasonRow.class);
+
   /** Used idempotency keys, the one table whose rows have no id. */
   public static final Table<CommandKeyRow> COMMAND_KEYS =
-      new Table<>(20, "command_key", CommandKeyRow.class);
+      new Table<>(21, "command_key", CommandKeyRow.class);
 
   /** Every table whose rows have an id, each after the tables that it references. */
   public static final List<Table<? extends Row>> WITH_ID =
@@ -111,7 +115,8 @@ public final class Table<R> {
           CUSTOMER_LIMITS,
           REPAYMENTS,
           OUTSIDE_PAYMENTS,
-          SETTINGS);
+          SETTINGS,
+          ORDER_REASONS);
 
   /** Every table, by its ordinal. */
   public static final List<Table<?>> ALL =

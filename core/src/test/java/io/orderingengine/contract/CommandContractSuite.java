@@ -94,6 +94,30 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class OrderQueries extends OrderQueryContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class ConditionalCommands extends ConditionalCommandsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class StockOnHand extends StockOnHandContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class Shipments extends ShipmentsContract {
     @Override
     protected StoreFixture newFixture() {

@@ -221,7 +221,7 @@ public abstract class CommitContract extends StoreContract {
         engine.orders().place(cart(ada, option, 1).externalId("o"), "k").orElseThrow().id();
     engine.orders().confirmPayment(order, "card").orElseThrow();
     List<ReturnedItem> returned = List.of(ReturnedItem.discarded(option, 1));
-    engine.orders().refundItems(order, returned).orElseThrow();
+    engine.orders().withReason("broken").refundItems(order, returned).orElseThrow();
     owe(order);
     store.commit(
         changes()

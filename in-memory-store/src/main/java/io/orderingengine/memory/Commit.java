@@ -10,6 +10,7 @@ import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.PaymentRow;
@@ -197,6 +198,9 @@ final class Commit {
     }
     if (row instanceof RepaymentRow repayment) {
       return repayment.orderId();
+    }
+    if (row instanceof OrderReasonRow reason) {
+      return reason.orderId();
     }
     if (row instanceof OrderRow order) {
       return order.userId();

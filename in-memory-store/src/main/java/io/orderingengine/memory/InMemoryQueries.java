@@ -11,6 +11,8 @@ import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.EventSubject;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.OrderFilter;
+import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
@@ -20,6 +22,7 @@ import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.SalesRow;
 import io.orderingengine.spi.StockAdjustmentRow;
+import io.orderingengine.spi.StockRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
@@ -154,6 +157,44 @@ final class InMemoryQueries implements StoreQueries {
                 .stream()
                 .map(this::whole)
                 .toList());
+  }
+
+  /** Scans the orders of the filter's user, or all orders. */
+  @Override
+  public List<OrderRows> orders(OrderFilter filter, Keyset keyset) {
+    return reading.read(
+        () -> {
+          List<OrderRow> orders =
+              filter.userId() == null
+                  ? tables.rows().after(0, Integer.MAX_VALUE, Table.ORDERS)
+                  : tables.timeline(filter.userId()).rows(Table.ORDERS, tables.rows());
+          return keyset.page(
+              orders.stream()
+                  .filter(order -> filter.status() == null || order.status() == filter.status())
+                  .map(this::whole)
+                  .filter(rows -> filter.matches(rows, this::couponOf)),
+              OrderRows::order);
+        });
+  }
+
+  private long couponOf(long issuedCouponId) {
+    return Objects.requireNonNull(tables.find(Table.ISSUED_COUPONS, issuedCouponId)).couponId();
+  }
+
+  @Override
+  public List<OrderReasonRow> orderReasons(long orderId) {
+    return reading.read(() -> tables.timeline(orderId).rows(Table.ORDER_REASONS, tables.rows()));
+  }
+
+  /** Runs the default's queries on one snapshot. */
+  @Override
+  public @Nullable StockRows stock(long optionId) {
+    return reading.<@Nullable StockRows>read(
+        () -> new InMemoryQueries(tables, Supplier::get).stockByScan(optionId));
+  }
+
+  private @Nullable StockRows stockByScan(long optionId) {
+    return StoreQueries.super.stock(optionId);
   }
 
   @Override

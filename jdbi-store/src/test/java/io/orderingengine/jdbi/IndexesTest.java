@@ -17,6 +17,8 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.OrderFilter;
+import io.orderingengine.spi.OrderFilter.Condition;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -35,6 +37,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
@@ -82,6 +85,8 @@ class IndexesTest {
           "outside_payment (id, order_id, reference, received, is_refused, created_at, modified_at)"
               + " SELECT x, x, CONCAT('x-', x), 9, FALSE, AT, AT",
           "setting (id, name, created_at) SELECT x, 'unused', AT",
+          "order_reason (id, order_id, version, kind, reason, created_at)"
+              + " SELECT x, x, 1, 'PLACED', 'by phone', AT",
           "refund (id, order_id, amount, created_at) SELECT x, x, 1, AT",
           "customer_limit (id, user_id, product_detail_id, most_units, units_left, created_at,"
               + " modified_at) SELECT x, x, x, 5, 5, AT, AT",
@@ -191,6 +196,7 @@ class IndexesTest {
     keys.add(Table.REPAYMENTS.key("REFUND", "x-" + id));
     keys.add(Table.COMMAND_KEYS.key(id, "order", "k" + id));
     keys.forEach(queries::find);
+    queries.orderReasons(id);
     queries.repayments(id);
     queries.repayments("x-" + id);
     for (Boolean down : List.of(true, false)) {
@@ -204,6 +210,11 @@ class IndexesTest {
         queries.eventDelays(keyset);
         queries.dueRepayments(keyset);
         queries.orders(OrderStatus.PLACED, keyset);
+        queries.holders(id, keyset);
+        queries.orders(new OrderFilter(null, Set.of(), null, null, id, null, null), keyset);
+        var toShip = Set.of(Condition.NOT_SHIPPED, Condition.NOT_REFUNDED);
+        queries.orders(
+            new OrderFilter(OrderStatus.PAID, toShip, null, null, null, null, null), keyset);
         queries.issuedCoupons(
             id, IssuedCouponStatus.ISSUED, START, START.plusSeconds(99_999), keyset);
       }

@@ -65,13 +65,18 @@ final class OlderShop {
    * @param orders a multiple of 100, up to 10,000,000
    */
   static void fill(DataSource database, int orders) {
+    createNumbers(database, orders);
+    Dump.load(database, ROWS.replace("$now", TIME));
+  }
+
+  /** Creates the tables {@code digits} and {@code numbers}, whose column n counts from zero. */
+  static void createNumbers(DataSource database, int count) {
     SchemaSuite.execute(
         database,
         "CREATE TABLE digits (d INT)",
         "INSERT INTO digits VALUES (0), (1), (2), (3), (4), (5), (6), (7), (8), (9)",
         "CREATE TABLE numbers (n INT PRIMARY KEY)",
-        numbersBelow(orders));
-    Dump.load(database, ROWS.replace("$now", TIME));
+        numbersBelow(count));
   }
 
   private static String numbersBelow(int end) {

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command;
 
+import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.EventRow;
@@ -92,11 +93,18 @@ public final class DecisionContext implements Rows {
     insert(Table.EVENTS, EventRow.about(nextId(), type, subjectId, userId, amount, 0, now));
   }
 
+  /** Writes an event about a coupon or an option, whose type alone does not tell the change. */
+  public void emit(EventType type, EventSubtype subtype, long subjectId) {
+    insert(
+        Table.EVENTS, EventRow.about(nextId(), type, subjectId, 0, 0, 0, now).withSubtype(subtype));
+  }
+
   /** Writes an event about an order in its new version. */
-  public void emit(EventType type, OrderRow order, long amount) {
+  public void emit(EventType type, @Nullable EventSubtype subtype, OrderRow order, long amount) {
     insert(
         Table.EVENTS,
-        EventRow.about(nextId(), type, order.id(), order.userId(), amount, order.version(), now));
+        EventRow.about(nextId(), type, order.id(), order.userId(), amount, order.version(), now)
+            .withSubtype(subtype));
   }
 
   /**

@@ -77,7 +77,8 @@ final class EventBatch {
         row.userId() == 0 ? null : UserId.of(row.userId()),
         row.amount(),
         row.version(),
-        row.createdAt());
+        row.createdAt(),
+        row.subtype());
   }
 
   private synchronized @Nullable EventRow begin() {

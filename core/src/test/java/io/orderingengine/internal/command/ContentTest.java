@@ -29,13 +29,14 @@ class ContentTest {
   void differentArgumentsHaveDifferentDigests() {
     List<RepeatableCommand<?>> commands =
         List.of(
-            new PlaceOrder(CART, null, false, RefundTracking.OFF),
-            new PlaceOrder(CART, Duration.ofMinutes(1), false, RefundTracking.OFF),
-            new PlaceOrder(CART.item(ONE, 1), null, false, RefundTracking.OFF),
-            new PlaceOrder(CART.item(TWO, 1), null, false, RefundTracking.OFF),
-            new PlaceOrder(CART.coupon(IssuedCouponId.of(3)), null, false, RefundTracking.OFF),
-            new PlaceOrder(CART.expectTotal(Money.of(3)), null, false, RefundTracking.OFF),
-            new PlaceOrder(CART.externalId("3"), null, false, RefundTracking.OFF),
+            new PlaceOrder(CART, null, false, RefundTracking.OFF, null),
+            new PlaceOrder(CART, Duration.ofMinutes(1), false, RefundTracking.OFF, null),
+            new PlaceOrder(CART.item(ONE, 1), null, false, RefundTracking.OFF, null),
+            new PlaceOrder(CART.item(TWO, 1), null, false, RefundTracking.OFF, null),
+            new PlaceOrder(
+                CART.coupon(IssuedCouponId.of(3)), null, false, RefundTracking.OFF, null),
+            new PlaceOrder(CART.expectTotal(Money.of(3)), null, false, RefundTracking.OFF, null),
+            new PlaceOrder(CART.externalId("3"), null, false, RefundTracking.OFF, null),
             new RegisterUser(NewUser.named("a").email("b")),
             new RegisterUser(NewUser.named("a").externalId("b")),
             new RegisterUser(NewUser.named("a;s1:b")),
@@ -47,25 +48,30 @@ class ContentTest {
 
   @Test
   void theTimeToPayAndTheOrderOfItemsDoNotChangeTheDigest() {
-    assertThat(Content.digest(new PlaceOrder(CART.item(TWO, 1), null, false, RefundTracking.OFF)))
+    assertThat(
+            Content.digest(
+                new PlaceOrder(CART.item(TWO, 1), null, false, RefundTracking.OFF, null)))
         .isEqualTo(
             Content.digest(
                 new PlaceOrder(
                     Checkout.by(UserId.of(7)).item(TWO, 1).item(ONE, 2),
                     null,
                     false,
-                    RefundTracking.OFF)));
+                    RefundTracking.OFF,
+                    null)));
     assertThat(
-            Content.digest(new PlaceOrder(CART, Duration.ofMinutes(1), false, RefundTracking.OFF)))
+            Content.digest(
+                new PlaceOrder(CART, Duration.ofMinutes(1), false, RefundTracking.OFF, null)))
         .isEqualTo(
-            Content.digest(new PlaceOrder(CART, Duration.ofMinutes(2), false, RefundTracking.OFF)));
+            Content.digest(
+                new PlaceOrder(CART, Duration.ofMinutes(2), false, RefundTracking.OFF, null)));
   }
 
   @Test
   void theCanonicalFormIsTheOneThatIsStored() throws Exception {
     byte[] canonical = "s5:order;t;-;-;-;n1;n2;".getBytes(StandardCharsets.UTF_8);
     byte[] digest = MessageDigest.getInstance("SHA-256").digest(canonical);
-    String stored = Content.digest(new PlaceOrder(CART, null, false, RefundTracking.OFF));
+    String stored = Content.digest(new PlaceOrder(CART, null, false, RefundTracking.OFF, null));
     assertThat(stored).hasSize(43);
     assertThat(Base64.getDecoder().decode(stored)).isEqualTo(digest);
   }

@@ -11,15 +11,19 @@ import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.OrderFilter;
 import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRows;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.SalesRow;
 import io.orderingengine.spi.StockAdjustmentRow;
+import io.orderingengine.spi.StockRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TableColumn;
@@ -234,6 +238,44 @@ public final class RowQueries implements StoreQueries {
   @Override
   public List<OrderRows> orders(OrderStatus status, Keyset keyset) {
     return orders(RowSelection.page("status", status.name(), keyset));
+  }
+
+  @Override
+  public List<OrderRows> orders(OrderFilter filter, Keyset keyset) {
+    List<RowSelection> parts = new OrderSelections(table -> mapping(table).name).of(filter, keyset);
+    return keyset.page(parts.stream().flatMap(part -> orders(part).stream()), OrderRows::order);
+  }
+
+  @Override
+  public List<OrderReasonRow> orderReasons(long orderId) {
+    return rows(Table.ORDER_REASONS, RowSelection.with("order_id", "?", orderId));
+  }
+
+  @Override
+  public @Nullable StockRows stock(long optionId) {
+    TableMapping<ProductOptionRow> options = mapping(Table.PRODUCT_OPTIONS);
+    String sql =
+        """
+        SELECT (SELECT COALESCE(SUM(i.quantity - i.refunded), 0) FROM %s AS o \
+        JOIN %s AS i ON i.order_id = o.id WHERE o.status IN ('PLACED', 'PAID') \
+        AND o.shipped_at IS NULL AND i.product_detail_id = ?%s), %s%s WHERE t.id = ?%s"""
+            .formatted(
+                mapping(Table.ORDERS).name,
+                mapping(Table.ORDER_ITEMS).name,
+                lock,
+                options.select("t"),
+                from(options),
+                database.fresh());
+    return first(
+        list(
+            sql,
+            List.of(optionId, optionId),
+            (results, context) -> new StockRows(options.read(results, 2), results.getLong(1))));
+  }
+
+  @Override
+  public List<IssuedCouponRow> holders(long couponId, Keyset keyset) {
+    return rows(Table.ISSUED_COUPONS, RowSelection.page("coupon_id", couponId, keyset));
   }
 
   @Override

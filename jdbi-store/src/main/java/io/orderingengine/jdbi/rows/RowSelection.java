@@ -139,7 +139,8 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
         keyset);
   }
 
-  private static RowSelection page(String where, List<Object> first, Keyset keyset) {
+  /** Selects a page of the rows that meet conditions, each of which is followed by AND. */
+  static RowSelection page(String where, List<Object> first, Keyset keyset) {
     boolean down = keyset.newestFirst();
     Position after = keyset.after();
     Instant time = after != null ? after.createdAt() : down ? LAST : FIRST;

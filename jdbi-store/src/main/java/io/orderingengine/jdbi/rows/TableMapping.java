@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ final class TableMapping<R> {
     return new SqlColumn<>(
         column.name(),
         type,
-        type == SqlType.WORD ? row -> String.valueOf(column.get(row)) : column::get);
+        type == SqlType.WORD ? row -> Objects.toString(column.get(row), null) : column::get);
   }
 
   /**
@@ -117,7 +118,10 @@ final class TableMapping<R> {
         : database.text(results, column);
   }
 
-  private static Object constant(Class<?> type, String name) {
+  private static @Nullable Object constant(Class<?> type, @Nullable String name) {
+    if (name == null) {
+      return null;
+    }
     return Arrays.stream(type.getEnumConstants())
         .filter(constant -> constant.toString().equals(name))
         .findFirst()

@@ -4,25 +4,28 @@ import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockChanged;
 import io.orderingengine.catalog.StockOutOfRange;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.spi.ProductOptionRow;
-import io.orderingengine.spi.StockAdjustmentRow;
-import io.orderingengine.spi.Table;
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Adds units to a stock, removes some, or sets it to what was counted.
  *
  * @param units the difference, or the counted units
+ * @param expected the stock that the option must have, or null for any
  * @param reason for the history, or null
  */
 public record AdjustStock(
-    ProductOptionId id, long units, boolean isCounted, @Nullable String reason)
+    ProductOptionId id,
+    long units,
+    boolean isCounted,
+    @Nullable Long expected,
+    @Nullable String reason)
     implements ProductOptionCommand {
   @Override
   public String kind() {
@@ -41,6 +44,9 @@ public record AdjustStock(
 
   @Override
   public Decision<ProductOption> decide(ProductOptionRow row, DecisionContext context) {
+    if (expected != null && expected != row.stock()) {
+      return Decision.reject(new StockChanged(id, expected, row.stock()));
+    }
     long more = isCounted ? units - row.stock() : units;
     if (more < -row.stock()) {
       return Decision.reject(new OutOfStock(id, -more, row.stock()));
@@ -51,12 +57,12 @@ public record AdjustStock(
     if (more == 0) {
       return unchanged(row, context);
     }
-    Instant now = context.now();
-    ProductOptionRow after = row.plus(more, now);
-    context.insert(
-        Table.STOCK_ADJUSTMENTS,
-        new StockAdjustmentRow(context.nextId(), row.id(), more, now, null, reason));
-    return update(
-        row, isCounted ? after.counted(now) : after, EventType.STOCK_ADJUSTED, more, context);
+    var stock = new Stock(row.id(), context);
+    long added = stock.add(isCounted ? more + Stock.shortage(row) : more, null, reason);
+    if (isCounted) {
+      stock.markCounted();
+    }
+    context.emit(EventType.STOCK_ADJUSTED, row.id(), 0, added);
+    return context.acceptAndRead(this, row.id());
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command.catalog;
 
+import io.orderingengine.catalog.PriceChanged;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.EventType;
@@ -8,9 +9,15 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.value.Money;
+import org.jspecify.annotations.Nullable;
 
-/** Sets the price of one unit. Setting the current price changes nothing. */
-public record ChangePrice(ProductOptionId id, Money price) implements ProductOptionCommand {
+/**
+ * Sets the price of one unit. Setting the current price changes nothing.
+ *
+ * @param expected the price that the option must have, or null for any
+ */
+public record ChangePrice(ProductOptionId id, Money price, @Nullable Money expected)
+    implements ProductOptionCommand {
   @Override
   public String kind() {
     return "change-price";
@@ -23,6 +30,9 @@ public record ChangePrice(ProductOptionId id, Money price) implements ProductOpt
 
   @Override
   public Decision<ProductOption> decide(ProductOptionRow row, DecisionContext context) {
+    if (expected != null && expected.amount() != row.price()) {
+      return Decision.reject(new PriceChanged(id, expected, Money.of(row.price())));
+    }
     long amount = price.amount();
     return row.price() == amount
         ? unchanged(row, context)

@@ -3,6 +3,7 @@ package io.orderingengine.internal.command.catalog;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
+import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
@@ -65,7 +66,7 @@ public record LimitOptions(List<ProductOptionId> ids, @Nullable Long units)
         context.guard(Table.PRODUCT_OPTIONS, row);
       } else {
         context.update(Table.PRODUCT_OPTIONS, row, row.withLimit(units, shared, context.now()));
-        context.emit(EventType.STOCK_ADJUSTED, row.id(), 0, 0);
+        context.emit(EventType.STOCK_ADJUSTED, EventSubtype.LIMIT_CHANGED, row.id());
       }
     }
     return context.acceptAndRead(this, first);

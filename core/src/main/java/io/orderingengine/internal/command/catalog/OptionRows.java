@@ -53,7 +53,11 @@ final class OptionRows {
             now,
             product.itemName(option.value()),
             option.perCustomer(),
-            false);
+            false,
+            false,
+            null,
+            null,
+            null);
     context.insert(Table.PRODUCT_OPTIONS, row);
     context.insert(
         Table.STOCK_ADJUSTMENTS, new StockAdjustmentRow(context.nextId(), id, stock, now));

@@ -2,6 +2,7 @@ package io.orderingengine.internal.command.coupon;
 
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
+import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
@@ -28,7 +29,12 @@ public record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements Cou
     boolean isStop = next.equals(now);
     boolean isSame =
         isStop ? FromRows.isOver(row.usableUntil(), now) : next.equals(row.usableUntil());
-    EventType type = isStop ? EventType.COUPON_STOPPED : EventType.COUPON_EXTENDED;
-    return isSame ? unchanged(row, context) : update(row, row.ending(next, now), type, 0, context);
+    if (isSame) {
+      return unchanged(row, context);
+    }
+    CouponRow after = row.ending(next, now);
+    return isStop
+        ? update(row, after, EventType.COUPON_STOPPED, 0, context)
+        : update(row, after, EventSubtype.COUPON_END_CHANGED, context);
   }
 }

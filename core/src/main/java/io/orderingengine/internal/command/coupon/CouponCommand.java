@@ -3,6 +3,7 @@ package io.orderingengine.internal.command.coupon;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotFound;
+import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
@@ -43,6 +44,14 @@ interface CouponCommand extends RepeatableCommand<Coupon> {
       CouponRow before, CouponRow after, EventType type, long amount, DecisionContext context) {
     context.update(Table.COUPONS, before, after);
     context.emit(type, before.id(), 0, amount);
+    return context.acceptAndRead(this, before.id());
+  }
+
+  /** Accepts an update that leaves the quantity as it is. */
+  default Decision<Coupon> update(
+      CouponRow before, CouponRow after, EventSubtype change, DecisionContext context) {
+    context.update(Table.COUPONS, before, after);
+    context.emit(EventType.COUPON_EXTENDED, change, before.id());
     return context.acceptAndRead(this, before.id());
   }
 

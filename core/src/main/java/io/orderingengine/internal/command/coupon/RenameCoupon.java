@@ -2,7 +2,7 @@ package io.orderingengine.internal.command.coupon;
 
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
-import io.orderingengine.event.EventType;
+import io.orderingengine.event.EventSubtype;
 import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
@@ -24,6 +24,6 @@ public record RenameCoupon(CouponId id, String name) implements CouponCommand {
   public Decision<Coupon> decide(CouponRow row, DecisionContext context) {
     return name.equals(row.name())
         ? unchanged(row, context)
-        : update(row, row.renamed(name, context.now()), EventType.COUPON_EXTENDED, 0, context);
+        : update(row, row.renamed(name, context.now()), EventSubtype.COUPON_RENAMED, context);
   }
 }

@@ -46,7 +46,7 @@ public record ExpireOrders(List<KnownOrder> orders, RefundTracking tracking)
     int expired = 0;
     List<Long> broken = new ArrayList<>();
     for (KnownOrder known : orders) {
-      var order = new OrderAggregate(known, tracking, context);
+      var order = new OrderAggregate(known, tracking, ChangeOptions.NONE, context);
       if (order.isExpired() && isBroken(order.state(), context)) {
         broken.add(order.state().id());
       } else if (order.isExpired()) {

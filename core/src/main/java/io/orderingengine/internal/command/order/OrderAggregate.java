@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class OrderAggregate {
   private final DecisionContext context;
   private final RefundTracking tracking;
+  private final ChangeOptions options;
   private final OrderFacts before;
   private final OrderFacts order;
   private final PaymentLedger ledger;
@@ -55,7 +56,9 @@ public final class OrderAggregate {
   /** The payment whose event is being recorded, or null. */
   private @Nullable String reportedPayment;
 
-  OrderAggregate(KnownOrder known, RefundTracking tracking, DecisionContext context) {
+  OrderAggregate(
+      KnownOrder known, RefundTracking tracking, ChangeOptions options, DecisionContext context) {
+    this.options = options;
     this.context = context;
     this.tracking = tracking;
     OrderRows rows = known.current(context);
@@ -189,9 +192,10 @@ public final class OrderAggregate {
     if (order.shippedAt != null && !evenIfShipped) {
       throw new Rejected(new AlreadyShipped(id(), order.shippedAt));
     }
-    ReturnedUnits.releaseAll(order.items, context);
+    ReturnedUnits.releaseAll(order, options, context);
     releaseCoupon();
     order.status = OrderStatus.CANCELLED;
+    order.isExpired = type == EventType.ORDER_EXPIRED;
     event = type;
   }
 
@@ -220,7 +224,7 @@ public final class OrderAggregate {
 
   Decision<Refund> refund(ReturnedUnits units) {
     requireRefundable();
-    order.items = units.takeBack(id(), order.items, context);
+    order.items = units.takeBack(order, context);
     order.kept += Math.min(units.kept(before.items), order.refunded() - before.refunded());
     return acceptRefund();
   }
@@ -290,6 +294,7 @@ public final class OrderAggregate {
   }
 
   private OrderWriter writer() {
-    return new OrderWriter(context, before, order, ledger, event, reportedPayment, isTracked());
+    return new OrderWriter(
+        context, before, order, ledger, event, reportedPayment, isTracked(), options.reason());
   }
 }

@@ -5,9 +5,13 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Rejected;
 import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.order.OrderChanged;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
 import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
 import java.time.Instant;
@@ -18,7 +22,11 @@ import java.time.Instant;
  * @param scope the scope of its idempotency keys: the user's id, or 0 for the shop
  */
 public record OrderCommand<T>(
-    KnownOrder known, OrderOperation<T> operation, long scope, RefundTracking tracking)
+    KnownOrder known,
+    OrderOperation<T> operation,
+    long scope,
+    RefundTracking tracking,
+    ChangeOptions options)
     implements RepeatableCommand<T> {
   @Override
   public String kind() {
@@ -28,6 +36,9 @@ public record OrderCommand<T>(
   @Override
   public void describe(Content content) {
     operation.arguments().accept(content.number(known.rows().order().id()));
+    if (!options.restocks() && kind().equals(OrderOperation.CANCEL)) {
+      content.text("without restocking");
+    }
   }
 
   @Override
@@ -41,10 +52,16 @@ public record OrderCommand<T>(
   public Decision<T> decide(DecisionContext context) {
     if (!known.isCurrent(context) || hasUnknownPayment(context)) {
       return new Decision.More<>(
-          queries -> new OrderCommand<>(known.readAgain(queries), operation, scope, tracking));
+          queries ->
+              new OrderCommand<>(known.readAgain(queries), operation, scope, tracking, options));
+    }
+    OrderRow row = context.get(Table.ORDERS, known.rows().order().id());
+    if (options.version() != null && options.version() != row.version()) {
+      return Decision.reject(
+          new OrderChanged(OrderId.of(row.id()), options.version(), row.version()));
     }
     try {
-      return operation.body().apply(new OrderAggregate(known, tracking, context));
+      return operation.body().apply(new OrderAggregate(known, tracking, options, context));
     } catch (Rejected rejected) {
       return Decision.reject(rejected.reason());
     } catch (ArithmeticException beyond64Bits) {

@@ -19,6 +19,7 @@ import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.TotalChanged;
@@ -27,6 +28,7 @@ import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.PaymentRow;
@@ -202,7 +204,13 @@ final class OrderDraft {
               now,
               orderId));
     }
-    context.emit(paid ? EventType.ORDER_PAID : EventType.ORDER_PLACED, order, bill.payment());
+    context.emit(paid ? EventType.ORDER_PAID : EventType.ORDER_PLACED, null, order, bill.payment());
+    String reason = command.reason();
+    if (reason != null) {
+      context.insert(
+          Table.ORDER_REASONS,
+          new OrderReasonRow(context.nextId(), orderId, 1, OrderReason.Change.PLACED, reason, now));
+    }
     return context.accept(
         OrderViews.order(new OrderFacts(new OrderRows(order, items, payment)), false), orderId);
   }
@@ -266,6 +274,8 @@ final class OrderDraft {
         null,
         null,
         null,
-        null);
+        null,
+        coupon == null ? 0L : coupon.couponId(),
+        false);
   }
 }

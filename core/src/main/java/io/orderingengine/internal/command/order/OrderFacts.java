@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class OrderFacts {
   final OrderRows rows;
   OrderStatus status;
+  boolean isExpired;
   List<OrderItemRow> items;
   @Nullable Long couponId;
   @Nullable Instant acceptedAt;
@@ -57,6 +58,7 @@ public final class OrderFacts {
     OrderRow row = rows.order();
     this.rows = rows;
     status = row.status();
+    isExpired = row.isExpired();
     items = rows.items();
     couponId = row.issuedCouponId();
     acceptedAt = row.acceptedAt();
@@ -227,7 +229,9 @@ public final class OrderFacts {
         nullIfZero(kept),
         keepsChoice ? row.chosenBalanceAmount() : (Long) balancePart,
         nullIfZero(deducted),
-        nullIfZero(settled));
+        nullIfZero(settled),
+        row.couponId(),
+        isExpired);
   }
 
   PaymentRow toPaymentRow(Instant modifiedAt) {

@@ -34,6 +34,8 @@ public record OrderOperation<T>(
     Consumer<Content> arguments,
     Function<OrderAggregate, Decision<T>> body,
     Reader<T> reader) {
+  static final String CANCEL = "cancel";
+
   /**
    * Reads the result of an earlier run, for an idempotency key. Returns null if it is not visible.
    */
@@ -48,7 +50,7 @@ public record OrderOperation<T>(
 
   public static OrderOperation<Order> cancel(boolean evenIfPaid, boolean evenIfShipped) {
     return of(
-        "cancel",
+        CANCEL,
         OrderOperation::nameForCancellation,
         order -> order.cancel(evenIfPaid, evenIfShipped, EventType.ORDER_CANCELLED));
   }

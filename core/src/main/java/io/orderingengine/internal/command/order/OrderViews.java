@@ -5,6 +5,7 @@ import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Payment;
 import io.orderingengine.order.Refund;
@@ -42,6 +43,10 @@ public final class OrderViews {
     return orders(List.of(stored), tracking, queries).get(0);
   }
 
+  public static OrderState state(OrderRows stored) {
+    return order(new OrderFacts(stored), true).state();
+  }
+
   static Order order(OrderFacts order, boolean hidesToReturn) {
     OrderRow row = order.rows.order();
     PaymentRow payment = order.rows.payment();
@@ -73,7 +78,8 @@ public final class OrderViews {
         Money.of(
             order.kept == 0 ? order.otherRefunds : order.refunded() - order.worthOfReturnedUnits()),
         Money.of(order.amountDue()),
-        Money.of(hidesToReturn ? 0 : toReturn(order)));
+        Money.of(hidesToReturn ? 0 : toReturn(order)),
+        order.isExpired ? OrderState.EXPIRED : OrderState.CANCELLED); // any other state is derived
   }
 
   private static long toReturn(OrderFacts order) {

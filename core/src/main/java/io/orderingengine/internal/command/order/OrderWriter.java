@@ -2,15 +2,18 @@ package io.orderingengine.internal.command.order;
 
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.balance.InsufficientBalance;
+import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Rejected;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.internal.command.ledger.RefundQueue;
+import io.orderingengine.order.OrderReason.Change;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.PaymentRow;
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param event the event of the operation, or null if it changes only money
  * @param reportedPayment the payment whose event was recorded, or null
  * @param isTracked whether the engine sends the refunds that become owed
+ * @param reason the reason to store with a change, or null
  */
 record OrderWriter(
     DecisionContext context,
@@ -35,7 +39,8 @@ record OrderWriter(
     PaymentLedger ledger,
     @Nullable EventType event,
     @Nullable String reportedPayment,
-    boolean isTracked) {
+    boolean isTracked,
+    @Nullable String reason) {
   /**
    * Returns the rows after the operation. Each change of the order or its ledger is a new version.
    */
@@ -64,7 +69,29 @@ record OrderWriter(
     OrderRow saved = emit(row(row.version() + 1, modifiedAt), hasMoneyChanged);
     context.update(Table.ORDERS, row, saved);
     saveBalance();
+    if (reason != null) {
+      context.insert(
+          Table.ORDER_REASONS,
+          new OrderReasonRow(
+              context.nextId(), row.id(), saved.version(), change(), reason, context.now()));
+    }
     return new OrderRows(saved, order.items, savePayment());
+  }
+
+  private Change change() {
+    if (event == null) {
+      return Change.PAYMENT;
+    }
+    return switch (event) {
+      case ORDER_ACCEPTED -> Change.ACCEPTED;
+      case ORDER_SHIPPED -> Change.SHIPPED;
+      case ORDER_REFUNDED -> returnsCoupon() ? Change.COUPON_RETURNED : Change.REFUNDED;
+      default -> Change.CANCELLED;
+    };
+  }
+
+  private boolean returnsCoupon() {
+    return before.couponId != null && order.couponId == null;
   }
 
   private OrderRow row(long version, Instant modifiedAt) {
@@ -81,15 +108,19 @@ record OrderWriter(
   private OrderRow emit(OrderRow next, boolean hasMoneyChanged) {
     if (event != null) {
       long refunded = order.refunded() - before.refunded();
-      context.emit(event, next, event == EventType.ORDER_REFUNDED ? refunded : order.price());
+      context.emit(
+          event,
+          returnsCoupon() ? EventSubtype.COUPON_RETURNED : null,
+          next,
+          event == EventType.ORDER_REFUNDED ? refunded : order.price());
     }
     if (order.status == OrderStatus.PAID && before.status == OrderStatus.PLACED) {
       OrderRow paid = event == null ? next : row(next.version() + 1, next.modifiedAt());
-      context.emit(EventType.ORDER_PAID, paid, order.payable());
+      context.emit(EventType.ORDER_PAID, null, paid, order.payable());
       return paid;
     }
     if (event == null && hasMoneyChanged) {
-      context.emit(EventType.ORDER_MONEY_CHANGED, next, order.amountDue());
+      context.emit(EventType.ORDER_MONEY_CHANGED, null, next, order.amountDue());
     }
     return next;
   }
@@ -115,7 +146,7 @@ record OrderWriter(
     long owed = Math.max(0, excess - order.settled);
     order.settled -= excess - owed;
     order.held = held - owed;
-    RepaymentReason reason =
+    RepaymentReason cause =
         event == EventType.ORDER_REFUNDED
             ? RepaymentReason.REFUND
             : order.status == OrderStatus.CANCELLED && !ledger.hasReceivedMore()
@@ -124,7 +155,7 @@ record OrderWriter(
     // No result tells an application to send back a partial payment, so it is always tracked.
     boolean isPartial = order.paymentId == null && before.held > 0;
     String preferred = ledger.hasReceivedMore() ? reportedPayment : null;
-    new RefundQueue(ledger).settle(owed, preferred, reason, isTracked || isPartial);
+    new RefundQueue(ledger).settle(owed, preferred, cause, isTracked || isPartial);
   }
 
   /**

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unpaidFor how long the order may stay unpaid, or null to pay it now
  * @param isShared whether refunds go back to the balance and outside the engine in proportion
+ * @param reason the reason to store with the order, or null
  * @param limits what the customer has left of options with a limit, once these are known
  */
 public record PlaceOrder(
@@ -36,6 +37,7 @@ public record PlaceOrder(
     @Nullable Duration unpaidFor,
     boolean isShared,
     RefundTracking tracking,
+    @Nullable String reason,
     RowKeys limits)
     implements RepeatableCommand<Order> {
   /** The kind, stored with its idempotency keys. */
@@ -48,8 +50,12 @@ public record PlaceOrder(
 
   /** An order whose options have not been read. */
   public PlaceOrder(
-      Checkout checkout, @Nullable Duration unpaidFor, boolean isShared, RefundTracking tracking) {
-    this(checkout, unpaidFor, isShared, tracking, NO_LIMITS);
+      Checkout checkout,
+      @Nullable Duration unpaidFor,
+      boolean isShared,
+      RefundTracking tracking,
+      @Nullable String reason) {
+    this(checkout, unpaidFor, isShared, tracking, reason, NO_LIMITS);
   }
 
   @Override
@@ -137,7 +143,7 @@ public record PlaceOrder(
     }
     RowKeys needed = draft.limits();
     if (!needed.uniqueKeys().equals(limits.uniqueKeys())) {
-      return Decision.more(new PlaceOrder(checkout, unpaidFor, isShared, tracking, needed));
+      return Decision.more(new PlaceOrder(checkout, unpaidFor, isShared, tracking, reason, needed));
     }
     return draft.checkLimits() && draft.sumUp() && draft.applyCoupon() && draft.debit()
         ? draft.accept()

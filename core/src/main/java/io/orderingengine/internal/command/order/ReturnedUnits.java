@@ -4,15 +4,14 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Rejected;
+import io.orderingengine.internal.command.catalog.Stock;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TooManyReturned;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;
-import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
-import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.Table;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,7 +72,8 @@ final class ReturnedUnits {
   }
 
   /** Returns the items after the return. Imported orders may have several items of one option. */
-  List<OrderItemRow> takeBack(OrderId order, List<OrderItemRow> items, DecisionContext context) {
+  List<OrderItemRow> takeBack(OrderFacts order, DecisionContext context) {
+    List<OrderItemRow> items = order.items;
     byOption.forEach(
         (option, units) -> {
           long left =
@@ -83,7 +83,8 @@ final class ReturnedUnits {
                   .sum();
           if (units.all > left) {
             throw new Rejected(
-                new TooManyReturned(order, ProductOptionId.of(option), units.all, left));
+                new TooManyReturned(
+                    OrderId.of(order.id()), ProductOptionId.of(option), units.all, left));
           }
         });
     Map<Long, Units> rest = new HashMap<>(byOption);
@@ -97,7 +98,7 @@ final class ReturnedUnits {
         rest.put(item.productDetailId(), wanted.plus(new Units(-units, -toStock)));
         after.set(i, item.refund(units, toStock, context.now()));
         context.update(Table.ORDER_ITEMS, item, after.get(i));
-        release(item, units, toStock, context);
+        release(order, item, new Units(units, toStock), context);
       }
     }
     return after;
@@ -133,22 +134,28 @@ final class ReturnedUnits {
     return item.quantity() - item.refunded();
   }
 
-  /** Puts all units that were not returned before back into stock. */
-  static void releaseAll(List<OrderItemRow> items, DecisionContext context) {
-    items.forEach(item -> release(item, left(item), left(item), context));
+  /** Releases all units of a cancelled order that were not returned before. */
+  static void releaseAll(OrderFacts order, ChangeOptions options, DecisionContext context) {
+    for (OrderItemRow item : order.items) {
+      long units = left(item);
+      release(order, item, new Units(units, options.restocks() ? units : 0), context);
+      if (!options.restocks()) {
+        new Stock(item.productDetailId(), context).writeOff(units, order.id(), options.reason());
+      }
+    }
   }
 
   private static void release(
-      OrderItemRow item, long units, long toStock, DecisionContext context) {
-    ProductOptionRow option = context.get(Table.PRODUCT_OPTIONS, item.productDetailId());
-    if (toStock > 0) {
-      context.update(Table.PRODUCT_OPTIONS, option, option.plus(toStock, context.now()));
-      context.insert(
-          Table.STOCK_ADJUSTMENTS,
-          new StockAdjustmentRow(
-              context.nextId(), option.id(), toStock, context.now(), item.orderId(), null));
+      OrderFacts order, OrderItemRow item, Units returned, DecisionContext context) {
+    long units = returned.all;
+    Stock stock = new Stock(item.productDetailId(), context);
+    if (order.shippedAt == null) {
+      stock.cancelShortage(units - returned.toStock);
+    }
+    if (returned.toStock > 0) {
+      stock.add(returned.toStock, order.id(), null);
     }
     CustomerLimits.giveBack(item, units, context);
-    context.countSold(option.productId(), -units, item.createdAt());
+    context.countSold(stock.row().productId(), -units, item.createdAt());
   }
 }

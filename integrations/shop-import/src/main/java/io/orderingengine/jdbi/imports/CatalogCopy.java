@@ -112,7 +112,11 @@ final class CatalogCopy {
             option.time("modified_at", "created_at"),
             product.itemName(value),
             null,
-            false));
+            false,
+            false,
+            null,
+            null,
+            null));
   }
 
   /** Returns the number of units that are available for sale. */
@@ -155,7 +159,22 @@ final class CatalogCopy {
     ProductRow product = addProduct(ids.beside(oldId), missing);
     return add(
         new ProductOptionRow(
-            id, product.id(), "", 0, 0, false, null, Instant.EPOCH, Instant.EPOCH));
+            id,
+            product.id(),
+            "",
+            0,
+            0,
+            false,
+            null,
+            Instant.EPOCH,
+            Instant.EPOCH,
+            null,
+            null,
+            false,
+            false,
+            null,
+            null,
+            null));
   }
 
   /** Counts the units of an order for the best sellers. */

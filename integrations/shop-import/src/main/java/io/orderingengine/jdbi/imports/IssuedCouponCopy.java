@@ -25,6 +25,9 @@ final class IssuedCouponCopy {
   /** The coupons that any order refers to, including cancelled orders. */
   private final Set<Long> named = new HashSet<>();
 
+  /** The coupon of each copied one. */
+  private final Map<Long, Long> couponIds = new HashMap<>();
+
   /** The terms of each copied coupon. */
   private final Map<Long, CouponTerms> terms = new HashMap<>();
 
@@ -77,6 +80,7 @@ final class IssuedCouponCopy {
     Instant created = row.time("created_at", "used_at");
     Instant expires = Objects.requireNonNullElseGet(row.time("expired_at"), () -> end(row));
     orders.put(row.id(), order);
+    couponIds.put(row.id(), coupon);
     writer.add(
         Table.ISSUED_COUPONS,
         new IssuedCouponRow(
@@ -105,6 +109,11 @@ final class IssuedCouponCopy {
 
   private static boolean isUsable(OldRow row, @Nullable IssuedCouponStatus status) {
     return status == IssuedCouponStatus.ISSUED || (status == null && !row.has("used_at"));
+  }
+
+  /** Returns the coupon of a copied issued coupon, or 0 for none. */
+  long couponOf(@Nullable Long issuedCoupon) {
+    return couponIds.getOrDefault(issuedCoupon, 0L);
   }
 
   /** Whether an order may keep its coupon: it is the order that used it, or it was cancelled. */

@@ -52,7 +52,7 @@ final class OrderCopy {
     if (refunded > 0) {
       others.insert(Table.REFUNDS, new RefundRow(ids.next(), id, refunded, paidAt()));
     }
-    OrderRow row = row(userId, coupon, null);
+    OrderRow row = row(userId, coupon, coupons.couponOf(coupon), null);
     if (reference != null) {
       long due = row.paymentAmount() - Objects.requireNonNullElse(row.balanceAmount(), 0L);
       boolean isPaid = order.status() != OrderStatus.PLACED;
@@ -60,7 +60,7 @@ final class OrderCopy {
       long gone = isPaid ? refunded : order.payments().refunded();
       long back = order.isLive() ? Math.min(gone, came) : came;
       boolean isOne = payments.add(order, reference, came, back, paidAt(), ids, others);
-      row = isPaid && isOne ? row : row(userId, coupon, came - back);
+      row = isPaid && isOne ? row : row(userId, coupon, coupons.couponOf(coupon), came - back);
     }
     writer.add(Table.ORDERS, row, others.build(), order.items().size() + 2);
   }
@@ -117,7 +117,7 @@ final class OrderCopy {
     }
   }
 
-  private OrderRow row(long userId, @Nullable Long coupon, @Nullable Long held) {
+  private OrderRow row(long userId, @Nullable Long coupon, long couponId, @Nullable Long held) {
     OldRow old = order.row();
     OldBill bill = order.bill();
     boolean isPlaced = order.status() == OrderStatus.PLACED;
@@ -148,7 +148,11 @@ final class OrderCopy {
         false,
         null,
         null,
-        null);
+        null,
+        null,
+        null,
+        couponId,
+        false);
   }
 
   /** Returns the amount if it is positive, otherwise null. */

@@ -1,0 +1,30 @@
+package io.orderingengine.catalog;
+
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
+
+/**
+ * The option no longer has the price that {@link Catalog#compareAndSetPrice} expects.
+ *
+ * @param optionId the option
+ * @param expected the expected price
+ * @param actual the option's price
+ */
+public record PriceChanged(ProductOptionId optionId, Money expected, Money actual)
+    implements Rejection {
+  @Override
+  public String code() {
+    return "PRICE_CHANGED";
+  }
+
+  @Override
+  public Kind kind() {
+    return Kind.CONFLICT;
+  }
+
+  @Override
+  public String message() {
+    return "The price of option %s has changed from %s to %s. Review it and try again."
+        .formatted(optionId, expected, actual);
+  }
+}

@@ -1,0 +1,29 @@
+package io.orderingengine.catalog;
+
+import io.orderingengine.value.Rejection;
+
+/**
+ * The option no longer has the stock that {@link Catalog#compareAndSetStock} expects.
+ *
+ * @param optionId the option
+ * @param expected the expected stock
+ * @param actual the option's stock
+ */
+public record StockChanged(ProductOptionId optionId, long expected, long actual)
+    implements Rejection {
+  @Override
+  public String code() {
+    return "STOCK_CHANGED";
+  }
+
+  @Override
+  public Kind kind() {
+    return Kind.CONFLICT;
+  }
+
+  @Override
+  public String message() {
+    return "The stock of option %s has changed from %s to %s. Review it and try again."
+        .formatted(optionId, expected, actual);
+  }
+}

@@ -1,0 +1,127 @@
+package io.orderingengine.internal;
+
+import static io.orderingengine.order.OrderStatus.CANCELLED;
+import static io.orderingengine.order.OrderStatus.PAID;
+import static io.orderingengine.order.OrderStatus.PLACED;
+
+import io.orderingengine.internal.command.order.OrderViews;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.OrderFilter;
+import io.orderingengine.spi.OrderFilter.Condition;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.Position;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers an {@link OrderQuery}. A state is derived from amounts, so no store can select by it.
+ * Each state has filters on plain columns that find all of its orders and few others. The search
+ * merges their results, derives each order's state, and reads on until the page is full.
+ */
+record OrderSearch(OrderQuery query) {
+  List<OrderRows> rows(StoreQueries queries, Keyset wanted) {
+    List<OrderFilter> filters = filters();
+    List<OrderRows> found = new ArrayList<>();
+    Keyset next = wanted;
+    while (true) {
+      List<OrderRows> candidates = candidates(filters, queries, next);
+      matching(candidates, queries).limit(wanted.limit() - found.size()).forEach(found::add);
+      if (found.size() == wanted.limit() || candidates.size() < next.limit()) {
+        return found;
+      }
+      Position last = CommandGateway.position(candidates.get(candidates.size() - 1).order());
+      next = new Keyset(next.newestFirst(), last, Math.min(4 * next.limit(), PageRequest.MAX_SIZE));
+    }
+  }
+
+  /** An order that changes between two queries may be in both results; the later one counts. */
+  private static List<OrderRows> candidates(
+      List<OrderFilter> filters, StoreQueries queries, Keyset keyset) {
+    Map<Long, OrderRows> byId = new LinkedHashMap<>();
+    for (OrderFilter filter : filters) {
+      queries.orders(filter, keyset).forEach(rows -> byId.put(rows.order().id(), rows));
+    }
+    return keyset.page(byId.values().stream(), OrderRows::order);
+  }
+
+  private Stream<OrderRows> matching(List<OrderRows> candidates, StoreQueries queries) {
+    Map<Long, Long> coupons = query.couponId() == null ? Map.of() : coupons(candidates, queries);
+    OrderFilter inAnyState = filter(null);
+    return candidates.stream()
+        .filter(rows -> inAnyState.matches(rows, issued -> coupons.getOrDefault(issued, 0L)))
+        .filter(rows -> query.states().contains(OrderViews.state(rows)));
+  }
+
+  /** Returns the coupons of the issued coupons, for the orders whose rows do not name them. */
+  private static Map<Long, Long> coupons(List<OrderRows> orders, StoreQueries queries) {
+    List<Long> issued =
+        orders.stream()
+            .filter(rows -> rows.order().couponId() == null)
+            .map(rows -> rows.order().issuedCouponId())
+            .filter(Objects::nonNull)
+            .toList();
+    return queries.find(Table.ISSUED_COUPONS, RowIds.of(issued, Long::longValue)).stream()
+        .collect(Collectors.toMap(IssuedCouponRow::id, IssuedCouponRow::couponId));
+  }
+
+  /**
+   * Returns the filters in the order of an order's life, so that one that changes between two
+   * queries is found by the second.
+   */
+  private List<OrderFilter> filters() {
+    if (query.states().size() < OrderState.values().length) {
+      return query.states().stream()
+          .sorted()
+          .flatMap(this::filters)
+          .sorted(Comparator.comparing(filter -> Objects.requireNonNull(filter.status())))
+          .toList();
+    }
+    // No index orders all orders by time, but one does within each status.
+    return query.userId() == null && query.couponId() == null
+        ? List.of(filter(PLACED), filter(PAID), filter(CANCELLED))
+        : List.of(filter(null));
+  }
+
+  private Stream<OrderFilter> filters(OrderState state) {
+    return switch (state) {
+      case AWAITING_PAYMENT -> Stream.of(filter(PLACED, Condition.NOT_SHIPPED));
+      case AWAITING_SHIPMENT ->
+          Stream.of(
+              filter(PLACED, Condition.NOT_SHIPPED, Condition.NEVER_EXPIRES),
+              filter(PAID, Condition.NOT_SHIPPED, Condition.NOT_REFUNDED));
+      case SHIPPED_UNPAID -> Stream.of(filter(PLACED, Condition.SHIPPED));
+      case SHIPPED -> Stream.of(filter(PAID, Condition.SHIPPED));
+      case PAYMENT_REVERSED -> Stream.of(filter(PAID, Condition.HAS_OUTSIDE_AMOUNT));
+      case REFUNDED -> Stream.of(filter(PAID, Condition.HAS_REFUNDS));
+      case EXPIRED -> Stream.of(filter(CANCELLED, Condition.EXPIRED));
+      case CANCELLED -> Stream.of(filter(CANCELLED, Condition.NOT_EXPIRED));
+    };
+  }
+
+  private OrderFilter filter(@Nullable OrderStatus status, Condition... conditions) {
+    return new OrderFilter(
+        status,
+        Set.of(conditions),
+        query.userId() == null ? null : query.userId().value(),
+        query.optionId() == null ? null : query.optionId().value(),
+        query.couponId() == null ? null : query.couponId().value(),
+        query.since(),
+        query.before());
+  }
+}

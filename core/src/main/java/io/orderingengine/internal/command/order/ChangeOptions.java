@@ -1,0 +1,27 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.check.Require;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a view of the orders adds to each command.
+ *
+ * @param version the version that the order must have, or null for any
+ * @param reason the reason to store with the change, or null
+ * @param restocks whether a cancellation puts the units back into stock
+ */
+public record ChangeOptions(@Nullable Long version, @Nullable String reason, boolean restocks) {
+  public static final ChangeOptions NONE = new ChangeOptions(null, null, true);
+
+  public ChangeOptions ifVersion(long required) {
+    return new ChangeOptions(Require.positive("version", required), reason, restocks);
+  }
+
+  public ChangeOptions withReason(String text) {
+    return new ChangeOptions(version, Require.text("reason", text, Require.TEXT), restocks);
+  }
+
+  public ChangeOptions withoutRestocking() {
+    return new ChangeOptions(version, reason, false);
+  }
+}

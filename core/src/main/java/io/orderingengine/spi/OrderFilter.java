@@ -1,0 +1,90 @@
+package io.orderingengine.spi;
+
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.PaymentStatus;
+import java.time.Instant;
+import java.util.Set;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Conditions on the rows of an order, all of which must hold. A null component is no condition.
+ *
+ * @param optionId an option among the order's items
+ * @param couponId the coupon of the order's issued coupon
+ * @param since the earliest {@code created_at}, inclusive
+ * @param before the latest {@code created_at}, exclusive
+ */
+public record OrderFilter(
+    @Nullable OrderStatus status,
+    Set<Condition> conditions,
+    @Nullable Long userId,
+    @Nullable Long optionId,
+    @Nullable Long couponId,
+    @Nullable Instant since,
+    @Nullable Instant before) {
+  /** A condition without an argument. */
+  public enum Condition {
+    /** {@code shipped_at} is set. */
+    SHIPPED,
+    /** {@code shipped_at} is null. */
+    NOT_SHIPPED,
+    /** {@code accepted_at} is set, or {@code expires_at} is null. */
+    NEVER_EXPIRES,
+    /** {@code is_expired} is true. */
+    EXPIRED,
+    /** {@code is_expired} is false. */
+    NOT_EXPIRED,
+    /** {@code outside_amount} is set. */
+    HAS_OUTSIDE_AMOUNT,
+    /** The payment's status is {@code PARTLY_REFUNDED} or {@code REFUNDED}. */
+    HAS_REFUNDS,
+    /** The payment's status is not {@code REFUNDED}. */
+    NOT_REFUNDED;
+
+    private boolean holds(OrderRow order, PaymentStatus payment) {
+      return switch (this) {
+        case SHIPPED -> order.shippedAt() != null;
+        case NOT_SHIPPED -> order.shippedAt() == null;
+        case NEVER_EXPIRES -> order.acceptedAt() != null || order.expiresAt() == null;
+        case EXPIRED -> order.isExpired();
+        case NOT_EXPIRED -> !order.isExpired();
+        case HAS_OUTSIDE_AMOUNT -> order.outsideAmount() != null;
+        case HAS_REFUNDS ->
+            payment == PaymentStatus.PARTLY_REFUNDED || payment == PaymentStatus.REFUNDED;
+        case NOT_REFUNDED -> payment != PaymentStatus.REFUNDED;
+      };
+    }
+  }
+
+  /** Copies the conditions. */
+  public OrderFilter {
+    conditions = Set.copyOf(conditions);
+  }
+
+  /**
+   * Returns whether an order meets all conditions.
+   *
+   * @param couponOf returns the coupon of an issued coupon, for an order whose row does not name it
+   */
+  public boolean matches(OrderRows rows, LongUnaryOperator couponOf) {
+    OrderRow order = rows.order();
+    return (status == null || order.status() == status)
+        && (userId == null || order.userId() == userId)
+        && (since == null || !order.createdAt().isBefore(since))
+        && (before == null || order.createdAt().isBefore(before))
+        && conditions.stream().allMatch(each -> each.holds(order, rows.payment().status()))
+        && (optionId == null
+            || rows.items().stream().anyMatch(item -> optionId.equals(item.productDetailId())))
+        && (couponId == null || couponId == coupon(order, couponOf));
+  }
+
+  private static long coupon(OrderRow order, LongUnaryOperator couponOf) {
+    if (order.issuedCouponId() == null) {
+      return 0;
+    }
+    return order.couponId() == null
+        ? couponOf.applyAsLong(order.issuedCouponId())
+        : order.couponId();
+  }
+}

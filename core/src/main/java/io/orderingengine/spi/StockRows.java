@@ -1,0 +1,8 @@
+package io.orderingengine.spi;
+
+/**
+ * An option and its reserved units, from one snapshot.
+ *
+ * @param reserved the units that are not refunded, in orders that are neither shipped nor cancelled
+ */
+public record StockRows(ProductOptionRow option, long reserved) {}

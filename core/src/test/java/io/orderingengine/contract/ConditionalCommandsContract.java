@@ -1,0 +1,172 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.PriceChanged;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockChanged;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.event.Delivery;
+import io.orderingengine.event.EventSubtype;
+import io.orderingengine.event.EventType;
+import io.orderingengine.event.OrderingEvent;
+import io.orderingengine.order.OrderChanged;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderReason;
+import io.orderingengine.order.OrderReason.Change;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.Refund;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Commands that depend on what their caller saw, their reasons, and the subtypes of events. */
+public abstract class ConditionalCommandsContract extends LedgerShopContract {
+  private OrderChanged changedSince(long version) {
+    return new OrderChanged(order, version, current().version());
+  }
+
+  @Test
+  void commandsOnAnOlderVersionAreRejected() {
+    long shown = current().version();
+    long paid = received("c", 1_000).version();
+    Orders stale = engine.orders().ifVersion(shown);
+    assertRejected(() -> stale.cancel(order), changedSince(shown));
+    assertRejected(() -> stale.forUser(ada).cancel(order), changedSince(shown));
+    var payment = PaymentEvent.received("d", Money.of(1_000));
+    assertRejected(
+        () -> engine.payments().ifVersion(shown).record(order, payment), changedSince(shown));
+    assertThatThrownBy(() -> stale.place(cart(ada, mug, 1)))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining("ifVersion");
+
+    Orders fresh = engine.orders().ifVersion(paid);
+    Refund refund = fresh.refund(order, Money.of(100), "r").orElseThrow();
+    assertThat(fresh.refund(order, Money.of(100), "r").orElseThrow()).isEqualTo(refund);
+    assertRejected(() -> fresh.refund(order, Money.of(100)), changedSince(paid));
+  }
+
+  @Test
+  void secondPaymentAndSentRefundChangeTheVersion() {
+    long paid = received("c", 1_000).version();
+    long twice = received("d", 1_000).version();
+    assertThat(twice).isGreaterThan(paid);
+    long refund = pending().get(0).id();
+    assertThat(send()).isEqualTo(1);
+    assertRejected(() -> engine.orders().ifVersion(twice).ship(order), changedSince(twice));
+    assertRejected(
+        () -> engine.payments().ifVersion(twice).recordManualRefund(refund), changedSince(twice));
+  }
+
+  @Test
+  void paymentBetweenDecisionAndCommitStopsTheCancellation() {
+    var overtaking = new OvertakingStore(store);
+    overtaking.beforeTheNextCommit(() -> received("c", 1_000));
+    assertThat(engine(overtaking, clock).orders().ifVersion(1).cancel(order))
+        .isEqualTo(Outcome.rejected(new OrderChanged(order, 1, 2)));
+  }
+
+  @Test
+  void ofManyRefundsOfOneVersionOneIsMade() {
+    Orders shown = engine.orders().ifVersion(engine.orders().pay(order).orElseThrow().version());
+    List<Outcome<Refund>> outcomes = Crowd.of(8, i -> shown.refund(order, Money.of(10)));
+    reopen();
+    assertThat(outcomes).filteredOn(Outcome::isAccepted).hasSize(1);
+    assertThat(Conservation.rows(store.queries(), Table.REFUNDS)).hasSize(1);
+  }
+
+  @Test
+  void reasonsAreStoredWithTheirChanges() {
+    Orders byKim = engine.orders().withReason("김 <kim>");
+    order = byKim.place(cart(ada, mug, 2).coupon(issued(ada, 100))).orElseThrow().id();
+    byKim.acceptUnpaid(order).orElseThrow();
+    var transfer = PaymentEvent.received("bank", Money.of(900));
+    engine.payments().withReason("statement 7").record(order, transfer).orElseThrow();
+    byKim.ship(order).orElseThrow();
+    byKim.ship(order).orElseThrow(); // changes nothing
+    assertThat(byKim.cancel(order).isAccepted()).isFalse();
+    refund(1); // has no reason
+    byKim.refundItems(order, List.of(ReturnedItem.toStock(mug, 2))).orElseThrow();
+    byKim.returnCoupon(order).orElseThrow();
+    OrderId other = engine.orders().withReason("fraud").cancel(place(0)).orElseThrow().id();
+    reopen();
+    assertThat(engine.orders().reasons(order))
+        .extracting(OrderReason::version, OrderReason::change, OrderReason::text)
+        .containsExactly(
+            tuple(1L, Change.PLACED, "김 <kim>"),
+            tuple(2L, Change.ACCEPTED, "김 <kim>"),
+            tuple(3L, Change.PAYMENT, "statement 7"),
+            tuple(4L, Change.SHIPPED, "김 <kim>"),
+            tuple(6L, Change.REFUNDED, "김 <kim>"),
+            tuple(7L, Change.COUPON_RETURNED, "김 <kim>"));
+    assertThat(engine.orders().reasons(other))
+        .containsExactly(new OrderReason(2, Change.CANCELLED, "fraud", START));
+    assertBadArgument(() -> engine.orders().withReason("x".repeat(256)), "reason", "255");
+  }
+
+  @Test
+  void priceIsSetOnlyIfItIsAsSeen() {
+    Money seen = Money.of(500);
+    var overtaking = new OvertakingStore(store);
+    overtaking.beforeTheNextCommit(
+        () -> engine.catalog().compareAndSetPrice(mug, seen, Money.of(600)).orElseThrow());
+    assertThat(engine(overtaking, clock).catalog().compareAndSetPrice(mug, seen, Money.of(700)))
+        .isEqualTo(Outcome.rejected(new PriceChanged(mug, seen, Money.of(600))));
+    assertThat(engine.catalog().findOption(mug).orElseThrow().price()).isEqualTo(Money.of(600));
+  }
+
+  @Test
+  void stockIsSetOnlyIfItIsAsSeen() {
+    ProductOptionId cup = option(1, 10);
+    var overtaking = new OvertakingStore(store);
+    Catalog slow = engine(overtaking, clock).catalog();
+    overtaking.beforeTheNextCommit(
+        () -> engine.catalog().compareAndSetStock(cup, 10, 50).orElseThrow());
+    assertThat(slow.compareAndSetStock(cup, 10, 50))
+        .isEqualTo(Outcome.rejected(new StockChanged(cup, 10, 50)));
+    overtaking.beforeTheNextCommit(() -> engine.orders().checkout(cart(ada, cup, 1)).orElseThrow());
+    assertThat(slow.compareAndSetStock(cup, 50, 0))
+        .isEqualTo(Outcome.rejected(new StockChanged(cup, 50, 49)));
+    assertThat(slow.compareAndSetStock(cup, 49, 0).orElseThrow().stock()).isZero();
+  }
+
+  @Test
+  void eventsOfOneTypeAreToldApartByTheirSubtype() {
+    CouponId coupon = coupon(100, 5);
+    IssuedCouponId mine = engine.coupons().issue(coupon, ada).orElseThrow().id();
+    order = engine.orders().checkout(cart(ada, mug, 1).coupon(mine)).orElseThrow().id();
+    engine.orders().ship(order).orElseThrow();
+    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
+    engine.orders().returnCoupon(order).orElseThrow();
+    engine.coupons().rename(coupon, "Winter").orElseThrow();
+    engine.coupons().changeEnd(coupon, START.plusSeconds(60)).orElseThrow();
+    engine.coupons().addQuantity(coupon, 1).orElseThrow();
+    engine.catalog().limitPerCustomer(List.of(mug), 9).orElseThrow();
+    List<OrderingEvent> events = Collections.synchronizedList(new ArrayList<>());
+    assertThat(engine.events().deliver(Delivery.to(events::add))).isPositive();
+    assertThat(events)
+        .filteredOn(
+            event ->
+                event.subtype() != null
+                    || event.type() == EventType.ORDER_REFUNDED
+                    || event.type() == EventType.COUPON_EXTENDED)
+        .extracting(OrderingEvent::type, OrderingEvent::subtype)
+        .containsExactlyInAnyOrder(
+            tuple(EventType.ORDER_REFUNDED, null),
+            tuple(EventType.ORDER_REFUNDED, EventSubtype.COUPON_RETURNED),
+            tuple(EventType.COUPON_EXTENDED, null),
+            tuple(EventType.COUPON_EXTENDED, EventSubtype.COUPON_RENAMED),
+            tuple(EventType.COUPON_EXTENDED, EventSubtype.COUPON_END_CHANGED),
+            tuple(EventType.STOCK_ADJUSTED, EventSubtype.LIMIT_CHANGED));
+  }
+}

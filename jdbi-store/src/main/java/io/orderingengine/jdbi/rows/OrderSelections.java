@@ -1,0 +1,85 @@
+package io.orderingengine.jdbi.rows;
+
+import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.OrderFilter;
+import io.orderingengine.spi.OrderFilter.Condition;
+import io.orderingengine.spi.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates an {@link OrderFilter} to SQL. The status is a literal, because PostgreSQL uses a
+ * partial index only if the text of the statement implies its condition.
+ *
+ * @param names returns the name of a table
+ */
+record OrderSelections(Function<Table<?>, String> names) {
+  /**
+   * Returns selections that together find a page of the matching orders. There are two for a
+   * coupon, because orders from before version 6 name only their issued coupon.
+   */
+  List<RowSelection> of(OrderFilter filter, Keyset keyset) {
+    if (filter.couponId() == null) {
+      return List.of(of(filter, "", keyset));
+    }
+    String issued =
+        "t.coupon_id IS NULL AND t.issued_coupon_id IN (SELECT c.id FROM %s AS c WHERE c.coupon_id = ?)"
+            .formatted(names.apply(Table.ISSUED_COUPONS));
+    return List.of(
+        of(filter, "t.issued_coupon_id IS NOT NULL AND t.coupon_id = ?", keyset),
+        of(filter, "t.issued_coupon_id IS NOT NULL AND " + issued, keyset));
+  }
+
+  private RowSelection of(OrderFilter filter, String coupon, Keyset keyset) {
+    var where = new Where();
+    where.add(coupon, filter.couponId());
+    where.add("t.user_id = ?", filter.userId());
+    where.add("t.created_at >= ?", filter.since());
+    where.add("t.created_at < ?", filter.before());
+    where.add(
+        "t.id IN (SELECT x.order_id FROM %s AS x WHERE x.product_detail_id = ?)"
+            .formatted(names.apply(Table.ORDER_ITEMS)),
+        filter.optionId());
+    if (filter.status() != null) {
+      where.add("t.status = '" + filter.status() + "'");
+    }
+    filter.conditions().stream().sorted().map(this::sql).forEach(where::add);
+    return RowSelection.page(where.text.toString(), where.arguments, keyset);
+  }
+
+  private String sql(Condition condition) {
+    String payment =
+        "(SELECT y.status FROM %s AS y WHERE y.order_id = t.id)"
+            .formatted(names.apply(Table.PAYMENTS));
+    return switch (condition) {
+      case SHIPPED -> "t.shipped_at IS NOT NULL";
+      case NOT_SHIPPED -> "t.shipped_at IS NULL";
+      case NEVER_EXPIRES -> "(t.accepted_at IS NOT NULL OR t.expires_at IS NULL)";
+      case EXPIRED -> "t.is_expired = TRUE";
+      case NOT_EXPIRED -> "t.is_expired = FALSE";
+      case HAS_OUTSIDE_AMOUNT -> "t.outside_amount IS NOT NULL";
+      case HAS_REFUNDS -> payment + " IN ('PARTLY_REFUNDED', 'REFUNDED')";
+      case NOT_REFUNDED -> payment + " <> 'REFUNDED'";
+    };
+  }
+
+  /** Conditions, each followed by AND. */
+  private static final class Where {
+    final StringBuilder text = new StringBuilder();
+    final List<Object> arguments = new ArrayList<>();
+
+    void add(String condition) {
+      text.append(condition).append(" AND ");
+    }
+
+    /** Adds a condition with a parameter, unless its argument is null. */
+    void add(String condition, @Nullable Object argument) {
+      if (argument != null) {
+        add(condition);
+        arguments.add(argument);
+      }
+    }
+  }
+}
