@@ -11,6 +11,7 @@ import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
@@ -18,12 +19,18 @@ import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderReason;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -104,18 +111,41 @@ final class ShopPageTest {
   }
 
   @Test
+  void anOrderIsFoundAndCancelledAsItWasShown() {
+    Checkout cart = Checkout.by(ada.id()).item(shop.product("Mug", 4_000, 5).id(), 1);
+    Order shown = engine.orders().checkout(cart).orElseThrow();
+    // tag::query[]
+    OrderQuery toShip = OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT);
+    Page<Order> oldest = engine.orders().page(toShip, PageRequest.oldestFirst(50));
+    int backlog = engine.orders().count(toShip, 1_000); // stops at 1,000
+    // end::query[]
+    assertThat(oldest.items()).containsExactly(shown);
+    assertThat(backlog).isEqualTo(1);
+    // tag::conditional[]
+    Orders byKim = engine.orders().withReason("kim, ticket 4711");
+    Outcome<Order> outcome = byKim.ifVersion(shown.version()).cancel(shown.id());
+    // end::conditional[]
+    assertThat(outcome.orElseThrow().state()).isEqualTo(OrderState.CANCELLED);
+    assertThat(engine.orders().reasons(shown.id()))
+        .extracting(OrderReason::text)
+        .containsExactly("kim, ticket 4711");
+  }
+
+  @Test
   void aStockIsCountedAndExplainsItself() {
     ProductOption mug = shop.product("Mug", 4_000, 5);
     Checkout one = Checkout.by(ada.id()).item(mug.id(), 1);
     Order order = engine.orders().checkout(one).orElseThrow();
     // tag::stock[]
-    engine.catalog().setStock(mug.id(), 12, "count-7").orElseThrow();
+    StockLevel counted = engine.catalog().setStockOnHand(mug.id(), 12).orElseThrow();
+    long forSale = counted.available(); // 12, less the units in unshipped orders
     Catalog broken = engine.catalog().withReason("broken in the warehouse");
     broken.adjustStock(mug.id(), -1, "broken-3").orElseThrow();
     // end::stock[]
+    assertThat(forSale).isEqualTo(11);
     assertThat(stockPage(mug.id()))
         .containsExactly(
-            "-1 broken in the warehouse", "8 null", "-1 order " + order.id(), "5 null");
+            "-1 broken in the warehouse", "7 null", "-1 order " + order.id(), "5 null");
     // tag::balance[]
     engine.balances().withReason("ticket 4711").topUp(ada.id(), Money.of(500), "t-1").orElseThrow();
     // end::balance[]
