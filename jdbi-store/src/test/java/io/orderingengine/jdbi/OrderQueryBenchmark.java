@@ -12,6 +12,9 @@ import io.orderingengine.order.Orders;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.function.Function;
@@ -59,11 +62,15 @@ class OrderQueryBenchmark {
   private static final int RUNS = 9;
 
   @OnEachDatabase({EachDatabase.POSTGRESQL, EachDatabase.MARIADB, EachDatabase.MYSQL})
-  void query(EachDatabase kind) {
+  void query(EachDatabase kind) throws IOException {
     try (var pool = new HikariDataSource()) {
       pool.setDataSource(filled(kind));
       try (var engine = OrderingEngine.builder().store(JdbiStore.of(pool).build()).build()) {
         System.out.printf("%s: median and longest of %s runs, in ms%n", kind, RUNS);
+        measureCoupons("before the update: ", engine.orders());
+        SchemaSuite.execute(pool, documentedUpdate());
+        analyze(kind, pool);
+        measureCoupons("", engine.orders());
         measure(engine);
       }
     }
@@ -79,11 +86,28 @@ class OrderQueryBenchmark {
         database,
         ROWS.replace(
             "$time", start + (isPostgreSql ? "n * INTERVAL '1 second'" : "INTERVAL n SECOND")));
+    analyze(kind, database);
+    return database;
+  }
+
+  private static void analyze(EachDatabase kind, DataSource database) {
     SchemaSuite.execute(
         database,
-        (isPostgreSql ? "VACUUM ANALYZE" : "ANALYZE TABLE")
+        (kind == EachDatabase.POSTGRESQL ? "VACUUM ANALYZE" : "ANALYZE TABLE")
             + " ordering_order, ordering_order_item, ordering_payment, ordering_issued_coupon");
-    return database;
+  }
+
+  /** Returns the statement that gives older orders their coupon. */
+  private static String documentedUpdate() throws IOException {
+    String page = Files.readString(Path.of("../docs/upgrades.md"));
+    int start = page.indexOf("UPDATE ordering_order SET coupon_id");
+    return page.substring(start, page.indexOf("```", start));
+  }
+
+  private static void measureCoupons(String prefix, Orders orders) {
+    for (int coupon = 1; coupon <= 4; coupon++) {
+      pages(prefix + "coupon " + coupon, orders, OrderQuery.all().withCoupon(CouponId.of(coupon)));
+    }
   }
 
   private static void measure(OrderingEngine engine) {
@@ -93,9 +117,6 @@ class OrderQueryBenchmark {
     pages("all", orders, all);
     for (OrderState state : OrderState.values()) {
       pages(state.name(), orders, all.inState(state));
-    }
-    for (int coupon = 1; coupon <= 4; coupon++) {
-      pages("coupon " + coupon, orders, all.withCoupon(CouponId.of(coupon)));
     }
     pages("coupon 1, to ship", orders, toShip.withCoupon(CouponId.of(1)));
     pages("coupon 2, shipped", orders, all.withCoupon(CouponId.of(2)).inState(OrderState.SHIPPED));
@@ -130,6 +151,6 @@ class OrderQueryBenchmark {
       millis[Math.max(0, run)] = (System.nanoTime() - start) / 1e6;
     }
     Arrays.sort(millis);
-    System.out.printf("%-36s %8.1f %8.1f  %s%n", name, millis[RUNS / 2], millis[RUNS - 1], result);
+    System.out.printf("%-40s %8.1f %8.1f  %s%n", name, millis[RUNS / 2], millis[RUNS - 1], result);
   }
 }

@@ -256,12 +256,12 @@ public final class RowQueries implements StoreQueries {
     TableMapping<ProductOptionRow> options = mapping(Table.PRODUCT_OPTIONS);
     String sql =
         """
-        SELECT (SELECT COALESCE(SUM(i.quantity - i.refunded), 0) FROM %s AS o \
-        JOIN %s AS i ON i.order_id = o.id WHERE o.status IN ('PLACED', 'PAID') \
-        AND o.shipped_at IS NULL AND i.product_detail_id = ?%s), %s%s WHERE t.id = ?%s"""
+        SELECT (SELECT COALESCE(SUM(i.quantity - i.refunded), 0) FROM %s AS o%s \
+        WHERE o.status IN ('PLACED', 'PAID') AND o.shipped_at IS NULL \
+        AND i.product_detail_id = ?%s), %s%s WHERE t.id = ?%s"""
             .formatted(
                 mapping(Table.ORDERS).name,
-                mapping(Table.ORDER_ITEMS).name,
+                join(Table.ORDER_ITEMS, "i", "order_id", "o.id"),
                 lock,
                 options.select("t"),
                 from(options),
