@@ -45,7 +45,7 @@ import java.util.function.DoubleConsumer;
  * Orders#forUser} use the keys of the user; all other commands use those of the shop. So {@code
  * orders().pay(id, key)} does not recognise a retry of {@code orders().forUser(user).pay(id, key)}.
  * Different commands may use the same key, except checkout and place, which both create an order.
- * Keys are kept until {@link #forgetKeys} deletes them.
+ * Keys are kept forever, unless {@link OrderingEngineBuilder#forgetKeysAfter} is set.
  */
 public interface OrderingEngine extends AutoCloseable {
   /** Returns a new builder. */
@@ -94,6 +94,18 @@ public interface OrderingEngine extends AutoCloseable {
   Events events();
 
   /**
+   * Returns the engine's background work. Every application calls {@code maintenance().start()}, or
+   * unpaid orders keep their stock; the Spring Boot starter does so itself.
+   *
+   * <p>An application's own implementation, such as a decorator, should override this method. The
+   * default returns a new instance for each call, which {@link #close} does not stop, and whose
+   * reports count refund attempts and omit the failures of handlers.
+   */
+  default Maintenance maintenance() {
+    return new MaintenanceRunner(new LegacyMaintenanceWork(this), new MaintenanceSettings());
+  }
+
+  /**
    * Deletes idempotency keys that are at least this old, oldest first, in short transactions. A
    * retry whose key was deleted runs as a new command, so choose an age after which no retry
    * arrives. Payment references are kept.
@@ -101,7 +113,10 @@ public interface OrderingEngine extends AutoCloseable {
    * @param max the maximum number of keys to delete, 1 to 1,000,000
    * @return the number of deleted keys; fewer than {@code max} if no more are old enough
    * @throws UnsupportedOperationException if the calling thread has a transaction open
+   * @deprecated Set {@link OrderingEngineBuilder#forgetKeysAfter}, and run the {@link
+   *     #maintenance}.
    */
+  @Deprecated
   int forgetKeys(Duration age, int max);
 
   /**
@@ -126,10 +141,11 @@ public interface OrderingEngine extends AutoCloseable {
   AuditReport audit(DoubleConsumer progress);
 
   /**
-   * Rejects new calls, waits for running ones (no longer than the command timeout), and closes the
-   * store. Queued calls fail with an {@link IllegalStateException}, and nothing is written for
-   * them. The engine's threads end; one that is blocked delays this method by up to a few seconds
-   * more, and ends when its call returns. Closing again has no effect.
+   * Stops the {@link #maintenance}, rejects new calls, waits for running ones (no longer than the
+   * command timeout), and closes the store. Queued calls fail with an {@link
+   * IllegalStateException}, and nothing is written for them. The engine's threads end; one that is
+   * blocked delays this method by up to a few seconds more, and ends when its call returns. Closing
+   * again has no effect.
    */
   @Override
   void close();

@@ -1,7 +1,9 @@
 package io.orderingengine;
 
 import io.orderingengine.check.Require;
+import io.orderingengine.event.Delivery;
 import io.orderingengine.monitoring.EngineListener;
+import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.OrderingStore;
 import java.time.Clock;
@@ -26,6 +28,7 @@ public final class OrderingEngineBuilder {
   boolean bestSellers;
   @Nullable Boolean repayments;
   boolean sharesRefunds;
+  final MaintenanceSettings maintenance = new MaintenanceSettings();
   final List<EngineListener> listeners = new ArrayList<>();
 
   OrderingEngineBuilder() {}
@@ -76,7 +79,7 @@ public final class OrderingEngineBuilder {
 
   /**
    * Sets how long a placed order may stay unpaid, by default 30 minutes. An expired order keeps its
-   * stock until {@link io.orderingengine.order.Orders#expireUnpaid} is called.
+   * stock until the {@link Maintenance} cancels it.
    */
   public OrderingEngineBuilder unpaidOrdersExpireAfter(Duration time) {
     unpaidFor = Require.positive("unpaidOrdersExpireAfter", time);
@@ -85,10 +88,41 @@ public final class OrderingEngineBuilder {
 
   /**
    * Sets whether changes write events for {@link OrderingEngine#events}. Off by default. Events
-   * stay in the store until they are delivered.
+   * stay in the store until a process with an {@link #eventDelivery} delivers them.
    */
   public OrderingEngineBuilder events(boolean written) {
     events = written;
+    return this;
+  }
+
+  /**
+   * Turns {@link #events} on, and sets how the {@link Maintenance} delivers them. For a handler
+   * that needs the engine, use {@link MaintenanceSettings}.
+   */
+  public OrderingEngineBuilder eventDelivery(Delivery delivery) {
+    maintenance.eventDelivery(delivery);
+    return events(true);
+  }
+
+  /**
+   * Sets the handler through which the {@link Maintenance} sends pending refunds. An order has at
+   * most one attempt in flight, across all processes. If the handler throws, the error is stored
+   * with the refund, and a later run tries again. The pause doubles each time, and after ten
+   * attempts the refund {@linkplain io.orderingengine.payment.PendingRefund.Status#NEEDS_OPERATOR
+   * needs an operator}.
+   */
+  public OrderingEngineBuilder refundHandler(RefundHandler handler) {
+    maintenance.refundHandler(handler);
+    return this;
+  }
+
+  /**
+   * Sets the age at which the {@link Maintenance} deletes idempotency keys. By default it deletes
+   * none. A retry whose key was deleted runs as a new command, so choose an age after which no
+   * retry arrives. Payment references are kept.
+   */
+  public OrderingEngineBuilder forgetKeysAfter(Duration age) {
+    maintenance.forgetKeysAfter(age);
     return this;
   }
 
@@ -117,8 +151,8 @@ public final class OrderingEngineBuilder {
 
   /**
    * Sets whether the engine counts sold units for {@link
-   * io.orderingengine.catalog.Catalog#bestSellers}. Off by default. Call {@code bestSellers} at
-   * least once an hour, because it also compacts the counts.
+   * io.orderingengine.catalog.Catalog#bestSellers}. Off by default. The {@link Maintenance}
+   * compacts the counts.
    */
   public OrderingEngineBuilder bestSellers(boolean counted) {
     bestSellers = counted;

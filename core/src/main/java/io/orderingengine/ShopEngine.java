@@ -59,12 +59,13 @@ final class ShopEngine implements OrderingEngine {
   private final Catalog catalog;
   private final Coupons coupons;
   private final Balances balances;
-  private final Orders orders;
-  private final Payments payments;
+  private final EngineOrders orders;
+  private final EnginePayments payments;
   private final @Nullable LegacyRepayments repayments;
   private final EngineEvents events;
   private final boolean hasEvents;
   private final IdempotencyKeys keys;
+  private final MaintenanceRunner maintenance;
 
   ShopEngine(OrderingEngineBuilder settings, OrderingStore store) {
     this.store = store;
@@ -80,12 +81,11 @@ final class ShopEngine implements OrderingEngine {
     gateway =
         gateway(new CommandContext(store, clock, ids, settings.events, sold), executor, settings);
     users = new EngineUsers(gateway);
-    catalog =
-        new EngineCatalog(
-            gateway,
-            sold == null
-                ? null
-                : new BestSellers(gateway, new SalesLedger(store, () -> ids.take(1, store))));
+    BestSellers bestSellers =
+        sold == null
+            ? null
+            : new BestSellers(gateway, new SalesLedger(store, () -> ids.take(1, store)));
+    catalog = new EngineCatalog(gateway, bestSellers);
     coupons = new EngineCoupons(gateway);
     balances = new EngineBalances(gateway);
     RefundTracking tracking = tracking(settings.repayments);
@@ -100,6 +100,12 @@ final class ShopEngine implements OrderingEngine {
     events = new EngineEvents(gateway, new Outbox(store, clock, ids, retry));
     hasEvents = settings.events;
     keys = new IdempotencyKeys(gateway, store, retry);
+    maintenance =
+        new MaintenanceRunner(
+            new ShopMaintenanceWork(
+                gateway, orders, payments, this::enabledEvents, hasEvents, keys, bestSellers),
+            settings.maintenance.copy());
+    payments.afterRetry(() -> maintenance.wake(MaintenanceTask.REFUNDS));
     if (tracking == RefundTracking.ON) {
       startTracking.run();
     }
@@ -170,6 +176,10 @@ final class ShopEngine implements OrderingEngine {
 
   @Override
   public Events events() {
+    return enabledEvents();
+  }
+
+  private EngineEvents enabledEvents() {
     return on(hasEvents ? events : null, "events");
   }
 
@@ -181,6 +191,12 @@ final class ShopEngine implements OrderingEngine {
     return part;
   }
 
+  @Override
+  public Maintenance maintenance() {
+    return maintenance;
+  }
+
+  @Deprecated
   @Override
   public int forgetKeys(Duration age, int max) {
     Require.within(1, MAX_KEYS, "max", max);
@@ -195,7 +211,7 @@ final class ShopEngine implements OrderingEngine {
 
   @Override
   public void close() {
-    events.close(timeout);
+    maintenance.close(timeout, () -> events.close(timeout));
     try {
       gateway.close();
     } finally {

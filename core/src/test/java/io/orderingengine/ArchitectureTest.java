@@ -138,6 +138,8 @@ class ArchitectureTest {
           .that(not(resideInAPackage(ROOT + ".internal..")))
           .and()
           .doNotHaveFullyQualifiedName(ROOT + ".ShopEngine")
+          .and()
+          .doNotHaveFullyQualifiedName(ROOT + ".ShopMaintenanceWork")
           .should()
           .dependOnClassesThat(resideInAPackage(ROOT + ".internal.."));
 }

@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /**
  * Delivers events to other systems from a transactional outbox. Each change writes its event in the
- * same commit, and the event is deleted after a handler has processed it. Thread-safe.
+ * same commit, and the event is deleted after a handler has processed it. The engine's maintenance
+ * delivers the events; this interface monitors and retries them. Thread-safe.
  *
  * <p>Each event is delivered at least once. It is delivered again if the process dies, or the
  * database becomes unreachable, after the handler has returned and before the event is deleted. The
@@ -23,13 +24,20 @@ public interface Events {
    *
    * @return the number of delivered events
    * @throws UnsupportedOperationException if the calling thread has a transaction open
+   * @deprecated Set {@code eventDelivery} on the engine's builder, and call {@code
+   *     engine.maintenance().runOnce()}.
    */
+  @Deprecated
   int deliver(Delivery delivery);
 
   /**
    * Starts a relay, which delivers all events, including those of other processes, until it is
    * closed.
+   *
+   * @deprecated Set {@code eventDelivery} on the engine's builder, and call {@code
+   *     engine.maintenance().start()}.
    */
+  @Deprecated
   EventRelay relay(Delivery delivery);
 
   /**

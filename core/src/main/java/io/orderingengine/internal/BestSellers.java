@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,15 @@ public final class BestSellers {
     return last != null && last.serves(now)
         ? last.products
         : gateway.read(queries -> answer(question, now, queries));
+  }
+
+  /**
+   * Compacts the counts, and returns whether more expired rows may be waiting.
+   *
+   * @param removed receives the number of rows by which the counts shrank
+   */
+  public boolean compact(IntConsumer removed) {
+    return gateway.read(queries -> ledger.compact(gateway.now(), queries, removed));
   }
 
   private List<BestSeller> answer(Question question, Instant now, StoreQueries queries) {

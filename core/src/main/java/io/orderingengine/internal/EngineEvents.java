@@ -39,14 +39,26 @@ public final class EngineEvents implements Events {
     this.outbox = outbox;
   }
 
+  @Deprecated
   @Override
   public int deliver(Delivery delivery) {
+    return deliverOnce(delivery);
+  }
+
+  /** Delivers waiting events, and returns their number. */
+  public int deliverOnce(Delivery delivery) {
     Require.present("delivery", delivery);
     return gateway.outside(DELIVERY, () -> new Relay(outbox, delivery).deliverOnce());
   }
 
+  @Deprecated
   @Override
-  public synchronized EventRelay relay(Delivery delivery) {
+  public EventRelay relay(Delivery delivery) {
+    return startRelay(delivery)::close;
+  }
+
+  /** Starts a relay, which {@link #close} closes. */
+  public synchronized Relay startRelay(Delivery delivery) {
     Require.present("delivery", delivery);
     if (closed) {
       throw new IllegalStateException("the engine is closed");

@@ -192,10 +192,19 @@ public final class EngineOrders extends OrderAccess implements Orders {
     return calls.run(orderId, OrderOperation.returnCoupon());
   }
 
+  @Deprecated
   @Override
   public int expireUnpaid(int max) {
     Require.within(1, MAX_EXPIRED, "max", max);
-    Set<Long> broken = new LinkedHashSet<>();
+    return expire(max, new LinkedHashSet<>());
+  }
+
+  /**
+   * Cancels expired orders, and returns their number.
+   *
+   * @param broken receives the ids of the orders that cannot be cancelled
+   */
+  public int expire(int max, Set<Long> broken) {
     int expired = 0;
     int more;
     int known;

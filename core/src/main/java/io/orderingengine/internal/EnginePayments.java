@@ -27,6 +27,7 @@ import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 public final class EnginePayments implements Payments {
@@ -38,6 +39,8 @@ public final class EnginePayments implements Payments {
 
   /** Whether the shop is known to track refunds. */
   private volatile boolean isTracked;
+
+  private volatile Runnable afterRetry = () -> {};
 
   public EnginePayments(OrderCalls calls, Runnable startTracking) {
     this.calls = calls;
@@ -124,10 +127,27 @@ public final class EnginePayments implements Payments {
     return RefundAttempts.pending(new LedgerEntry(row), gateway.now());
   }
 
+  @Deprecated
   @Override
   public int sendRefunds(RefundHandler handler, int max) {
     Require.present("handler", handler);
     Require.within(1, MAX_ATTEMPTS, "max", max);
+    return send(handler, max, () -> false, () -> {}, failure -> {});
+  }
+
+  /**
+   * Sends pending refunds, and returns the number of attempts.
+   *
+   * @param isStopped whether no further attempt may begin
+   * @param onSent runs after each recorded refund
+   * @param onFailure receives the failure of each attempt, which is also logged
+   */
+  public int send(
+      RefundHandler handler,
+      int max,
+      BooleanSupplier isStopped,
+      Runnable onSent,
+      Consumer<Throwable> onFailure) {
     return gateway.outside(
         "sending refunds",
         () -> {
@@ -136,13 +156,22 @@ public final class EnginePayments implements Payments {
             startTracking.run();
           }
           EnginePayments plain = with(ChangeOptions.NONE);
-          return new RefundSender(plain.calls, plain, handler).send(max);
+          return new RefundSender(plain.calls, plain, handler, onSent, onFailure)
+              .send(max, isStopped);
         });
   }
 
   @Override
   public Outcome<Order> retryRefund(long refundId) {
-    return onRefund("retry refund", refundId, attempts -> attempts.retry(refundId));
+    Outcome<Order> outcome =
+        onRefund("retry refund", refundId, attempts -> attempts.retry(refundId));
+    afterRetry.run();
+    return outcome;
+  }
+
+  /** Sets what runs after each call of {@link #retryRefund}. */
+  public void afterRetry(Runnable action) {
+    afterRetry = action;
   }
 
   @Override
@@ -163,6 +192,7 @@ public final class EnginePayments implements Payments {
   private EnginePayments with(ChangeOptions options) {
     var view = new EnginePayments(calls.with(options), startTracking);
     view.isTracked = isTracked;
+    view.afterRetry = afterRetry;
     return view;
   }
 

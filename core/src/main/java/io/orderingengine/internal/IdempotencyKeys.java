@@ -26,12 +26,12 @@ public record IdempotencyKeys(CommandGateway gateway, OrderingStore store, Retry
     List<CommandKeyRow> found;
     do {
       Instant from = begin;
-      found = retry.run(() -> store.queries().keys(from, end, READ_AT_ONCE));
-      List<CommandKeyRow> old = found.stream().limit(max - sum).toList();
-      for (int i = 0; i < old.size(); i += DELETED_AT_ONCE) {
-        delete(old.subList(i, Math.min(i + DELETED_AT_ONCE, old.size())));
+      int limit = Math.min(READ_AT_ONCE, max - sum);
+      found = retry.run(() -> store.queries().keys(from, end, limit));
+      for (int i = 0; i < found.size(); i += DELETED_AT_ONCE) {
+        delete(found.subList(i, Math.min(i + DELETED_AT_ONCE, found.size())));
       }
-      sum += old.size();
+      sum += found.size();
       begin = found.isEmpty() ? end : found.get(found.size() - 1).createdAt();
     } while (found.size() == READ_AT_ONCE && sum < max);
     return sum;

@@ -22,6 +22,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -37,19 +39,28 @@ final class RefundSender {
   private final OrderCalls calls;
   private final Payments payments;
   private final RefundHandler handler;
+  private final Runnable onSent;
+  private final Consumer<Throwable> onFailure;
   private final Duration leaseTime;
   private final Duration keyLifetime;
 
-  RefundSender(OrderCalls calls, Payments payments, RefundHandler handler) {
+  RefundSender(
+      OrderCalls calls,
+      Payments payments,
+      RefundHandler handler,
+      Runnable onSent,
+      Consumer<Throwable> onFailure) {
     this.calls = calls;
     this.payments = payments;
     this.handler = handler;
+    this.onSent = onSent;
+    this.onFailure = onFailure;
     leaseTime = Require.within(SHORTEST_LEASE, LONGEST_LEASE, "lease", handler.lease());
     keyLifetime = Require.present("keyLifetime", handler.keyLifetime());
   }
 
-  /** Returns the number of attempts. An interrupt ends the run after the current one. */
-  int send(int max) {
+  /** Returns the number of attempts. A stop or an interrupt ends the run after the current one. */
+  int send(int max, BooleanSupplier isStopped) {
     CommandGateway gateway = calls.gateway();
     Iterator<RepaymentRow> open =
         Page.stream(
@@ -59,7 +70,10 @@ final class RefundSender {
                         request, StoreQueries::dueRepayments, CommandGateway::position, row -> row))
             .iterator();
     int attempts = 0;
-    while (attempts < max && !Thread.currentThread().isInterrupted() && open.hasNext()) {
+    while (attempts < max
+        && !isStopped.getAsBoolean()
+        && !Thread.currentThread().isInterrupted()
+        && open.hasNext()) {
       RepaymentRow row = open.next();
       if (RefundAttempts.isReady(new LedgerEntry(row), gateway.now())) {
         attempts += sendNext(OrderId.of(row.orderId())) ? 1 : 0;
@@ -77,7 +91,7 @@ final class RefundSender {
     boolean isListed;
     try {
       isListed = recordEvents(order, lease);
-    } catch (Exception e) {
+    } catch (Throwable e) {
       fail(order, lease, false, e);
       return true;
     }
@@ -103,12 +117,14 @@ final class RefundSender {
       PaymentEvent refunded =
           PaymentEvent.refunded(request.paymentId(), handler.refund(request), request.amount());
       payments.record(order, refunded.withRefundKey(request.key())).orElseThrow();
-    } catch (Exception e) {
+      onSent.run();
+    } catch (Throwable e) {
       fail(order, attempt.lease(), true, e);
     }
   }
 
-  private void fail(OrderId order, Lease lease, boolean wasSent, Exception failure) {
+  private void fail(OrderId order, Lease lease, boolean wasSent, Throwable failure) {
+    onFailure.accept(failure);
     if (failure instanceof InterruptedException) {
       Thread.currentThread().interrupt();
     }

@@ -326,7 +326,7 @@ public record Order(
    * Without tracking, a retried cancellation shows the same amount again, so send it under an
    * idempotency key made from the order's id.
    *
-   * @deprecated Let {@code engine.payments().sendRefunds(...)} send what is owed.
+   * @deprecated Let {@code engine.maintenance()} send what is owed.
    */
   @Deprecated
   @Override

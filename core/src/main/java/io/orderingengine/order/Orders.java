@@ -61,7 +61,7 @@ public interface Orders {
 
   /**
    * Places an order to be paid later. Stock and coupon are reserved at once. If the order is not
-   * paid in time, {@link #expireUnpaid} releases them; call it regularly.
+   * paid in time, {@code engine.maintenance()} releases them.
    *
    * <p>Rejections: those of {@link #checkout(Checkout)}; {@link InsufficientBalance} only if a part
    * is taken {@linkplain Checkout#fromBalance from the balance}.
@@ -107,7 +107,7 @@ public interface Orders {
    * Records that a placed order was paid outside the engine, such as by card. No balance changes.
    * Call it for every confirmation from the payment provider: repeating a reference for the same
    * order changes nothing and returns the order in its current state. Expired orders can still be
-   * paid this way until {@link #expireUnpaid} cancels them.
+   * paid this way until {@code engine.maintenance()} cancels them.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}; {@link
    * KeyReused}, if the reference was used for another order; {@link NotPayable}, which says how
@@ -267,7 +267,9 @@ public interface Orders {
    *
    * @param max the maximum number of orders to cancel, 1 to 1,000
    * @return the number of cancelled orders; call again until it is 0
+   * @deprecated Use {@code engine.maintenance()}.
    */
+  @Deprecated
   @CanIgnoreReturnValue
   int expireUnpaid(int max);
 

@@ -59,7 +59,7 @@ public record Refund(
    * that follows the shop's refund tracking. Without tracking, send it under an idempotency key
    * made from the refund's id.
    *
-   * @deprecated Let {@code engine.payments().sendRefunds(...)} send what is owed.
+   * @deprecated Let {@code engine.maintenance()} send what is owed.
    */
   @Deprecated
   @Override

@@ -16,13 +16,13 @@ import java.util.List;
  * <pre>{@code
  * engine.payments().record(orderId, PaymentEvent.received("pi_1", total)).orElseThrow();
  * engine.payments().record(orderId, PaymentEvent.refunded("pi_1", "re_1", amount)).orElseThrow();
- * engine.payments().sendRefunds(handler, 100); // every minute
  * }</pre>
  *
  * <p>A payment holds what it has received, less its refunds and chargebacks. If an order holds less
  * than the shop may keep, the difference is {@linkplain Order#toPay due} from the customer. If it
- * holds more, the difference is a {@link PendingRefund}. Both amounts depend only on the set of
- * events, so webhooks may arrive twice and in any order. Thread-safe.
+ * holds more, the difference is a {@link PendingRefund}, which {@code engine.maintenance()} sends
+ * through the {@link RefundHandler}. Both amounts depend only on the set of events, so webhooks may
+ * arrive twice and in any order. Thread-safe.
  *
  * <p>The first recorded event turns on refund tracking for all engines of the shop. All methods but
  * {@link #history} throw an {@link IllegalStateException} if the engine was built with {@code
@@ -61,12 +61,15 @@ public interface Payments {
    * @param max the maximum number of attempts, 1 to 1,000
    * @return the number of attempts, successful or not; call again if it equals {@code max}
    * @throws UnsupportedOperationException if the calling thread has a transaction open
+   * @deprecated Set {@code refundHandler} on the engine's builder, and use {@code
+   *     engine.maintenance()}.
    */
+  @Deprecated
   @CanIgnoreReturnValue
   int sendRefunds(RefundHandler handler, int max);
 
   /**
-   * Lets {@link #sendRefunds} try a refund as soon as the {@link RefundHandler#lease} of the last
+   * Lets the maintenance try a refund as soon as the {@link RefundHandler#lease} of the last
    * attempt has ended. If the refund needs an operator and the provider cannot list its events,
    * first check that earlier attempts for the order moved no money, or record their refunds.
    *

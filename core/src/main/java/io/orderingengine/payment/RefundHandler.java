@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sends refunds to a payment provider for {@link Payments#sendRefunds}.
+ * Sends refunds to a payment provider. Pass it to {@code refundHandler} of the engine's builder.
+ * The maintenance sends one refund at a time, so set timeouts on the calls to the provider.
  *
  * <p>If an attempt throws, the refund may still have been made. Implement {@link #events} so that
  * the engine can find out. If the provider cannot list events, the engine repeats the attempt only

@@ -1,5 +1,6 @@
 package io.orderingengine.testing;
 
+import io.orderingengine.MaintenanceReport;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.memory.InMemoryStore;
@@ -55,6 +56,16 @@ public final class TestShop extends ShopFixtures implements AutoCloseable {
   /** Makes the engine's store fail or stall. */
   public TestStore store() {
     return store;
+  }
+
+  /**
+   * Runs the engine's {@linkplain io.orderingengine.Maintenance#runOnce maintenance} once, at the
+   * time of the {@link #clock}. Nothing runs in the background unless the test starts it.
+   *
+   * @throws IllegalStateException if a task or a handler failed, with that failure as its cause
+   */
+  public MaintenanceReport runMaintenance() {
+    return engine().maintenance().runOnce().orElseThrow();
   }
 
   /** Ends all faults and closes the engine. */

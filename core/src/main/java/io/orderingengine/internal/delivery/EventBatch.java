@@ -63,7 +63,7 @@ final class EventBatch {
       try {
         handler.handle(event(row));
         end(null);
-      } catch (Exception | Error thrown) {
+      } catch (Throwable thrown) {
         end(reason(thrown));
       }
     }

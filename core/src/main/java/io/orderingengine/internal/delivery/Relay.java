@@ -1,7 +1,6 @@
 package io.orderingengine.internal.delivery;
 
 import io.orderingengine.event.Delivery;
-import io.orderingengine.event.EventRelay;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -13,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Delivers events with two dispatchers: one for new events, one for retries. */
-public final class Relay implements EventRelay {
+public final class Relay {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.events");
 
   /** Lets some events accumulate, because each round has a fixed cost. */
@@ -102,7 +101,7 @@ public final class Relay implements EventRelay {
       }
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
-    } catch (RuntimeException | Error failure) {
+    } catch (Throwable failure) {
       warn(failure);
     } finally {
       running.countDown();
@@ -117,7 +116,7 @@ public final class Relay implements EventRelay {
     return running.getCount() == 0;
   }
 
-  @Override
+  /** Closes the relay, and waits for running handlers until their timeout. */
   public void close() {
     close(delivery.timeout().plus(AFTER_TIMEOUT));
   }
@@ -157,7 +156,9 @@ public final class Relay implements EventRelay {
   private Duration round(EventDispatcher dispatcher) throws InterruptedException {
     try {
       return dispatcher.round() > 0 ? AFTER_EVENTS : AFTER_NOTHING;
-    } catch (RuntimeException | Error failure) {
+    } catch (InterruptedException ended) {
+      throw ended;
+    } catch (Throwable failure) {
       if (closing.getCount() > 0) {
         warn(failure);
       }
@@ -168,7 +169,7 @@ public final class Relay implements EventRelay {
   private static void warn(Throwable failure) {
     try {
       LOGGER.log(Level.WARNING, "events could not be delivered and will be retried", failure);
-    } catch (RuntimeException | Error unsaid) {
+    } catch (Throwable unsaid) {
       // Delivery continues even if logging fails.
     }
   }

@@ -14,6 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,12 @@ public final class SalesLedger {
   private final LongSupplier ids;
   private final AtomicBoolean replacing = new AtomicBoolean();
 
+  /** The rows removed since {@link #compact} began. Guarded by {@link #replacing}. */
+  private int removedRows;
+
+  /** The time of the last {@link #compact}. Guarded by {@link #replacing}. */
+  private Instant compactedAt = Instant.EPOCH;
+
   public SalesLedger(OrderingStore store, LongSupplier ids) {
     this.store = store;
     this.ids = ids;
@@ -65,11 +72,42 @@ public final class SalesLedger {
       return sum(queries, from, until, limit, false);
     }
     try {
-      forget(tidying.minus(LONGEST).minus(1, ChronoUnit.DAYS));
+      forget(oldestKept(tidying));
       return sum(queries, from, until, limit, true);
     } finally {
       replacing.set(false);
     }
+  }
+
+  /**
+   * Deletes expired rows, and merges the rows since an hour before the last call. Does nothing
+   * while another thread merges rows.
+   *
+   * @param removed receives the number of rows by which the counts shrank
+   * @return whether more expired rows may be waiting
+   */
+  public boolean compact(Instant now, StoreQueries queries, IntConsumer removed) {
+    if (!replacing.compareAndSet(false, true)) {
+      return false;
+    }
+    try {
+      removedRows = 0;
+      Instant oldest = oldestKept(now);
+      forget(oldest);
+      boolean hasMore = removedRows == MAX_REPLACED;
+      Instant since = compactedAt.isAfter(oldest) ? compactedAt : oldest;
+      Instant from = since.truncatedTo(ChronoUnit.HOURS).minus(1, ChronoUnit.HOURS);
+      var unused = sum(queries, from, SalesRow.periodOf(now).plus(SalesRow.PERIOD), 1, true);
+      compactedAt = now;
+      removed.accept(removedRows);
+      return hasMore;
+    } finally {
+      replacing.set(false);
+    }
+  }
+
+  private static Instant oldestKept(Instant now) {
+    return now.minus(LONGEST).minus(1, ChronoUnit.DAYS);
   }
 
   private Sales sum(
@@ -140,28 +178,27 @@ public final class SalesLedger {
     }
     Instant time = rows.get(0).createdAt();
     texts.forEach(units -> changes.insert(Table.SALES, new SalesRow(ids.getAsLong(), units, time)));
-    return commit(changes);
+    return commit(changes, rows.size() - texts.size());
   }
 
   private void forget(Instant before) {
     var changes = Changes.builder();
-    store
-        .queries()
-        .sales(Instant.EPOCH, before, MAX_REPLACED)
-        .forEach(row -> changes.delete(Table.SALES, row));
-    commit(changes);
+    List<SalesRow> expired = store.queries().sales(Instant.EPOCH, before, MAX_REPLACED);
+    expired.forEach(row -> changes.delete(Table.SALES, row));
+    commit(changes, expired.size());
   }
 
   /**
    * Commits, and returns whether it succeeded. If not, the rows still add up, and the next caller
    * tries again.
    */
-  private boolean commit(Changes.Builder changes) {
+  private boolean commit(Changes.Builder changes, int fewerRows) {
     Changes all = changes.build();
     try {
       if (!all.isEmpty()) {
         store.commit(all);
       }
+      removedRows += fewerRows;
       return true;
     } catch (StoreException untidy) {
       return false;

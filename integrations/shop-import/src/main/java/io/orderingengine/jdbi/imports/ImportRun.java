@@ -158,7 +158,7 @@ final class ImportRun {
                 "Coupons that are issued from now on are valid for a year, or until the coupon ends."),
             when(
                 hasOrders && !tables.has(Table.ORDERS, "expires_at"),
-                "Unpaid orders are over: the first call of expireUnpaid cancels them."),
+                "Unpaid orders are over: the first maintenance run cancels them."),
             when(
                 hasOrders && !tables.has(Table.ORDERS, "shipped_at"),
                 "Only orders whose status says so were shipped. All others can be cancelled."),

@@ -1,0 +1,64 @@
+package io.orderingengine;
+
+import io.orderingengine.check.Require;
+import io.orderingengine.event.Delivery;
+import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.payment.RefundHandler;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a {@link Maintenance}, for handlers that need the engine and so cannot be passed
+ * to its builder. A change applies to the tasks that are started or run afterwards. Thread-safe.
+ *
+ * <pre>{@code
+ * MaintenanceSettings.of(engine.maintenance()).eventDelivery(Delivery.to(new Mailer(engine)));
+ * engine.maintenance().start();
+ * }</pre>
+ */
+public final class MaintenanceSettings {
+  volatile @Nullable RefundHandler refundHandler;
+  volatile @Nullable Delivery delivery;
+  volatile @Nullable Duration keyAge;
+
+  MaintenanceSettings() {}
+
+  /** Returns the settings of what {@link OrderingEngine#maintenance} has returned. */
+  public static MaintenanceSettings of(Maintenance maintenance) {
+    if (Require.present("maintenance", maintenance) instanceof MaintenanceRunner runner) {
+      return runner.settings();
+    }
+    throw new InvalidArgumentException(
+        "maintenance", maintenance, "must be the result of engine.maintenance()");
+  }
+
+  /** Sets the {@linkplain OrderingEngineBuilder#refundHandler refund handler}. */
+  public MaintenanceSettings refundHandler(RefundHandler handler) {
+    refundHandler = Require.present("handler", handler);
+    return this;
+  }
+
+  /**
+   * Sets the {@linkplain OrderingEngineBuilder#eventDelivery event delivery}. The engine must have
+   * been built with {@code events(true)}.
+   */
+  public MaintenanceSettings eventDelivery(Delivery delivery) {
+    this.delivery = Require.present("delivery", delivery);
+    return this;
+  }
+
+  /** Sets the {@linkplain OrderingEngineBuilder#forgetKeysAfter age at which keys are deleted}. */
+  public MaintenanceSettings forgetKeysAfter(Duration age) {
+    keyAge = Require.positive("forgetKeysAfter", age);
+    return this;
+  }
+
+  /** Returns a copy, because one builder can build several engines. */
+  MaintenanceSettings copy() {
+    var copy = new MaintenanceSettings();
+    copy.refundHandler = refundHandler;
+    copy.delivery = delivery;
+    copy.keyAge = keyAge;
+    return copy;
+  }
+}

@@ -1,0 +1,38 @@
+package io.orderingengine;
+
+import io.orderingengine.event.Delivery;
+import io.orderingengine.payment.RefundHandler;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/**
+ * The calls that a {@link MaintenanceRunner} makes on an engine. Each method with a {@link TaskRun}
+ * handles one batch, counts it there, and returns whether more may be waiting.
+ */
+interface MaintenanceWork {
+  int ORDERS = 1_000;
+  int REFUNDS = 1_000;
+  int EVENTS = 10_000;
+  int KEYS = 10_000;
+
+  boolean expireOrders(TaskRun run);
+
+  boolean sendRefunds(RefundHandler handler, TaskRun run);
+
+  boolean deliverEvents(Delivery delivery, TaskRun run);
+
+  boolean purgeKeys(Duration age, TaskRun run);
+
+  boolean compactSales(TaskRun run);
+
+  boolean countsSales();
+
+  /** Returns whether the engine is known to write events. */
+  boolean writesEvents();
+
+  /** Starts an event relay, and returns the action that closes it. */
+  Runnable startRelay(Delivery delivery);
+
+  /** Makes a call, unless the engine is closed or the calling thread has a transaction open. */
+  MaintenanceReport outsideTransaction(Supplier<MaintenanceReport> call);
+}

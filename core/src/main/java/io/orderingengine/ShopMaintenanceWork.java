@@ -1,0 +1,101 @@
+package io.orderingengine;
+
+import io.orderingengine.event.Delivery;
+import io.orderingengine.event.OrderingEventHandler;
+import io.orderingengine.internal.BestSellers;
+import io.orderingengine.internal.CommandGateway;
+import io.orderingengine.internal.EngineEvents;
+import io.orderingengine.internal.EngineOrders;
+import io.orderingengine.internal.EnginePayments;
+import io.orderingengine.internal.IdempotencyKeys;
+import io.orderingengine.payment.RefundHandler;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The maintenance work of a {@link ShopEngine}.
+ *
+ * @param events throws if events are off
+ */
+record ShopMaintenanceWork(
+    CommandGateway gateway,
+    EngineOrders orders,
+    EnginePayments payments,
+    Supplier<EngineEvents> events,
+    boolean writesEvents,
+    IdempotencyKeys keys,
+    @Nullable BestSellers bestSellers)
+    implements MaintenanceWork {
+  @Override
+  public boolean expireOrders(TaskRun run) {
+    Set<Long> broken = new LinkedHashSet<>();
+    int expired = run.count(orders.expire(ORDERS, broken));
+    if (!broken.isEmpty()) {
+      run.failed(new IllegalStateException("these unpaid orders cannot expire: " + broken));
+    }
+    return expired == ORDERS;
+  }
+
+  @Override
+  public boolean sendRefunds(RefundHandler handler, TaskRun run) {
+    return payments.send(handler, REFUNDS, run::isStopped, () -> run.count(1), run::failed)
+        == REFUNDS;
+  }
+
+  @Override
+  public boolean deliverEvents(Delivery delivery, TaskRun run) {
+    var notThrown = new AtomicInteger();
+    OrderingEventHandler observed =
+        event -> {
+          notThrown.incrementAndGet();
+          try {
+            delivery.handler().handle(event);
+          } catch (Throwable failure) {
+            notThrown.decrementAndGet();
+            run.failed(failure);
+            throw failure;
+          }
+        };
+    Delivery copy =
+        Delivery.to(observed)
+            .threads(delivery.threads())
+            .timeout(delivery.timeout())
+            .attempts(delivery.attempts());
+    int delivered = run.count(events.get().deliverOnce(copy));
+    if (notThrown.get() > delivered) {
+      run.failed(new TimeoutException("the event handler did not return in time"));
+    }
+    return delivered >= EVENTS;
+  }
+
+  @Override
+  public boolean purgeKeys(Duration age, TaskRun run) {
+    return run.count(keys.forget(age, KEYS)) == KEYS;
+  }
+
+  @Override
+  public boolean compactSales(TaskRun run) {
+    return Objects.requireNonNull(bestSellers).compact(run::count);
+  }
+
+  @Override
+  public boolean countsSales() {
+    return bestSellers != null;
+  }
+
+  @Override
+  public Runnable startRelay(Delivery delivery) {
+    return events.get().startRelay(delivery)::close;
+  }
+
+  @Override
+  public MaintenanceReport outsideTransaction(Supplier<MaintenanceReport> call) {
+    return gateway.outside("maintenance", call);
+  }
+}

@@ -1,0 +1,72 @@
+package io.orderingengine;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.Semaphore;
+
+/** Repeats one maintenance task on a daemon thread until it is stopped. Thread-safe. */
+final class TaskLoop {
+  private final MaintenanceTask task;
+  private final TaskRun.Batch batch;
+  private final Duration pause;
+  private final Thread thread;
+  private final Semaphore wakeUps = new Semaphore(0);
+  private volatile boolean stopped;
+
+  TaskLoop(MaintenanceTask task, TaskRun.Batch batch, Duration pause) {
+    this.task = task;
+    this.batch = batch;
+    this.pause = pause;
+    String name = "ordering-engine-" + task.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    thread = new Thread(null, this::repeat, name, 0, false);
+    thread.setDaemon(true);
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  private void repeat() {
+    while (!stopped) {
+      try {
+        if (!new TaskRun(task, () -> stopped).execute(batch)) {
+          var unused = wakeUps.tryAcquire(pause.toNanos(), NANOSECONDS);
+          wakeUps.drainPermits();
+        }
+      } catch (InterruptedException | OutOfMemoryError survived) {
+        // Only stop() ends the task: a handler may have left the interrupt flag set.
+      }
+    }
+  }
+
+  /** Ends the current pause, or skips the next one if the task is running. */
+  void wake() {
+    wakeUps.release();
+  }
+
+  /** Lets the task end after its current batch or refund. */
+  void stop() {
+    stopped = true;
+    wake();
+  }
+
+  /**
+   * Waits for the thread to end, and interrupts it at the deadline. Does nothing if the task's own
+   * handler is the caller.
+   *
+   * @param deadline a value of {@link System#nanoTime}
+   */
+  void await(long deadline) {
+    if (thread.equals(Thread.currentThread())) {
+      return;
+    }
+    try {
+      NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    thread.interrupt();
+  }
+}

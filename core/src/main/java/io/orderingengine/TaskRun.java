@@ -1,0 +1,80 @@
+package io.orderingengine;
+
+import io.orderingengine.MaintenanceReport.Failure;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** One run of a maintenance task, with its count and its failures. Thread-safe. */
+final class TaskRun {
+  static final Logger LOGGER = System.getLogger("io.orderingengine.maintenance");
+  private static final int MAX_BATCHES = 10;
+  private static final int MAX_FAILURES = 100;
+
+  private final MaintenanceTask task;
+  private final BooleanSupplier isStopped;
+  private final List<Failure> failures = new ArrayList<>();
+  private int count;
+
+  /** A task's work. */
+  interface Batch {
+    /** Handles one batch, and returns whether more may be waiting. */
+    boolean handle(TaskRun run);
+  }
+
+  TaskRun(MaintenanceTask task, BooleanSupplier isStopped) {
+    this.task = task;
+    this.isStopped = isStopped;
+  }
+
+  /** Handles a limited number of batches, and returns whether more may be waiting. Never throws. */
+  boolean execute(Batch batch) {
+    try {
+      boolean hasMore = true;
+      for (int i = 0; i < MAX_BATCHES && hasMore && !isStopped(); i++) {
+        hasMore = batch.handle(this);
+      }
+      return hasMore || isStopped();
+    } catch (Throwable failure) {
+      failed(failure);
+      log(failure);
+      return false;
+    }
+  }
+
+  private void log(Throwable failure) {
+    try {
+      Level level = isStopped() ? Level.DEBUG : Level.WARNING;
+      LOGGER.log(level, "maintenance task " + task + " failed and will run again", failure);
+    } catch (Throwable unlogged) {
+      // Maintenance continues even if logging fails.
+    }
+  }
+
+  boolean isStopped() {
+    return isStopped.getAsBoolean();
+  }
+
+  /** Adds to the count, and returns its argument. */
+  synchronized int count(int handled) {
+    count += handled;
+    return handled;
+  }
+
+  synchronized int total() {
+    return count;
+  }
+
+  /** Records a failure for the report. The caller logs it. */
+  synchronized void failed(Throwable failure) {
+    if (failures.size() < MAX_FAILURES) {
+      failures.add(new Failure(task, failure));
+    }
+  }
+
+  synchronized List<Failure> failures() {
+    return List.copyOf(failures);
+  }
+}
