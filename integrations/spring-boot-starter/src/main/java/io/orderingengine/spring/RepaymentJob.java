@@ -15,8 +15,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
  * is tried again after pauses that grow from a minute to a day.
  */
 @SuppressWarnings("deprecation") // runs the deprecated RepaymentHandler
-final class RepaymentJob implements Runnable {
+final class RepaymentJob {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.spring");
   private static final Duration FIRST_PAUSE = Duration.ofMinutes(1);
   private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * How long a claim lasts. It outlasts a failure, because the provider may still be working on a
@@ -38,12 +39,12 @@ final class RepaymentJob implements Runnable {
   private final Repayments repayments;
   private final RepaymentHandler handler;
   private final Clock clock;
-  private final BooleanSupplier isStopped;
+  private final Thread thread = new Thread(this::repeat, "ordering-engine-jobs");
+  private final Semaphore wakeUps = new Semaphore(0);
+  private volatile boolean stopped;
 
   /** The repayments that this process could not send, by their ids. */
   private final Map<Long, Attempts> failed = new ConcurrentHashMap<>();
-
-  private final AtomicBoolean running = new AtomicBoolean();
 
   /** Those that an operator wants to be tried now. */
   private final Set<Long> wanted = ConcurrentHashMap.newKeySet();
@@ -59,17 +60,43 @@ final class RepaymentJob implements Runnable {
     }
   }
 
-  /**
-   * A job.
-   *
-   * @param isStopped whether the application is shutting down, so that no attempt may begin
-   */
-  RepaymentJob(
-      Repayments repayments, RepaymentHandler handler, Clock clock, BooleanSupplier isStopped) {
+  RepaymentJob(Repayments repayments, RepaymentHandler handler, Clock clock) {
     this.repayments = repayments;
     this.handler = handler;
     this.clock = clock;
-    this.isStopped = isStopped;
+  }
+
+  /** Runs the job every minute, on its own thread. */
+  void start() {
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void repeat() {
+    while (!stopped) {
+      try {
+        run();
+      } catch (Throwable failure) {
+        LOGGER.log(Level.WARNING, "the repayment job failed and will run again", failure);
+      }
+      try {
+        var unused = wakeUps.tryAcquire(FIRST_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        wakeUps.drainPermits();
+      } catch (InterruptedException byHandler) {
+        // Only stop() ends the job.
+      }
+    }
+  }
+
+  /** Waits for a running attempt, so that money which was just returned is recorded. */
+  void stop() {
+    stopped = true;
+    wakeUps.release();
+    try {
+      thread.join(STOP_TIMEOUT.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Why the last attempt has failed, or null. */
@@ -78,28 +105,18 @@ final class RepaymentJob implements Runnable {
     return attempts == null ? null : attempts.reason();
   }
 
-  /** Tries it as soon as it is its turn and nobody has claimed it, whatever its pause is. */
-  void retry(long repayment) {
+  /** Skips a repayment's pause and wakes the job. Returns false if the job has stopped. */
+  boolean retry(long repayment) {
     wanted.add(repayment);
+    wakeUps.release();
+    return !stopped;
   }
 
-  /** Does nothing if a run is under way, which can happen when an operator starts one. */
-  @Override
-  public void run() {
-    if (running.compareAndSet(false, true)) {
-      try {
-        returnAll();
-      } finally {
-        running.set(false);
-      }
-    }
-  }
-
-  private void returnAll() {
+  void run() {
     Set<Long> asked = Set.copyOf(wanted);
     Set<Long> due = new HashSet<>();
     Page.stream(PageRequest.oldestFirst(100), repayments::due)
-        .takeWhile(each -> !isStopped.getAsBoolean())
+        .takeWhile(each -> !stopped)
         .forEach(
             each -> {
               returnMoney(each);
@@ -107,7 +124,7 @@ final class RepaymentJob implements Runnable {
                 due.add(each.id());
               }
             });
-    if (!isStopped.getAsBoolean()) {
+    if (!stopped) {
       failed.keySet().retainAll(due);
       wanted.removeIf(id -> asked.contains(id) && !due.contains(id));
     }
@@ -125,7 +142,7 @@ final class RepaymentJob implements Runnable {
         send(due);
         failed.remove(due.id());
       }
-    } catch (Exception failure) {
+    } catch (Throwable failure) {
       String reason = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
       failed.put(due.id(), new Attempts(before.count() + 1, clock.instant(), reason));
       LOGGER.log(

@@ -1,22 +1,17 @@
 package io.orderingengine.spring;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.orderingengine.Maintenance;
+import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.RunningMaintenance;
 import io.orderingengine.event.Delivery;
-import io.orderingengine.event.EventRelay;
 import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.spring.console.RepaymentAttempts;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
@@ -24,30 +19,19 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
 
 /**
- * Runs the engine's background jobs while the application is running. Several processes may run
- * them at once.
+ * Passes the handler beans to the engine's maintenance, and runs it while the application is
+ * running. The handlers are looked up only then, because they may depend on the engine.
  */
 @SuppressWarnings("deprecation") // RepaymentHandler keeps working
 final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
-  private static final Logger LOGGER = System.getLogger("io.orderingengine.spring");
-  private static final Duration EXPIRY = Duration.ofSeconds(10);
-  private static final Duration REFUNDS = Duration.ofMinutes(1);
-  private static final Duration UPKEEP = Duration.ofMinutes(10);
-  private static final Duration LAST_JOB = Duration.ofSeconds(5);
-  private static final int BATCH = 1_000;
-
-  /** The limit for one run. The next run does the rest. */
-  private static final int MAX_BATCHES = 100;
-
   private final OrderingEngine engine;
   private final OrderingEngineProperties properties;
   private final ObjectProvider<OrderingEventHandler> events;
   private final ObjectProvider<RefundHandler> refunds;
   private final ObjectProvider<RepaymentHandler> repayments;
   private final Clock clock;
-  private @Nullable ScheduledExecutorService threads;
-  private @Nullable EventRelay relay;
-  private volatile @Nullable RefundJob refunding;
+  private volatile @Nullable RunningMaintenance running;
+  private volatile boolean sendsRefunds;
   private volatile @Nullable RepaymentJob returning;
 
   ShopJobs(
@@ -67,47 +51,45 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
 
   @Override
   public synchronized void start() {
-    if (!properties.jobs() || threads != null) {
+    Maintenance maintenance = engine.maintenance();
+    if (maintenance == null || isRunning()) { // a mocked engine returns null
       return;
     }
+    configure(maintenance);
+    if (properties.jobs()) {
+      RepaymentHandler payer = only(repayments, properties.repayments(), "money is returned by");
+      returning = payer == null ? null : new RepaymentJob(engine.repayments(), payer, clock);
+      running = maintenance.start();
+      if (returning != null) {
+        returning.start();
+      }
+    }
+  }
+
+  /** Also applies without jobs, so that the application can run the maintenance itself. */
+  private void configure(Maintenance maintenance) {
     OrderingEventHandler receiver = only(events, properties.events(), "events are delivered to");
+    if (receiver != null) {
+      MaintenanceSettings.of(maintenance).eventDelivery(Delivery.to(receiver));
+    }
     RefundHandler sender = only(refunds, properties.repayments(), "refunds are sent by");
-    RepaymentHandler payer = only(repayments, properties.repayments(), "money is returned by");
-    // A slow payment provider holds up one of them.
-    threads =
-        Executors.newScheduledThreadPool(
-            2,
-            job -> {
-              var daemon = new Thread(job, "ordering-engine-jobs");
-              daemon.setDaemon(true);
-              return daemon;
-            });
-    every(EXPIRY, () -> untilLessThanABatch(() -> engine.orders().expireUnpaid(BATCH)));
-    if (properties.bestSellers()) {
-      every(UPKEEP, this::addUpSales);
+    if (sender != null) {
+      MaintenanceSettings.of(maintenance).refundHandler(sender);
+      sendsRefunds = true;
     }
     Duration age = properties.forgetKeysAfter();
     if (age != null) {
-      every(UPKEEP, () -> untilLessThanABatch(() -> engine.forgetKeys(age, BATCH)));
-    }
-    if (sender != null) {
-      refunding = new RefundJob(engine.payments(), sender, threads::isShutdown);
-      every(REFUNDS, refunding);
-    }
-    if (payer != null) {
-      returning = new RepaymentJob(engine.repayments(), payer, clock, threads::isShutdown);
-      every(REFUNDS, returning);
-    }
-    if (receiver != null) {
-      relay = engine.events().relay(Delivery.to(receiver));
+      MaintenanceSettings.of(maintenance).forgetKeysAfter(age);
     }
   }
 
   /** Returns the handler, if there is one and its feature is not off. */
-  private static <T> @Nullable T only(
-      ObjectProvider<T> handler, @Nullable Boolean setting, String what) {
+  private <T> @Nullable T only(ObjectProvider<T> handler, @Nullable Boolean setting, String what) {
+    if (Boolean.FALSE.equals(setting)) {
+      return null;
+    }
     try {
-      return Boolean.FALSE.equals(setting) ? null : handler.getIfAvailable();
+      return properties.jobs() ? handler.getIfAvailable() : handler.getIfUnique();
     } catch (NoUniqueBeanDefinitionException several) {
       throw new IllegalStateException(
           what
@@ -120,38 +102,6 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
     }
   }
 
-  /**
-   * Schedules a job. If it fails, for example because the database is down, it runs again after the
-   * same pause.
-   */
-  private void every(Duration pause, Runnable job) {
-    var unused =
-        requireNonNull(threads)
-            .scheduleWithFixedDelay(() -> runLogged(job), 0, pause.toMillis(), MILLISECONDS);
-  }
-
-  private static void runLogged(Runnable job) {
-    try {
-      job.run();
-    } catch (RuntimeException | Error failure) {
-      LOGGER.log(
-          Level.WARNING,
-          "a background job of the ordering engine failed and will run again",
-          failure);
-    }
-  }
-
-  /** Queries the best sellers, which merges the accumulated sales counts. */
-  private void addUpSales() {
-    var unused = engine.catalog().bestSellers(Duration.ofHours(1), 1);
-  }
-
-  private static void untilLessThanABatch(IntSupplier job) {
-    for (int i = 0; i < MAX_BATCHES && job.getAsInt() == BATCH; i++) {
-      // Continue with the next batch.
-    }
-  }
-
   @Override
   public @Nullable String failure(long repaymentId) {
     RepaymentJob job = returning;
@@ -160,52 +110,28 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
 
   @Override
   public boolean retry(long repaymentId) {
-    RefundJob refundJob = refunding;
-    if (refundJob != null) {
+    if (sendsRefunds && isRunning()) {
       // A rejection means that the refund is being sent, or is no longer owed.
       var unused = engine.payments().retryRefund(repaymentId);
-      return runNow(refundJob);
+      return true;
     }
     RepaymentJob job = returning;
-    if (job == null) {
-      return false;
-    }
-    job.retry(repaymentId);
-    return runNow(job);
-  }
-
-  private synchronized boolean runNow(Runnable job) {
-    if (threads == null) {
-      return false;
-    }
-    threads.execute(() -> runLogged(job));
-    return true;
+    return job != null && job.retry(repaymentId);
   }
 
   @Override
   public synchronized void stop() {
-    if (threads != null) {
-      threads.shutdown();
-      awaitEnd(threads);
-      threads = null;
+    if (returning != null) {
+      returning.stop();
     }
-    if (relay != null) {
-      relay.close();
-      relay = null;
-    }
-  }
-
-  /** Waits for running jobs, so that money which was just returned is reported as such. */
-  private static void awaitEnd(ExecutorService threads) {
-    try {
-      var unused = threads.awaitTermination(LAST_JOB.toMillis(), MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (running != null) {
+      running.close();
+      running = null;
     }
   }
 
   @Override
-  public synchronized boolean isRunning() {
-    return threads != null;
+  public boolean isRunning() {
+    return running != null;
   }
 }

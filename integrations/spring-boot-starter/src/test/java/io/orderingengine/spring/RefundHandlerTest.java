@@ -14,12 +14,13 @@ import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.spi.OrderingStore;
-import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -74,15 +75,15 @@ final class RefundHandlerTest {
   }
 
   @Test
-  void theJobSendsMoreThanOneBatch() {
+  void theJobSendsAllRefundsAfterARestart() {
     withHandler.run(
         context -> {
           OrderingEngine engine = context.getBean(OrderingEngine.class);
           ShopJobs jobs = context.getBean(ShopJobs.class);
           jobs.stop();
-          owe(engine, RefundJob.BATCH + 1);
+          owe(engine, 6);
           jobs.start();
-          for (int i = 0; i <= RefundJob.BATCH; i++) {
+          for (int i = 0; i < 6; i++) {
             assertThat(sent.poll(30, TimeUnit.SECONDS)).isNotNull();
           }
           jobs.stop();
@@ -92,12 +93,56 @@ final class RefundHandlerTest {
   }
 
   @Test
-  void noBatchBeginsAfterShutdown() {
-    try (TestShop shop = TestShop.open()) {
-      owe(shop.engine(), RefundJob.BATCH + 1);
-      new RefundJob(shop.engine().payments(), provider, () -> !sent.isEmpty()).run();
-      assertThat(pending(shop.engine())).hasSize(1);
-    }
+  void withoutJobsTheApplicationRunsTheMaintenanceWithItsHandlerBean() {
+    withHandler
+        .withPropertyValues("ordering-engine.jobs=false")
+        .run(
+            context -> {
+              OrderingEngine engine = context.getBean(OrderingEngine.class);
+              owe(engine, 2);
+              assertThat(context.getBean(ShopJobs.class).isRunning()).isFalse();
+              assertThat(engine.maintenance().runOnce().sentRefunds()).isEqualTo(2);
+            });
+  }
+
+  /** The decorator was written before {@code maintenance()} existed. */
+  @Test
+  void theHandlerBeanServesADecoratedEngineOfTheApplication() {
+    OrderingEngine own =
+        OrderingEngine.builder().store(InMemoryStore.create()).events(true).build();
+    owe(own, 1);
+    OrderingEngine decorator =
+        proxy(
+            (self, method, arguments) ->
+                method.getName().equals("maintenance")
+                    ? InvocationHandler.invokeDefault(self, method)
+                    : method.invoke(own, arguments));
+    withHandler
+        .withBean(OrderingEngine.class, () -> decorator)
+        .run(
+            context -> {
+              assertThat(context).hasNotFailed();
+              assertThat(sent.poll(30, TimeUnit.SECONDS)).isNotNull();
+            });
+  }
+
+  @Test
+  void anApplicationWithAMockedEngineStarts() {
+    var identity = new Object();
+    OrderingEngine mock =
+        proxy(
+            (self, method, arguments) ->
+                method.getDeclaringClass() == Object.class
+                    ? method.invoke(identity, arguments)
+                    : null);
+    withHandler
+        .withBean(OrderingEngine.class, () -> mock)
+        .run(context -> assertThat(context).hasNotFailed());
+  }
+
+  private static OrderingEngine proxy(InvocationHandler calls) {
+    Class<?>[] types = {OrderingEngine.class};
+    return (OrderingEngine) Proxy.newProxyInstance(types[0].getClassLoader(), types, calls);
   }
 
   @Test

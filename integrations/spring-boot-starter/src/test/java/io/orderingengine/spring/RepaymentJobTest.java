@@ -32,8 +32,7 @@ class RepaymentJobTest {
               throw new IOException("closed card");
             }
           },
-          shop.clock(),
-          () -> false);
+          shop.clock());
 
   /** An order that was paid and cancelled. */
   @BeforeEach
@@ -124,7 +123,7 @@ class RepaymentJobTest {
     }
 
     RepaymentJob newProcess() {
-      return new RepaymentJob(repayments, this, shop.clock(), () -> false);
+      return new RepaymentJob(repayments, this, shop.clock());
     }
   }
 
@@ -142,7 +141,7 @@ class RepaymentJobTest {
   @Test
   void withoutKeysOneProcessAtATimeSends() {
     var provider = new ProviderWithoutKeys();
-    provider.meanwhile = provider.newProcess();
+    provider.meanwhile = provider.newProcess()::run;
     provider.newProcess().run();
     assertThat(sent).as("refunds").hasSize(1);
   }
