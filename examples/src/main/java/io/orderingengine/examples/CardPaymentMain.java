@@ -20,15 +20,21 @@ import java.util.Set;
 
 /**
  * Orders that are paid by card. The provider may report a payment twice, or after the customer has
- * cancelled. A job sends the refund that is owed, and does not pay twice after a lost response.
+ * cancelled. The maintenance sends the refund that is owed, and does not pay twice after a lost
+ * response.
  */
 public final class CardPaymentMain {
   private CardPaymentMain() {}
 
   public static void main(String[] args) {
     SettableClock clock = SettableClock.at(Instant.parse("2030-06-01T12:00:00Z"));
+    var provider = new Provider();
     try (OrderingEngine engine =
-        OrderingEngine.builder().store(InMemoryStore.create()).clock(clock).build()) {
+        OrderingEngine.builder()
+            .store(InMemoryStore.create())
+            .clock(clock)
+            .refundHandler(provider)
+            .build()) {
       User ada = engine.users().register(NewUser.named("Ada")).orElseThrow();
       NewProduct mugs = NewProduct.of("Acme", "Mug").option("red", Money.of(4_000), 5);
       Checkout cart =
@@ -44,10 +50,9 @@ public final class CardPaymentMain {
       report(engine, "after cancel: ", cancelled, "charge-2");
       report(engine, "once more:    ", cancelled, "charge-2");
 
-      var provider = new Provider();
       for (int run = 0; run < 3; run++) {
         System.out.println("the job runs");
-        engine.payments().sendRefunds(provider, 100);
+        engine.maintenance().runOnce(); // a real shop calls start() once
         clock.advance(provider.lease()); // a failed attempt blocks the next one for this long
       }
     }

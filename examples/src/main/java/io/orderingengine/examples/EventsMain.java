@@ -4,7 +4,6 @@ import com.sun.net.httpserver.HttpServer;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.event.Delivery;
-import io.orderingengine.event.EventRelay;
 import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
@@ -35,8 +34,11 @@ public final class EventsMain {
     HttpServer warehouse = warehouse(requests);
     String url = "http://localhost:" + warehouse.getAddress().getPort();
     try (OrderingEngine engine =
-        OrderingEngine.builder().store(InMemoryStore.create()).events(true).build()) {
-      EventRelay relay = engine.events().relay(Delivery.to(event -> post(url, event)));
+        OrderingEngine.builder()
+            .store(InMemoryStore.create())
+            .eventDelivery(Delivery.to(event -> post(url, event)))
+            .build()) {
+      engine.maintenance().start();
       NewUser rich = NewUser.named("Ada").openingBalance(Money.of(50_000));
       User ada = engine.users().register(rich).orElseThrow();
       NewProduct mugs = NewProduct.of("Acme", "Mug").option("red", Money.of(4_000), 5);
@@ -45,13 +47,12 @@ public final class EventsMain {
               .item(engine.catalog().add(mugs).orElseThrow().option("red").id(), 1);
       System.out.println("sold: order " + engine.orders().checkout(cart).orElseThrow().id());
       requests.await();
-      relay.close();
     } finally {
       warehouse.stop(0);
     }
   }
 
-  /** An exception makes the relay deliver the event again later. */
+  /** An exception makes the engine deliver the event again later. */
   private static void post(String url, OrderingEvent event)
       throws IOException, InterruptedException {
     if (event.orderId() == null) {

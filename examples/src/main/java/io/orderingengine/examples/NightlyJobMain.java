@@ -29,10 +29,9 @@ public final class NightlyJobMain {
   }
 
   private static void runJob(OrderingEngine engine) {
-    int expired;
-    do {
-      expired = engine.orders().expireUnpaid(1_000);
-    } while (expired > 0);
+    while (engine.maintenance().runOnce().orElseThrow().hasMore()) {
+      // Each run is bounded.
+    }
 
     Catalog catalog = engine.catalog();
     ProductOption red = catalog.findOptionByExternalId("MUG-R").orElseThrow();

@@ -40,7 +40,8 @@ public final class PayLaterMain {
       System.out.println("cancelled: " + told(engine.orders().forUser(ada).cancel(cancelled.id())));
       clock.set(NOON.plus(Duration.ofMinutes(30)));
       System.out.println("too late:  " + told(engine.orders().forUser(ada).pay(forgotten.id())));
-      System.out.println("expired:   " + engine.orders().expireUnpaid(100) + stock(engine, mug));
+      int expired = engine.maintenance().runOnce().expiredOrders();
+      System.out.println("expired:   " + expired + stock(engine, mug));
     }
   }
 

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Each small example prints what its reader is told to expect. */
 final class FeatureMainsTest {
@@ -63,6 +64,13 @@ final class FeatureMainsTest {
             "the job runs",
             "  the provider knows this key",
             "the job runs");
+  }
+
+  @Test
+  @Timeout(60)
+  void aPlainShopDeliversEventsAndSendsRefunds() throws Exception {
+    assertThat(Printed.by(out -> PlainShopMain.main(NO_ARGS)))
+        .containsExactly("the warehouse ships the order", "refunded 4000 to charge-1");
   }
 
   @Test

@@ -1,7 +1,12 @@
 package io.orderingengine.soak;
 
+import io.orderingengine.MaintenanceReport;
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.exception.OutcomeUnknownException;
+import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -10,6 +15,7 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -21,7 +27,6 @@ import java.util.function.BooleanSupplier;
  */
 final class CardSeller {
   private static final int SENDERS = 2;
-  private static final int ATTEMPTS_PER_CALL = 20;
   private static final long PAUSE = Duration.ofMillis(20).toNanos();
 
   private final OrderingEngine engine;
@@ -107,13 +112,23 @@ final class CardSeller {
   }
 
   private void sendRefunds(BooleanSupplier isOpen) {
+    MaintenanceSettings.of(engine.maintenance()).refundHandler(provider);
     while (isOpen.getAsBoolean()) {
-      int attempts =
-          ShopProcess.untilAnswered(
-              () -> engine.payments().sendRefunds(provider, ATTEMPTS_PER_CALL));
-      if (attempts < ATTEMPTS_PER_CALL) {
+      MaintenanceReport report = engine.maintenance().runOnce(MaintenanceTask.REFUNDS);
+      if (!report.failures().stream().allMatch(failure -> isExpected(failure.cause()))) {
+        report.orElseThrow();
+      }
+      if (!report.hasMore()) {
         LockSupport.parkNanos(PAUSE);
       }
     }
+  }
+
+  /** Returns whether a killed server or a lost response explains the failure. */
+  private static boolean isExpected(Throwable failure) {
+    return failure instanceof StoreException
+        || failure instanceof OutcomeUnknownException
+        || failure instanceof IOException
+        || failure instanceof UncheckedIOException;
   }
 }

@@ -1,12 +1,14 @@
 package io.orderingengine.soak;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.RunningMaintenance;
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.Delivery;
-import io.orderingengine.event.EventRelay;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.value.Money;
 import java.time.Duration;
@@ -29,8 +31,6 @@ final class MixedLoad {
   private static final int LOOKS = 40;
   private static final Duration UNPAID_FOR = Duration.ofSeconds(5);
   private static final Duration KEYS_KEPT = Duration.ofSeconds(10);
-  private static final int AT_ONCE = 1_000;
-  private static final int MANY = 100_000;
   private static final long BETWEEN_CHORES = Duration.ofSeconds(1).toNanos();
   private static final long BETWEEN_AUDITS = Duration.ofSeconds(20).toNanos();
   private static final long LONGEST_THOUGHT = Duration.ofMillis(40).toNanos();
@@ -56,6 +56,7 @@ final class MixedLoad {
           OrderingEngine.builder()
               .store(JdbiStore.of(pool).build())
               .unpaidOrdersExpireAfter(UNPAID_FOR)
+              .forgetKeysAfter(KEYS_KEPT)
               .events(true)
               .bestSellers(true)
               .build()) {
@@ -72,8 +73,9 @@ final class MixedLoad {
       options.add(engine.catalog().add(product).orElseThrow().options().get(0).id());
     }
     List<Thread> threads = new ArrayList<>();
-    try (EventRelay relay =
-        engine.events().relay(Delivery.to(event -> delivered.incrementAndGet()))) {
+    MaintenanceSettings.of(engine.maintenance())
+        .eventDelivery(Delivery.to(event -> delivered.incrementAndGet()));
+    try (RunningMaintenance relay = engine.maintenance().start(MaintenanceTask.EVENTS)) {
       for (int i = 0; i < CUSTOMERS; i++) {
         var customer = new Customer(engine, options, i);
         var thoughts = new Random(i);
@@ -134,10 +136,13 @@ final class MixedLoad {
   }
 
   private void doChores() {
-    while (engine.orders().expireUnpaid(AT_ONCE) == AT_ONCE) {
-      // There are more.
-    }
-    engine.forgetKeys(KEYS_KEPT, MANY);
+    engine
+        .maintenance()
+        .runOnce(
+            MaintenanceTask.EXPIRY,
+            MaintenanceTask.KEY_PURGE,
+            MaintenanceTask.BEST_SELLER_COMPACTION)
+        .orElseThrow();
     var unused = engine.catalog().bestSellers(Duration.ofDays(3), 5);
   }
 

@@ -14,6 +14,8 @@ import java.util.logging.Logger;
  */
 final class Refunds {
   /** A logger keeps its level only while it is referenced. */
+  private static final Logger MAINTENANCE_LOG = Logger.getLogger("io.orderingengine.maintenance");
+
   private static final Logger PAYMENTS_LOG = Logger.getLogger("io.orderingengine.payments");
 
   private Refunds() {}
@@ -21,6 +23,7 @@ final class Refunds {
   /** Hides the warnings about attempts that the provider loses on purpose. */
   static void hideFailedAttempts() {
     PAYMENTS_LOG.setLevel(Level.SEVERE);
+    MAINTENANCE_LOG.setLevel(Level.SEVERE);
   }
 
   /** Gives each provider half of the kills, rounded up. */

@@ -1,5 +1,7 @@
 package io.orderingengine.soak;
 
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
@@ -43,15 +45,16 @@ final class Settlement {
 
   /** Sends refunds before the first webhooks, which would resolve the lost responses. */
   void run(OrderingEngine engine, CardProvider provider) {
+    MaintenanceSettings.of(engine.maintenance()).refundHandler(provider);
     Payments payments = engine.payments();
-    sendAll(payments, provider, CardProvider.LEASE);
+    sendAll(engine, provider, CardProvider.LEASE);
     deliverWebhooks(payments, provider);
     provider.failSomeRefunds();
     deliverWebhooks(payments, provider);
-    sendAll(payments, provider, AFTER_KEYS_EXPIRED);
+    sendAll(engine, provider, AFTER_KEYS_EXPIRED);
     provider.refundSomeInDashboard();
     deliverWebhooks(payments, provider);
-    sendAll(payments, provider, AFTER_KEYS_EXPIRED);
+    sendAll(engine, provider, AFTER_KEYS_EXPIRED);
   }
 
   /** Delivers the new events of each order, newest first. */
@@ -67,10 +70,11 @@ final class Settlement {
   }
 
   /** Sends until nothing is pending. The pause doubles with each round, as the backoff does. */
-  private void sendAll(Payments payments, CardProvider provider, Duration firstPause) {
+  private void sendAll(OrderingEngine engine, CardProvider provider, Duration firstPause) {
+    Payments payments = engine.payments();
     for (int round = 0; round < MAX_ROUNDS && !pending(payments).isEmpty(); round++) {
       skipped = skipped.plus(firstPause.multipliedBy(1L << round));
-      while (payments.sendRefunds(provider, PAGE) == PAGE) {
+      while (engine.maintenance().runOnce(MaintenanceTask.REFUNDS).hasMore()) {
         // More may be ready.
       }
       pending(payments).stream()

@@ -1,5 +1,6 @@
 package io.orderingengine.benchmarks.checkout;
 
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
@@ -24,18 +25,18 @@ record EngineArm(OrderingEngine engine, List<OrderingEngine> relays) implements 
 
   /** Opens an arm on a store, and its relays on another one with the same rows. */
   static EngineArm of(ArmKind kind, Supplier<OrderingStore> stores) {
-    OrderingEngine engine = engine(stores.get(), kind != ArmKind.SILENT);
+    OrderingEngine engine =
+        OrderingEngine.builder().store(stores.get()).events(kind != ArmKind.SILENT).build();
     if (kind != ArmKind.RELAYED) {
       return new EngineArm(engine, List.of());
     }
     OrderingStore store = stores.get();
-    List<OrderingEngine> relays = Stream.generate(() -> engine(store, true)).limit(RELAYS).toList();
-    relays.forEach(relay -> relay.events().relay(DELIVERY));
+    List<OrderingEngine> relays =
+        Stream.generate(() -> OrderingEngine.builder().store(store).eventDelivery(DELIVERY).build())
+            .limit(RELAYS)
+            .toList();
+    relays.forEach(relay -> relay.maintenance().start(MaintenanceTask.EVENTS));
     return new EngineArm(engine, relays);
-  }
-
-  private static OrderingEngine engine(OrderingStore store, boolean events) {
-    return OrderingEngine.builder().store(store).events(events).build();
   }
 
   @Override
@@ -70,7 +71,7 @@ record EngineArm(OrderingEngine engine, List<OrderingEngine> relays) implements 
     engine.close();
     for (OrderingEngine relay : relays) {
       while (relay.events().waiting().count() > 0) {
-        relay.events().deliver(DELIVERY);
+        relay.maintenance().runOnce(MaintenanceTask.EVENTS).orElseThrow();
       }
       relay.close();
     }

@@ -61,7 +61,7 @@ final class TestingPageTest {
     Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1);
     shop.engine().orders().place(cart).orElseThrow();
     shop.clock().advance(Duration.ofHours(1));
-    assertEquals(1, shop.engine().orders().expireUnpaid(100));
+    assertEquals(1, shop.runMaintenance().expiredOrders());
     // end::clock[]
   }
 

@@ -2,6 +2,7 @@ package io.orderingengine.examples.documents;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
@@ -146,12 +147,12 @@ final class PaymentsPageTest {
     }
   }
 
-  /** Runs every minute, in any number of processes. */
-  void sendRefunds() {
-    engine.payments().sendRefunds(new CardRefunds(), 100);
-  }
-
   // end::job[]
+
+  private void sendRefunds() {
+    MaintenanceSettings.of(engine.maintenance()).refundHandler(new CardRefunds());
+    engine.maintenance().runOnce();
+  }
 
   @Test
   void aLatePaymentIsRefundedOnceHoweverOftenItIsReported() {

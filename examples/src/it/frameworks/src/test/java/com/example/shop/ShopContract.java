@@ -61,7 +61,6 @@ abstract class ShopContract {
 
   abstract long openConnections();
 
-  /** The engine may be created here, and so in a transaction. */
   @BeforeEach
   void stock() {
     ada =
@@ -82,6 +81,13 @@ abstract class ShopContract {
     while (openConnections() > 0) {
       Thread.onSpinWait();
     }
+  }
+
+  @Test
+  void theMaintenanceIsRunning() {
+    assertTrue(
+        Thread.getAllStackTraces().keySet().stream()
+            .anyMatch(thread -> thread.getName().equals("ordering-engine-expiry")));
   }
 
   Checkout cart() {
