@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *     {@code terms} have a percentage or no discount
  * @param remaining how many can still be issued
  * @param openingQuantity how many could be issued in all
- * @param validity how long an issued coupon can be used
+ * @param validity how long an issued coupon can be used, unless the coupon ends earlier; the length
+ *     of the campaign if issued coupons last until its end
  * @param issueFrom when issuing begins, or null if there is no start
  * @param issueUntil when issuing ends, or null if there is no end
  * @param externalId the application's own id for this coupon, or null

@@ -77,8 +77,8 @@ public interface Coupons {
    * <ul>
    *   <li>A coupon that could be issued until its old end can be issued until the new one.
    *   <li>Issued coupons expire at the new end at the latest. Those that the old end had cut short
-   *       last until the new end, or for their full validity if that is shorter. A validity as long
-   *       as the campaign changes with it.
+   *       last until the new end, or for their {@linkplain NewCoupon#validFor validity} if they
+   *       have one and it is shorter.
    *   <li>Orders that have used one keep their discount.
    * </ul>
    *

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class NewCoupon {
-  /** The default time for which an issued coupon can be used. */
+  /** How long an issued coupon can be used if neither a validity nor an end is set. */
   public static final Duration DEFAULT_VALIDITY = Duration.ofDays(365);
 
   /** A quantity for coupons that never run out. */
@@ -39,7 +39,7 @@ public final class NewCoupon {
     final long quantity;
     @Nullable Money atMost;
     Money minimumOrder = Money.ZERO;
-    Duration validity = DEFAULT_VALIDITY;
+    @Nullable Duration validity;
     @Nullable Instant issueFrom;
     @Nullable Instant issueUntil;
     @Nullable Instant usableUntil;
@@ -127,7 +127,10 @@ public final class NewCoupon {
     return new NewCoupon(fields.with(next -> next.minimumOrder = total));
   }
 
-  /** Sets how long an issued coupon can be used, counted from its issue; at most 100 years. */
+  /**
+   * Sets how long an issued coupon can be used, counted from its issue; at most 100 years. The
+   * coupon's {@linkplain #usableUntil(Instant) end} can cut this time short, but never extends it.
+   */
   public NewCoupon validFor(Duration validity) {
     Duration exact = Require.positive("validity", validity);
     return new NewCoupon(fields.with(next -> next.validity = exact));
@@ -147,7 +150,7 @@ public final class NewCoupon {
 
   /**
    * Sets the time from which the coupon can no longer be used, however late it was issued. Issuing
-   * ends then at the latest.
+   * ends then at the latest. Without {@link #validFor}, issued coupons last until this end.
    */
   public NewCoupon usableUntil(Instant time) {
     Instant end = Require.time("usableUntil", time);
@@ -184,9 +187,17 @@ public final class NewCoupon {
     return fields.quantity;
   }
 
-  /** How long an issued coupon can be used. */
+  /** Returns the time given to {@link #validFor}, or else {@link #DEFAULT_VALIDITY}. */
   public Duration validity() {
-    return fields.validity;
+    return fields.validity == null ? DEFAULT_VALIDITY : fields.validity;
+  }
+
+  /**
+   * Returns whether issued coupons last until the end, instead of for the {@link #validity}: the
+   * coupon has an end, and {@link #validFor} was not called.
+   */
+  public boolean lastsUntilEnd() {
+    return fields.validity == null && fields.usableUntil != null;
   }
 
   /** When issuing begins, or null if at once. */
@@ -225,7 +236,7 @@ public final class NewCoupon {
         .formatted(
             terms(),
             quantity(),
-            validity(),
+            lastsUntilEnd() ? null : validity(),
             issueFrom(),
             issueUntil(),
             usableUntil(),

@@ -5,15 +5,21 @@ import static io.orderingengine.spi.Column.Kind.KEY;
 import static io.orderingengine.spi.Column.Kind.STATE;
 import static io.orderingengine.spi.Column.Kind.TIME;
 
+import io.orderingengine.check.Require;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A row of {@code coupon}.
  *
  * @param discountPrice the discount that every order gets; 0 if it depends on the order
- * @param validityMicros how long an issued coupon can be used, in microseconds
+ * @param validityMicros how long an issued coupon can be used, in microseconds. If it equals the
+ *     time from {@code createdAt} to {@code usableUntil}, issued coupons last until the end, also
+ *     after the end has changed. A fixed validity of that length is stored one microsecond longer,
+ *     which the end cuts off; {@link #validity} returns the exact time
  * @param percent the percentage of what the goods cost, or 0
  * @param highestDiscount the highest discount if it depends on the order, or null
  * @param minimumOrder what the goods must cost at least
@@ -130,23 +136,49 @@ public record CouponRow(
     return ending(at, at);
   }
 
+  /** Returns how long an issued coupon can be used, unless the coupon ends earlier. */
+  public Duration validity() {
+    boolean isPadded = usableUntil != null && validityMicros - 1 == microsUntil(usableUntil);
+    return Duration.of(isPadded ? validityMicros - 1 : validityMicros, ChronoUnit.MICROS);
+  }
+
+  /**
+   * Returns the row with another validity.
+   *
+   * @param validity a fixed time, or null if issued coupons last until the end
+   */
+  public CouponRow validFor(@Nullable Duration validity) {
+    long micros = validityMicros(validity, usableUntil);
+    return with(
+        quantity, openingQuantity, micros, issueUntil, name, usableUntil, earlierEnd, modifiedAt);
+  }
+
+  private long validityMicros(@Nullable Duration validity, @Nullable Instant end) {
+    if (validity == null) {
+      return microsUntil(end == null || end.isBefore(createdAt) ? Require.LAST : end);
+    }
+    long micros = TimeUnit.MICROSECONDS.convert(validity);
+    return end != null && micros == microsUntil(end) ? micros + 1 : micros;
+  }
+
+  /** Avoids {@code ChronoUnit.MICROS.between}, which overflows after 292 years. */
+  private long microsUntil(Instant time) {
+    return TimeUnit.MICROSECONDS.convert(Duration.between(createdAt, time));
+  }
+
   /**
    * The row with another end, which the issued coupons do not have yet. What lasted until the old
-   * one lasts until the new one: the issuing, and a validity that was cut when the coupon was
-   * created.
+   * one lasts until the new one: the issuing, and issued coupons without a fixed validity.
    */
   public CouponRow ending(Instant end, Instant at) {
     Instant old = usableUntil;
     boolean isIssuedToTheEnd =
         issueUntil == null || (old != null && !issueUntil.isBefore(old)) || issueUntil.isAfter(end);
-    boolean isValidToTheEnd =
-        old != null
-            && !end.isBefore(createdAt)
-            && createdAt.plus(validityMicros, ChronoUnit.MICROS).equals(old);
+    boolean isValidToTheEnd = old != null && validityMicros == microsUntil(old);
     return with(
         quantity,
         openingQuantity,
-        isValidToTheEnd ? ChronoUnit.MICROS.between(createdAt, end) : validityMicros,
+        validityMicros(isValidToTheEnd ? null : validity(), end),
         isIssuedToTheEnd ? end : issueUntil,
         name,
         end,

@@ -2,8 +2,10 @@ package io.orderingengine.value;
 
 import io.orderingengine.check.Require;
 import io.orderingengine.exception.InvalidArgumentException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +78,7 @@ public record PageRequest(int size, boolean newestFirst, @Nullable Position afte
   }
 
   private static long micros(Instant time) {
-    return ChronoUnit.MICROS.between(Instant.EPOCH, time);
+    return TimeUnit.MICROSECONDS.convert(Duration.between(Instant.EPOCH, time));
   }
 
   private static Instant time(String micros) {

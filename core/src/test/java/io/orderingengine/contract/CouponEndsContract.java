@@ -16,6 +16,7 @@ import io.orderingengine.event.EventType;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OrderingStore;
@@ -102,6 +103,47 @@ public abstract class CouponEndsContract extends StoreContract {
     engine.coupons().changeEnd(sale, day(20)).orElseThrow();
     assertExpires(late, 13);
     assertExpires(first, 5);
+  }
+
+  @Test
+  void withoutValidForIssuedCouponsLastUntilTheEnd() {
+    CouponId sale = created(SALE.usableUntil(day(730)));
+    IssuedCouponId first = issue(sale);
+    assertExpires(first, 730);
+    engine.coupons().changeEnd(sale, day(1_000)).orElseThrow();
+    assertExpires(first, 1_000);
+
+    CouponId ended = created(SALE.usableUntil(day(-1)));
+    engine.coupons().changeEnd(ended, day(730)).orElseThrow();
+    assertExpires(issue(ended), 730);
+  }
+
+  @Test
+  void validForOutlastsChangesOfTheEnd() {
+    for (int firstEnd : new int[] {10, 30, 40}) {
+      CouponId sale = created(SALE.validFor(Duration.ofDays(30)).usableUntil(day(firstEnd)));
+      IssuedCouponId first = issue(sale);
+      for (int end : new int[] {firstEnd, 200, 30, 20, 30, 200}) {
+        Coupon changed = engine.coupons().changeEnd(sale, day(end)).orElseThrow();
+        assertExpires(first, Math.min(30, end));
+        assertExpires(issue(sale), Math.min(30, end));
+        assertThat(changed.validity()).isEqualTo(Duration.ofDays(30));
+      }
+    }
+  }
+
+  /** Older versions cut the validity to the campaign, so the intended one is unknown. */
+  @Test
+  void aStoredValidityThatEqualsTheCampaignFollowsTheEnd() {
+    long id = store.reserveIds(1);
+    long tenDays = Duration.ofDays(10).toMillis() * 1_000;
+    var row =
+        new CouponRow(
+            id, 5, 9, 9, tenDays, null, day(10), null, START, START, null, 0, null, 0, day(10),
+            null);
+    store.commit(Changes.builder().insert(Table.COUPONS, row).build());
+    engine.coupons().changeEnd(CouponId.of(id), day(200)).orElseThrow();
+    assertExpires(issue(CouponId.of(id)), 200);
   }
 
   @Test

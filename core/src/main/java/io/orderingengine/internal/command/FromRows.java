@@ -27,9 +27,7 @@ import io.orderingengine.spi.UserRow;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Converts rows to the types of the public API. */
@@ -105,7 +103,7 @@ public final class FromRows {
         terms.amount(),
         row.quantity(),
         row.openingQuantity(),
-        Duration.of(row.validityMicros(), ChronoUnit.MICROS),
+        row.validity(),
         row.issueFrom(),
         row.issueUntil(),
         row.externalId(),

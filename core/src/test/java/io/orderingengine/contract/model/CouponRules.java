@@ -32,7 +32,7 @@ final class CouponRules {
         Arrays.asList(
             c.terms(),
             c.quantity(),
-            c.validSeconds(),
+            validSeconds(c),
             c.openFrom(),
             c.openUntil(),
             c.usableUntil(),
@@ -53,17 +53,31 @@ final class CouponRules {
     coupon.openFrom = time(c.openFrom());
     coupon.usableUntil = time(c.usableUntil());
     coupon.openUntil = earlier(time(c.openUntil()), coupon.usableUntil);
-    coupon.validSeconds = c.validSeconds();
-    if (coupon.usableUntil != null && coupon.usableUntil.isAfter(model.now)) {
-      long left = Duration.between(model.now, coupon.usableUntil).toSeconds();
-      coupon.validSeconds = Math.min(left, c.validSeconds());
-    }
     coupon.created = model.now;
+    coupon.validSeconds = validSeconds(c);
+    coupon.followsEnd = c.validSeconds() == 0 && coupon.usableUntil != null;
+    followEnd(coupon);
     coupon.modified = model.now;
     model.rows.coupons.put(coupon.id, coupon);
     model.take("coupon", c.externalId(), coupon.id);
     model.write("event", "COUPON_CREATED", coupon.id, 0, c.quantity(), 0, model.now);
     return Text.line("coupon", coupon.id);
+  }
+
+  private static long validSeconds(CreateCoupon c) {
+    return c.validSeconds() == 0 ? Duration.ofDays(365).toSeconds() : c.validSeconds();
+  }
+
+  /**
+   * Gives a coupon the length of its campaign as validity, or all time if the length is negative.
+   */
+  private static void followEnd(Coupon coupon) {
+    if (coupon.followsEnd) {
+      coupon.followsEnd = !coupon.usableUntil.isBefore(coupon.created);
+      Instant end =
+          coupon.followsEnd ? coupon.usableUntil : Instant.parse("9999-12-31T23:59:59.999999Z");
+      coupon.validSeconds = Duration.between(coupon.created, end).toSeconds();
+    }
   }
 
   static Instant earlier(Instant one, Instant other) {
@@ -117,11 +131,8 @@ final class CouponRules {
     boolean isOpenToTheEnd =
         coupon.openUntil == null || (old != null && !coupon.openUntil.isBefore(old));
     coupon.openUntil = isOpenToTheEnd ? end : earlier(coupon.openUntil, end);
-    if (coupon.created.plusSeconds(coupon.validSeconds).equals(old)
-        && !end.isBefore(coupon.created)) {
-      coupon.validSeconds = Duration.between(coupon.created, end).toSeconds();
-    }
     coupon.usableUntil = end;
+    followEnd(coupon);
     coupon.modified = model.modified(coupon.modified);
   }
 

@@ -281,7 +281,8 @@ final class EngineSide {
   }
 
   private Outcome<Coupon> createCoupon(Call.CreateCoupon c) {
-    NewCoupon made = coupon(c.terms(), c.quantity()).validFor(Duration.ofSeconds(c.validSeconds()));
+    NewCoupon made = coupon(c.terms(), c.quantity());
+    made = c.validSeconds() == 0 ? made : made.validFor(Duration.ofSeconds(c.validSeconds()));
     made = c.openFrom() == null ? made : made.issueFrom(start.plusSeconds(c.openFrom()));
     made = c.openUntil() == null ? made : made.issueUntil(start.plusSeconds(c.openUntil()));
     made = c.usableUntil() == null ? made : made.usableUntil(start.plusSeconds(c.usableUntil()));

@@ -83,6 +83,7 @@ final class ModelRows {
     Instant openFrom;
     Instant openUntil;
     Instant usableUntil;
+    boolean followsEnd;
     Instant created;
     Instant modified;
   }

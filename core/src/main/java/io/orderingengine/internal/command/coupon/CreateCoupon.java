@@ -16,9 +16,7 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Creates a coupon. */
@@ -63,15 +61,17 @@ public record CreateCoupon(NewCoupon coupon) implements RepeatableCommand<Coupon
     if (taken != null) {
       return Decision.reject(taken);
     }
-    CouponRow row = row(chosen().idOr(context), context.now());
+    CouponRow row =
+        row(chosen().idOr(context), context.now())
+            .validFor(coupon.lastsUntilEnd() ? null : coupon.validity());
     context.insert(Table.COUPONS, row);
     context.emit(EventType.COUPON_CREATED, row.id(), 0, row.openingQuantity());
     return context.accept(FromRows.coupon(row), row.id());
   }
 
   /**
-   * The row. Processes that do not know terms look at the discount price alone, so it is only what
-   * every order gets.
+   * The row, without its validity. Processes that do not know terms look at the discount price
+   * alone, so it is only what every order gets.
    */
   private CouponRow row(long id, Instant now) {
     CouponTerms terms = coupon.terms();
@@ -81,7 +81,7 @@ public record CreateCoupon(NewCoupon coupon) implements RepeatableCommand<Coupon
         terms.dependsOnOrder() ? 0 : terms.amount().amount(),
         coupon.quantity(),
         coupon.quantity(),
-        validity(now).dividedBy(ChronoUnit.MICROS.getDuration()),
+        0,
         coupon.issueFrom(),
         earlier(coupon.issueUntil(), coupon.usableUntil()),
         coupon.externalId(),
@@ -92,15 +92,6 @@ public record CreateCoupon(NewCoupon coupon) implements RepeatableCommand<Coupon
         terms.dependsOnOrder() && highest != null ? (Long) highest.amount() : null,
         terms.minimumOrder().amount(),
         coupon.usableUntil());
-  }
-
-  /** Processes that do not know {@code usableUntil} go by the validity alone. */
-  private Duration validity(Instant now) {
-    Instant end = coupon.usableUntil();
-    Duration validity = coupon.validity();
-    return end != null && end.isAfter(now) && end.isBefore(now.plus(validity))
-        ? Duration.between(now, end)
-        : validity;
   }
 
   private static @Nullable Instant earlier(@Nullable Instant one, @Nullable Instant other) {

@@ -4,8 +4,8 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.imports.Vocabulary.Discount;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.Table;
+import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +22,6 @@ record CouponCopy(
     Map<Long, CouponTerms> terms,
     RowWriter writer,
     NewIds ids) {
-  private static final long VALIDITY =
-      ChronoUnit.MICROS.between(Instant.EPOCH, Instant.EPOCH.plus(NewCoupon.DEFAULT_VALIDITY));
-  private static final long DAY = ChronoUnit.DAYS.getDuration().toNanos() / 1_000;
   private static final long MAX_DAYS = 36_525;
   private static final long WHOLE = 100;
   private static final long UNLIMITED = 1_000_000_000;
@@ -87,21 +84,23 @@ record CouponCopy(
     Instant end = coupon.isDeleted() ? Instant.EPOCH : coupon.time("usable_until");
     Instant lastIssue = words.isForSale(coupon) ? coupon.time("issue_until") : Instant.EPOCH;
     return new CouponRow(
-        id,
-        isFixed ? discount : 0,
-        left,
-        left + issued,
-        days > 0 ? days * DAY : VALIDITY,
-        coupon.time("issue_from"),
-        lastIssue == null || (end != null && end.isBefore(lastIssue)) ? end : lastIssue,
-        externalId,
-        coupon.time("created_at", "modified_at"),
-        coupon.time("modified_at", "created_at"),
-        coupon.text("name"),
-        percent,
-        isFixed || highest <= 0 ? null : highest,
-        minimum,
-        end);
+            id,
+            isFixed ? discount : 0,
+            left,
+            left + issued,
+            0,
+            coupon.time("issue_from"),
+            lastIssue == null || (end != null && end.isBefore(lastIssue)) ? end : lastIssue,
+            externalId,
+            coupon.time("created_at", "modified_at"),
+            coupon.time("modified_at", "created_at"),
+            coupon.text("name"),
+            percent,
+            isFixed || highest <= 0 ? null : highest,
+            minimum,
+            end)
+        .validFor(
+            days > 0 ? Duration.ofDays(days) : end == null ? NewCoupon.DEFAULT_VALIDITY : null);
   }
 
   private static long validDays(OldRow coupon) {
