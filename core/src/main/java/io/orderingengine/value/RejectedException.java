@@ -1,8 +1,8 @@
 package io.orderingengine.value;
 
 /**
- * Thrown by {@link Outcome#orElseThrow()} for a rejected command. It has no stack trace, because a
- * rejection is an expected result.
+ * Thrown by {@link Outcome#orElseThrow()} for a rejected command. Its stack trace points at that
+ * call; a rejection that is not thrown captures no stack trace.
  */
 public final class RejectedException extends RuntimeException {
   private static final long serialVersionUID = 1;
@@ -10,7 +10,7 @@ public final class RejectedException extends RuntimeException {
   private final transient Rejection reason;
 
   RejectedException(Rejection reason) {
-    super(reason.code() + ": " + reason.message(), null, false, false);
+    super(reason.code() + ": " + reason.message());
     this.reason = reason;
   }
 

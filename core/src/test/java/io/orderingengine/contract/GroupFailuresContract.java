@@ -456,4 +456,27 @@ public abstract class GroupFailuresContract extends GroupContract {
       assertThat(exists).as("order of %s", call).isFalse();
     }
   }
+
+  @Test
+  void eachMemberGetsAnExceptionThatPointsAtItsCaller() {
+    var cause = new IllegalStateException("the disk is full");
+    var shared = new StoreException("the commit failed", cause);
+    List<Throwable> failures =
+        topUpWhere(Step.COMMIT, StagedStore.failing(MAX_RUNS, () -> shared)).stream()
+            .map(Calling::failure)
+            .toList();
+    assertThat(failures)
+        .doesNotHaveDuplicates()
+        .allSatisfy(
+            failure -> {
+              assertThat(failure)
+                  .isExactlyInstanceOf(StoreException.class)
+                  .hasMessage("the commit failed")
+                  .hasCause(cause);
+              assertThat(failure.getStackTrace())
+                  .startsWith(shared.getStackTrace())
+                  .extracting(StackTraceElement::getMethodName)
+                  .contains("topUp");
+            });
+  }
 }

@@ -31,12 +31,14 @@ class OutcomeTest {
   }
 
   @Test
-  void orElseThrowThrowsTheReasonWithoutAStackTrace() {
+  void orElseThrowThrowsTheReasonAndPointsAtTheCaller() {
     assertThat(yes.orElseThrow()).isEqualTo(7);
     RejectedException thrown = catchThrowableOfType(RejectedException.class, no::orElseThrow);
     assertThat(thrown.reason()).isEqualTo(REASON);
     assertThat(thrown).hasMessageContaining(REASON.code()).hasMessageContaining(REASON.message());
-    assertThat(thrown.getStackTrace()).isEmpty();
+    assertThat(thrown.getStackTrace())
+        .extracting(StackTraceElement::getMethodName)
+        .contains("orElseThrowThrowsTheReasonAndPointsAtTheCaller");
   }
 
   @Test

@@ -55,7 +55,7 @@ public final class GroupedExecution implements Execution {
     var queued = new QueuedCommand<>(command, deadline, told -> LockSupport.unpark(caller));
     queue.enter(queued);
     await(queued);
-    return queued.decision();
+    return queued.decisionForCaller();
   }
 
   /** Waits even if interrupted, and restores the interrupt flag. */

@@ -140,6 +140,14 @@ final class QueuedCommand<T> {
     return answered;
   }
 
+  /** Returns the committed decision, or throws the failure with this thread in its stack trace. */
+  Decision<T> decisionForCaller() {
+    if (decision == null && failure instanceof RuntimeException thrown) {
+      throw isItsOwn ? CallerTraces.ofOwn(thrown) : CallerTraces.ofShared(thrown);
+    }
+    return decision();
+  }
+
   /** Returns the committed decision, or throws the failure. */
   Decision<T> decision() {
     if (decision != null) {
