@@ -1,8 +1,6 @@
 package io.orderingengine.testing;
 
-import io.orderingengine.order.Order;
 import io.orderingengine.user.User;
-import io.orderingengine.value.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,38 +10,37 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 
 /** Buyers who start at the same moment, each on its own thread. Can {@link #run} once. */
-final class Race {
+final class Race<T> {
   static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final CountDownLatch ready;
   private final CountDownLatch start = new CountDownLatch(1);
-  private final Function<User, Outcome<Order>> purchase;
-  private final List<Buyer> buyers;
+  private final ServiceCall<T> purchase;
+  private final List<Buyer<T>> buyers;
   private final List<Throwable> failures = new ArrayList<>();
-  private final List<Buyer> unfinished = new ArrayList<>();
+  private final List<Buyer<T>> unfinished = new ArrayList<>();
 
-  private record Buyer(Thread thread, FutureTask<Outcome<Order>> purchase) {}
+  private record Buyer<T>(Thread thread, FutureTask<T> purchase) {}
 
-  Race(List<User> users, Function<User, Outcome<Order>> purchase) {
+  Race(List<User> users, ServiceCall<T> purchase) {
     this.purchase = Objects.requireNonNull(purchase, "purchase");
     ready = new CountDownLatch(users.size());
     buyers = users.stream().map(this::buyer).toList();
   }
 
-  private Buyer buyer(User user) {
+  private Buyer<T> buyer(User user) {
     var task = new FutureTask<>(() -> buy(user));
     var thread = new Thread(task, user.name());
     thread.setDaemon(true);
-    return new Buyer(thread, task);
+    return new Buyer<>(thread, task);
   }
 
-  private Outcome<Order> buy(User user) throws InterruptedException {
+  private T buy(User user) throws Exception {
     ready.countDown();
     start.await();
-    return Objects.requireNonNull(purchase.apply(user), "the purchase returned null");
+    return Objects.requireNonNull(purchase.call(user), "the purchase returned null");
   }
 
   /**
@@ -51,7 +48,7 @@ final class Race {
    *
    * @throws AssertionError if one fails or does not finish in time
    */
-  List<Outcome<Order>> run(Duration patience) {
+  List<T> run(Duration patience) {
     try {
       buyers.forEach(buyer -> buyer.thread().start());
       ready.await();
@@ -65,9 +62,9 @@ final class Race {
     }
   }
 
-  private List<Outcome<Order>> outcomes(long deadline) throws InterruptedException {
-    List<Outcome<Order>> outcomes = new ArrayList<>();
-    for (Buyer buyer : buyers) {
+  private List<T> outcomes(long deadline) throws InterruptedException {
+    List<T> outcomes = new ArrayList<>();
+    for (Buyer<T> buyer : buyers) {
       try {
         outcomes.add(buyer.purchase().get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
       } catch (ExecutionException e) {

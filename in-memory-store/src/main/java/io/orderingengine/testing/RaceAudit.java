@@ -2,18 +2,24 @@ package io.orderingengine.testing;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.Drift;
+import io.orderingengine.coupon.Coupons;
+import io.orderingengine.coupon.IssuedCoupon;
+import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares the store with the orders that were returned to the buyers of a race.
+ * Compares the store with the orders or coupons that were returned to the buyers of a race.
  *
  * @param told the returned orders
  */
@@ -26,20 +32,53 @@ record RaceAudit(OrderingEngine engine, List<User> buyers, List<Order> told) {
    * @throws AssertionError if something is wrong
    */
   void check() {
+    requireNone(
+        engine, "orders", Stream.concat(told.stream().flatMap(this::differences), untold()));
+  }
+
+  /**
+   * Checks that the users hold exactly the returned coupons.
+   *
+   * @throws AssertionError if something is wrong
+   */
+  static void checkCoupons(OrderingEngine engine, List<User> users, List<IssuedCoupon> returned) {
+    Coupons coupons = engine.coupons();
+    Set<IssuedCouponId> known = new HashSet<>();
+    List<String> wrong = new ArrayList<>();
+    for (IssuedCoupon coupon : returned) {
+      if (!known.add(coupon.id())) {
+        wrong.add("coupon %s was returned more than once".formatted(coupon.id()));
+      }
+      if (!coupons
+          .findIssued(coupon.id())
+          .map(RaceAudit::origin)
+          .equals(Optional.of(origin(coupon)))) {
+        wrong.add("%s was returned, but is not stored".formatted(coupon));
+      }
+    }
+    Stream<String> untold =
+        users.stream()
+            .flatMap(
+                user ->
+                    Page.stream(
+                        PageRequest.oldestFirst(100), page -> coupons.issuedTo(user.id(), page)))
+            .filter(held -> !known.contains(held.id()))
+            .map(
+                held ->
+                    "coupon %s of user %s is stored, but no call returned it"
+                        .formatted(held.id(), held.userId()));
+    requireNone(engine, "coupons", Stream.concat(wrong.stream(), untold));
+  }
+
+  private static void requireNone(OrderingEngine engine, String what, Stream<String> errors) {
     List<String> wrong =
-        Stream.of(drifts(), told.stream().flatMap(this::differences), untold())
-            .flatMap(found -> found)
-            .toList();
+        Stream.concat(engine.audit().drifts().stream().map(Drift::toString), errors).toList();
     if (!wrong.isEmpty()) {
       String shown = wrong.stream().limit(MAX_SHOWN).collect(Collectors.joining("\n- "));
       throw new AssertionError(
-          "the store does not match the returned orders (errors: %d)\n- %s"
-              .formatted(wrong.size(), shown));
+          "the store does not match the returned %s (errors: %d)\n- %s"
+              .formatted(what, wrong.size(), shown));
     }
-  }
-
-  private Stream<String> drifts() {
-    return engine.audit().drifts().stream().map(Drift::toString);
   }
 
   private Stream<String> differences(Order order) {
@@ -65,6 +104,10 @@ record RaceAudit(OrderingEngine engine, List<User> buyers, List<Order> told) {
 
   private static List<Object> origin(Order order) {
     return List.of(order.userId(), order.createdAt(), order.totalAmount(), order.discountAmount());
+  }
+
+  private static List<Object> origin(IssuedCoupon coupon) {
+    return List.of(coupon.userId(), coupon.couponId(), coupon.createdAt());
   }
 
   private Stream<String> untold() {

@@ -12,6 +12,7 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import io.orderingengine.value.RejectedException;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -78,7 +79,8 @@ public sealed class ShopFixtures permits TestShop {
   /**
    * Lets many buyers order at the same moment, and then checks the store: {@link
    * OrderingEngine#audit} finds nothing, each returned order is stored as it was returned, and the
-   * buyers have no other orders. Call it outside transactions.
+   * buyers have no other orders. Call it outside transactions. For code that throws instead of
+   * returning an outcome, use {@link #raceOrders}; for coupons, {@link #raceCoupons}.
    *
    * @param buyers the number of buyers, at least 1, each on its own thread
    * @param purchase the code under test; it is called once for each buyer, a new user with a
@@ -88,13 +90,59 @@ public sealed class ShopFixtures permits TestShop {
    *     within a minute; the message says which
    */
   public final RaceResult race(int buyers, Function<User, Outcome<Order>> purchase) {
+    Objects.requireNonNull(purchase, "purchase");
+    List<User> users = buyers(buyers);
+    RaceResult result = RaceResult.of(new Race<>(users, purchase::apply).run(Race.PATIENCE));
+    new RaceAudit(engine, users, result.orders()).check();
+    return result;
+  }
+
+  /**
+   * Runs a {@link #race} of a service that returns an order or throws an exception. A {@link
+   * RejectedException}, also as a cause, counts as a rejection under its reason's code.
+   *
+   * @param rejections the service's own exceptions that count as rejections, each under its simple
+   *     class name
+   * @throws AssertionError if a check fails, a call throws any other exception, or not all finish
+   *     within a minute
+   */
+  @SafeVarargs
+  @SuppressWarnings("varargs") // the array is only copied
+  public final RaceResult raceOrders(
+      int buyers, ServiceCall<Order> service, Class<? extends Exception>... rejections) {
+    var race = new ServiceRace<>(service, List.of(rejections));
+    List<User> users = buyers(buyers);
+    List<Order> orders = race.run(users);
+    new RaceAudit(engine, users, orders).check();
+    return new RaceResult(orders, race.rejected(), List.of());
+  }
+
+  /**
+   * Lets many new users claim a coupon at the same moment, and then checks the store: {@link
+   * OrderingEngine#audit} finds nothing, and the users hold exactly the returned coupons.
+   * Exceptions count as in {@link #raceOrders}. Call it outside transactions.
+   *
+   * @param buyers the number of users, at least 1, each on its own thread
+   * @throws AssertionError if a check fails, a call throws an exception that is no rejection, or
+   *     not all finish within a minute
+   */
+  @SafeVarargs
+  @SuppressWarnings("varargs") // the array is only copied
+  public final RaceResult raceCoupons(
+      int buyers, ServiceCall<IssuedCoupon> service, Class<? extends Exception>... rejections) {
+    var race = new ServiceRace<>(service, List.of(rejections));
+    List<User> users = buyers(buyers);
+    List<IssuedCoupon> coupons = race.run(users);
+    RaceAudit.checkCoupons(engine, users, coupons);
+    return new RaceResult(List.of(), race.rejected(), coupons);
+  }
+
+  private List<User> buyers(int buyers) {
     if (buyers < 1) {
       throw new InvalidArgumentException("buyers", buyers, "must be at least 1, but was " + buyers);
     }
-    List<User> users =
-        IntStream.rangeClosed(1, buyers).mapToObj(i -> user("Buyer " + i, BUYER_BALANCE)).toList();
-    RaceResult result = RaceResult.of(new Race(users, purchase).run(Race.PATIENCE));
-    new RaceAudit(engine, users, result.orders()).check();
-    return result;
+    return IntStream.rangeClosed(1, buyers)
+        .mapToObj(i -> user("Buyer " + i, BUYER_BALANCE))
+        .toList();
   }
 }

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.Coupons;
+import io.orderingengine.coupon.IssuedCoupon;
+import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -16,6 +20,7 @@ import io.orderingengine.value.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -141,7 +146,7 @@ final class RaceTest {
   void aPurchaseThatDoesNotEndIsFound() {
     var never = new CountDownLatch(1);
     var race =
-        new Race(
+        new Race<>(
             List.of(shop.user("Ada", 0)),
             buyer -> {
               try {
@@ -155,5 +160,69 @@ final class RaceTest {
         .isThrownBy(() -> race.run(Duration.ofMillis(1)))
         .withMessageStartingWith("1 of 1 purchases did not finish in time")
         .withStackTraceContaining("Ada is here");
+  }
+
+  private static final class SoldOutException extends Exception {
+    private static final long serialVersionUID = 1;
+  }
+
+  @Test
+  void aServiceMayThrowItsRejections() {
+    RaceResult plain = shop.raceOrders(8, buyer -> buy(buyer).orElseThrow());
+    assertThat(plain.orders()).hasSize(5);
+    assertThat(plain.rejected()).isEqualTo(Map.of("OUT_OF_STOCK", 3));
+
+    ServiceCall<Order> wrapping =
+        buyer ->
+            CompletableFuture.completedFuture(buy(buyer)).thenApply(Outcome::orElseThrow).get();
+    assertThat(shop.raceOrders(2, wrapping).rejected()).isEqualTo(Map.of("OUT_OF_STOCK", 2));
+
+    ServiceCall<Order> own = buyer -> buy(buyer).orElseThrow(reason -> new SoldOutException());
+    assertThat(shop.raceOrders(2, own, SoldOutException.class).rejected())
+        .isEqualTo(Map.of("SoldOutException", 2));
+    assertThatExceptionOfType(AssertionError.class)
+        .isThrownBy(() -> shop.raceOrders(2, own))
+        .withCauseInstanceOf(SoldOutException.class);
+  }
+
+  @Test
+  void aServiceThatThrowsAfterItsOrderIsFound() {
+    ServiceCall<Order> service =
+        buyer -> {
+          buy(buyer).orElseThrow();
+          throw new SoldOutException();
+        };
+    assertThatExceptionOfType(AssertionError.class)
+        .isThrownBy(() -> shop.raceOrders(2, service, SoldOutException.class))
+        .withMessageContaining("is stored, but no purchase returned it");
+  }
+
+  private ServiceCall<IssuedCoupon> claim(long quantity) {
+    Coupons coupons = shop.engine().coupons();
+    CouponId id = coupons.create(NewCoupon.of(Money.of(5), quantity)).orElseThrow().id();
+    return user -> coupons.issue(id, user.id()).orElseThrow();
+  }
+
+  @Test
+  void noCouponIsIssuedTooOften() {
+    RaceResult race = shop.raceCoupons(20, claim(3));
+    assertThat(race.coupons()).hasSize(3);
+    assertThat(race).hasToString("3 accepted, rejected: {COUPON_SOLD_OUT=17}");
+  }
+
+  @Test
+  void wrongCouponsAreFound() {
+    ServiceCall<IssuedCoupon> claim = claim(2);
+    try (TestShop other = TestShop.open()) {
+      IssuedCoupon foreign = other.coupon(other.user("Bob", 0), 5);
+      ServiceCall<IssuedCoupon> service =
+          user -> {
+            assertThat(claim.call(user).userId()).isEqualTo(user.id());
+            return foreign;
+          };
+      assertThatExceptionOfType(AssertionError.class)
+          .isThrownBy(() -> shop.raceCoupons(2, service))
+          .withMessageContainingAll("more than once", "is not stored", "no call returned it");
+    }
   }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.Coupons;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
@@ -116,6 +118,16 @@ final class TestingPageTest {
     assertEquals(5, race.accepted());
     assertEquals(Map.of("OUT_OF_STOCK", 95), race.rejected());
     // end::race[]
+  }
+
+  @Test
+  void raceCoupons() {
+    // tag::raceCoupons[]
+    Coupons coupons = shop.engine().coupons();
+    CouponId sale = coupons.create(NewCoupon.of(Money.of(500), 10)).orElseThrow().id();
+    RaceResult claims = shop.raceCoupons(100, user -> coupons.issue(sale, user.id()).orElseThrow());
+    assertEquals(Map.of("COUPON_SOLD_OUT", 90), claims.rejected());
+    // end::raceCoupons[]
   }
 
   @Test
