@@ -143,17 +143,17 @@ function bill(when) {
   const { amount, minimumOrder } = shop.coupon.terms;
   const applies = hasCoupon() && element('use-coupon').checked && goods >= minimumOrder;
   const discount = applies ? Math.min(amount, goods) : 0;
-  return { total: goods + shop.delivery, discount, due: goods + shop.delivery - discount };
+  return { discount, due: goods + shop.delivery - discount };
 }
 
 /** What the customer asks for, with the total seen: if prices have changed, the shop rejects it. */
 function order() {
-  const { total, discount, due } = bill('now');
+  const { discount, due } = bill('now');
   const card = element('card').value || null;
   return {
     items: lines().map(({ id, quantity }) => ({ optionId: id, quantity })),
     coupon: discount ? myCoupon().id : null,
-    total: total === asked ? total : bill('seen').total,
+    total: due === asked ? due : bill('seen').due,
     points: !card ? due : element('use-points').checked ? Math.min(purse.points, due) : 0,
     card,
   };
@@ -250,7 +250,7 @@ async function pay() {
     keepBasket();
     return `Thank you! Order ${id} is paid: ${parts(paymentAmount - balanceAmount, balanceAmount)}.`;
   } catch (problem) {
-    if (problem.code === 'TOTAL_CHANGED') asked = problem.facts.actual;
+    if (problem.code === 'PAYMENT_AMOUNT_CHANGED') asked = problem.facts.actual;
     throw problem;
   } finally {
     localStorage.removeItem('begun');

@@ -2,7 +2,7 @@ package io.orderingengine.exception;
 
 import org.jspecify.annotations.Nullable;
 
-/** An argument is invalid. Thrown before anything is read or written. */
+/** An argument is invalid. Nothing was written. */
 public final class InvalidArgumentException extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
 

@@ -10,12 +10,19 @@ import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a user wants to order. Immutable: each method returns a changed copy. */
+/**
+ * What a user wants to order. Immutable: each method returns a changed copy.
+ *
+ * <p>Items, discounts, charges and fees add up. A setting, such as {@link #fromBalance} or {@link
+ * #externalId}, has one value: the last one set.
+ */
 public final class Checkout {
   /** The maximum number of items in an order; items for the same option count as one. */
   public static final int MAX_ITEMS = 1_000;
@@ -40,7 +47,14 @@ public final class Checkout {
     Map<ProductOptionId, Money> discounts = Map.of();
     Map<ProductOptionId, Money> charges = Map.of();
     Money fee = Money.ZERO;
-    Money fromBalance = Money.ZERO;
+    @Nullable Money fromBalance;
+    @Nullable Money expectedPayment;
+
+    /** The options whose charges were added rather than set. */
+    Set<ProductOptionId> addedCharges = Set.of();
+
+    @Nullable ProductOptionId droppedCharge;
+    @Nullable IssuedCouponId droppedCoupon;
 
     Fields(UserId userId) {
       this.userId = userId;
@@ -64,8 +78,7 @@ public final class Checkout {
    * @param charge zero or more, for these units together
    */
   public Checkout item(ProductOptionId optionId, long quantity, Money charge) {
-    Require.notNegative("charge", Require.present("charge", charge).amount());
-    return item(optionId, quantity).charge(optionId, charge(optionId).plus(charge));
+    return item(optionId, quantity).addCharge(optionId, charge);
   }
 
   /** Adds items. Items for the same option are merged. */
@@ -80,47 +93,131 @@ public final class Checkout {
     return new Checkout(fields.with(next -> next.items = all));
   }
 
-  /** Uses a coupon that the user holds. */
+  /**
+   * Uses a coupon that the user holds. An order takes one coupon, so a checkout with two different
+   * coupons is {@linkplain #validate invalid}.
+   */
   public Checkout coupon(IssuedCouponId id) {
     Require.present("issuedCouponId", id);
-    return new Checkout(fields.with(next -> next.issuedCouponId = id));
+    IssuedCouponId earlier = fields.issuedCouponId;
+    return new Checkout(
+        fields.with(
+            next -> {
+              next.issuedCouponId = id;
+              if (earlier != null && !earlier.equals(id)) {
+                next.droppedCoupon = earlier;
+              }
+            }));
   }
 
   /**
-   * Sets a discount that the application has calculated by rules of its own. It is shared among the
+   * Adds a discount that the application has calculated by rules of its own. It is shared among the
    * items, and returned units give back their share, as with a coupon. All discounts together are
    * at most the price of the goods.
    *
    * @param amount zero or more
    */
+  public Checkout addDiscount(Money amount) {
+    Money sum = sum("discount", fields.discount, amount);
+    return new Checkout(fields.with(next -> next.discount = sum));
+  }
+
+  /**
+   * Adds an amount off an item, such as a coupon for certain products or the price of a bundle. An
+   * item's discounts are at most the price of its units. A coupon's percentage and minimum order
+   * apply to what is left, and returned units give back their share.
+   *
+   * @param optionId an option in this checkout
+   * @param amount zero or more, for all units together
+   */
+  public Checkout addDiscount(ProductOptionId optionId, Money amount) {
+    Money sum = sum("discount", discount(Require.present("optionId", optionId)), amount);
+    Map<ProductOptionId, Money> amounts = with(optionId, "discount", sum, fields.discounts);
+    return new Checkout(fields.with(next -> next.discounts = amounts));
+  }
+
+  /**
+   * Adds an amount on top of an item, such as tax or a deposit. No discount applies to it, and
+   * returned units bring back their share.
+   *
+   * @param optionId an option in this checkout
+   * @param amount zero or more, for all units together
+   */
+  public Checkout addCharge(ProductOptionId optionId, Money amount) {
+    Money sum = sum("charge", charge(Require.present("optionId", optionId)), amount);
+    Map<ProductOptionId, Money> amounts = with(optionId, "charge", sum, fields.charges);
+    Set<ProductOptionId> added = new HashSet<>(fields.addedCharges);
+    if (amount.isPositive()) {
+      added.add(optionId);
+    }
+    return new Checkout(
+        fields.with(
+            next -> {
+              next.charges = amounts;
+              next.addedCharges = added;
+            }));
+  }
+
+  /**
+   * Adds a fee on the whole order, such as for delivery or gift wrapping. No discount applies to
+   * it. It is refunded if the order is cancelled, or with {@link Orders#refund}.
+   *
+   * @param amount zero or more
+   */
+  public Checkout addFee(Money amount) {
+    Money sum = sum("fee", fields.fee, amount);
+    return new Checkout(fields.with(next -> next.fee = sum));
+  }
+
+  private static Money sum(String field, Money earlier, Money amount) {
+    Require.notNegative(field, Require.present(field, amount).amount());
+    if (amount.amount() > Long.MAX_VALUE - earlier.amount()) {
+      throw new InvalidArgumentException(
+          field, amount, "must fit into 64 bits together with " + earlier + ", but was " + amount);
+    }
+    return earlier.plus(amount);
+  }
+
+  /**
+   * Sets the application's own discount, and replaces an earlier one.
+   *
+   * @deprecated Use {@link #addDiscount(Money)}, which keeps earlier discounts.
+   */
+  @Deprecated
   public Checkout discount(Money amount) {
     Require.notNegative("discount", Require.present("discount", amount).amount());
     return new Checkout(fields.with(next -> next.discount = amount));
   }
 
   /**
-   * Sets an amount off an item, such as a coupon for certain products or the price of a bundle, in
-   * place of the amount that it had. It is at most the price of the item's units. A coupon's
-   * percentage and minimum order look at what is left, and returned units give back their share.
+   * Sets the amount off an item, and replaces an earlier one.
    *
-   * @param optionId an option in this checkout
-   * @param amount zero or more, for all units together
+   * @deprecated Use {@link #addDiscount(ProductOptionId, Money)}, which keeps earlier discounts.
    */
+  @Deprecated
   public Checkout discount(ProductOptionId optionId, Money amount) {
     Map<ProductOptionId, Money> amounts = with(optionId, "discount", amount, fields.discounts);
     return new Checkout(fields.with(next -> next.discounts = amounts));
   }
 
   /**
-   * Sets an amount on top of an item, such as tax or a deposit, in place of the amount that it had.
-   * No discount applies to it, and returned units bring back their share.
+   * Sets the amount on top of an item, and replaces one that this method has set. If it would
+   * replace a charge that was added, such as with {@link #item(ProductOptionId, long, Money)}, the
+   * checkout is {@linkplain #validate invalid}.
    *
-   * @param optionId an option in this checkout
-   * @param amount zero or more, for all units together
+   * @deprecated Use {@link #addCharge}, which keeps earlier charges.
    */
+  @Deprecated
   public Checkout charge(ProductOptionId optionId, Money amount) {
     Map<ProductOptionId, Money> amounts = with(optionId, "charge", amount, fields.charges);
-    return new Checkout(fields.with(next -> next.charges = amounts));
+    return new Checkout(
+        fields.with(
+            next -> {
+              next.charges = amounts;
+              if (fields.addedCharges.contains(optionId)) {
+                next.droppedCharge = optionId;
+              }
+            }));
   }
 
   private Map<ProductOptionId, Money> with(
@@ -137,20 +234,20 @@ public final class Checkout {
   }
 
   /**
-   * Sets a fee on the whole order, such as for delivery or gift wrapping. No discount applies to
-   * it. It comes back if the order is cancelled, or with {@link Orders#refund}.
+   * Sets the fee on the whole order, and replaces an earlier one.
    *
-   * @param amount zero or more
+   * @deprecated Use {@link #addFee}, which keeps earlier fees.
    */
+  @Deprecated
   public Checkout fee(Money amount) {
     Require.notNegative("fee", Require.present("fee", amount).amount());
     return new Checkout(fields.with(next -> next.fee = amount));
   }
 
   /**
-   * Takes a part of the payment from the user's balance as soon as the order is placed. The rest,
-   * {@link Order#toPay}, is paid later. Only {@link Orders#place} needs it, because a checkout
-   * takes everything from the balance.
+   * Sets how much the user's balance pays at most. {@link Orders#place} takes it at once, and the
+   * rest, {@link Order#toPay}, is paid later. {@link Orders#checkout} must take the whole payment,
+   * so it is rejected with {@link RemainderUnpaid} if this amount is less.
    *
    * @param amount zero or more; what exceeds the payment stays in the balance
    */
@@ -160,9 +257,24 @@ public final class Checkout {
   }
 
   /**
+   * Sets the amount that the customer has agreed to pay: the {@link Order#paymentAmount}, after all
+   * discounts and the coupon, with all charges and fees, and including the part from the balance.
+   * If the amount differs, the order is rejected with {@link PaymentAmountChanged}.
+   *
+   * @param amount zero or more
+   */
+  public Checkout expectPayment(Money amount) {
+    Require.notNegative("expectedPayment", Require.present("expectedPayment", amount).amount());
+    return new Checkout(fields.with(next -> next.expectedPayment = amount));
+  }
+
+  /**
    * Sets the expected total before discounts, with all charges and the fee. If the total differs,
    * the order is rejected with {@link TotalChanged}.
+   *
+   * @deprecated Use {@link #expectPayment}, which checks the amount that is charged.
    */
+  @Deprecated
   public Checkout expectTotal(Money total) {
     Require.notNegative("expectedTotal", Require.present("expectedTotal", total).amount());
     return new Checkout(fields.with(next -> next.expectedTotal = total));
@@ -183,6 +295,30 @@ public final class Checkout {
   public Checkout payWithin(Duration time) {
     Duration exact = Require.positive("payWithin", time);
     return new Checkout(fields.with(next -> next.payWithin = exact));
+  }
+
+  /**
+   * Checks that no call has displaced a coupon or an added charge. The engine calls this method for
+   * each new order. A retry whose idempotency key already has an order returns that order instead.
+   *
+   * @throws InvalidArgumentException if the checkout has two coupons, or a charge was replaced
+   */
+  public void validate() {
+    if (fields.droppedCoupon != null) {
+      throw new InvalidArgumentException(
+          "issuedCouponId",
+          fields.issuedCouponId,
+          "must be set once, because an order takes one coupon, but replaced "
+              + fields.droppedCoupon);
+    }
+    if (fields.droppedCharge != null) {
+      throw new InvalidArgumentException(
+          "charge",
+          charge(fields.droppedCharge),
+          "must not replace the charge that option "
+              + fields.droppedCharge
+              + " already has: call addCharge");
+    }
   }
 
   /** The user who places the order. */
@@ -208,6 +344,11 @@ public final class Checkout {
   /** The expected total before discount, or null. */
   public @Nullable Money expectedTotal() {
     return fields.expectedTotal;
+  }
+
+  /** Returns the expected amount to pay, or null. */
+  public @Nullable Money expectedPayment() {
+    return fields.expectedPayment;
   }
 
   /** The external id, or null. */
@@ -237,12 +378,17 @@ public final class Checkout {
 
   /** The part of the payment to take from the balance when the order is placed. */
   public Money fromBalance() {
-    return fields.fromBalance;
+    return fields.fromBalance == null ? Money.ZERO : fields.fromBalance;
+  }
+
+  /** Returns whether {@link #fromBalance(Money)} was set, even to zero. */
+  public boolean limitsBalance() {
+    return fields.fromBalance != null;
   }
 
   @Override
   public String toString() {
-    return "Checkout[userId=%s, items=%s, issuedCouponId=%s, discount=%s, expectedTotal=%s, externalId=%s, payWithin=%s, discounts=%s, charges=%s, fee=%s, fromBalance=%s]"
+    return "Checkout[userId=%s, items=%s, issuedCouponId=%s, discount=%s, expectedTotal=%s, externalId=%s, payWithin=%s, discounts=%s, charges=%s, fee=%s, fromBalance=%s, expectedPayment=%s]"
         .formatted(
             userId(),
             items(),
@@ -254,6 +400,7 @@ public final class Checkout {
             fields.discounts,
             fields.charges,
             fee(),
-            fromBalance());
+            fromBalance(),
+            expectedPayment());
   }
 }

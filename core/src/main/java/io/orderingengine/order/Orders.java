@@ -39,9 +39,11 @@ public interface Orders {
    * ExternalIdTaken}; for each item {@link ProductOptionNotFound}, {@link NotForSale}, {@link
    * OutOfStock}; {@link CustomerLimitReached}, {@link AmountOutOfRange}, {@link TotalChanged},
    * {@link IssuedCouponNotFound}, {@link CouponAlreadyUsed}, {@link CouponExpired}, {@link
-   * BelowMinimumOrder}, {@link InsufficientBalance}.
+   * BelowMinimumOrder}, {@link PaymentAmountChanged}, {@link RemainderUnpaid}, {@link
+   * InsufficientBalance}.
    *
-   * @throws InvalidArgumentException if the checkout has no items
+   * @throws InvalidArgumentException if the checkout has no items, or fails {@link
+   *     Checkout#validate}
    */
   Outcome<Order> checkout(Checkout checkout);
 
@@ -50,7 +52,7 @@ public interface Orders {
 
   /**
    * {@link #checkout(Checkout)} without blocking the caller. An invalid argument is thrown at once;
-   * any later failure completes the stage.
+   * any later failure completes the stage, and so does a failure of {@link Checkout#validate}.
    *
    * @throws UnsupportedOperationException if the store joins the transaction of the calling thread
    */
@@ -63,8 +65,9 @@ public interface Orders {
    * Places an order to be paid later. Stock and coupon are reserved at once. If the order is not
    * paid in time, {@code engine.maintenance()} releases them.
    *
-   * <p>Rejections: those of {@link #checkout(Checkout)}; {@link InsufficientBalance} only if a part
-   * is taken {@linkplain Checkout#fromBalance from the balance}.
+   * <p>Rejections: those of {@link #checkout(Checkout)} except {@link RemainderUnpaid}; {@link
+   * InsufficientBalance} only if a part is taken {@linkplain Checkout#fromBalance from the
+   * balance}.
    */
   Outcome<Order> place(Checkout checkout);
 
@@ -72,9 +75,12 @@ public interface Orders {
   Outcome<Order> place(Checkout checkout, String key);
 
   /**
-   * Pays a placed order from its user's balance. For a paid order whose money was taken back, such
-   * as by a chargeback, it takes the {@linkplain Order#toPay amount due}; the balance gets that
-   * back first if the money returns.
+   * Pays a placed order entirely from its user's balance, unless it has expired. If a provider has
+   * already paid a part, the balance pays that part too, and the provider's money becomes a pending
+   * refund. To take only the {@linkplain Order#toPay amount due}, use {@link #payFromBalance}.
+   *
+   * <p>For a paid order whose money was taken back, such as by a chargeback, it takes the
+   * {@linkplain Order#toPay amount due}; the balance gets that back first if the money returns.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotPayable}, {@link InsufficientBalance}.
@@ -206,8 +212,9 @@ public interface Orders {
   Outcome<Order> cancel(OrderId orderId, String key);
 
   /**
-   * Cancels an order if it is still unpaid, for example because its card was declined. If a payment
-   * has arrived in the meantime, the order stays paid.
+   * Cancels an order if it is still unpaid, for example because the customer has abandoned it. If
+   * it was paid in the meantime, the order stays paid; a partial payment becomes a pending refund.
+   * Do not call it when a card is declined, if the customer can try another one.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotCancellable}, {@link AlreadyShipped}, {@link AmountOutOfRange}.
@@ -280,8 +287,11 @@ public interface Orders {
   Optional<Order> findByExternalId(String externalId);
 
   /**
-   * Returns the order for which a payment with this provider's id was recorded, unless it was
-   * refused.
+   * Returns the order for which any event of this provider payment was recorded, even if the
+   * payment was too small, late or a duplicate. It does not find a payment that the deprecated
+   * {@code confirmPayment} has rejected.
+   *
+   * @param reference the provider's id of the payment, 1 to 255 characters
    */
   Optional<Order> findByPaymentReference(String reference);
 

@@ -44,6 +44,7 @@ public abstract class ArgumentsContract extends StoreContract {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void amounts() {
     UserId ada = user(5);
     ProductOptionId red = option(1, 1);
@@ -57,7 +58,7 @@ public abstract class ArgumentsContract extends StoreContract {
     assertBadArgument(() -> engine.catalog().changePrice(red, Money.of(-7)), "price", "-7");
     assertBadArgument(() -> NewCoupon.of(Money.ZERO, 1), "discount", "0");
     assertBadArgument(() -> cart(ada, red, 1).expectTotal(Money.of(-1)), "expectedTotal", "-1");
-    assertBadArgument(() -> cart(ada, red, 1).discount(Money.of(-1)), "discount", "-1");
+    assertBadArgument(() -> cart(ada, red, 1).addDiscount(Money.of(-1)), "discount", "-1");
   }
 
   @Test

@@ -36,8 +36,8 @@ public abstract class AuditMoneyContract extends StoreContract {
   void openShop() {
     ada = user(100);
     ProductOptionId mug = option(10, 50);
-    Checkout cart = cart(ada, mug, 1).fee(Money.of(5)).fromBalance(Money.of(6));
-    placed = engine.orders().place(cart.charge(mug, Money.of(4))).orElseThrow();
+    Checkout cart = cart(ada, mug, 1).addFee(Money.of(5)).fromBalance(Money.of(6));
+    placed = engine.orders().place(cart.addCharge(mug, Money.of(4))).orElseThrow();
     OrderId order = engine.orders().place(cart).orElseThrow().id();
     engine.orders().confirmPayment(order, "card", Money.of(9)).orElseThrow();
     engine.orders().refund(order, Money.of(4)).orElseThrow();

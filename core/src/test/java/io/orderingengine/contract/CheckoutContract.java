@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Test;
 public abstract class CheckoutContract extends StoreContract {
 
   @Test
+  @SuppressWarnings("deprecation")
   void aCheckoutDoesEverythingAtOnce() {
     UserId ada = user(50_000);
     ProductOptionId red = option(4_000, 5);
@@ -161,17 +162,17 @@ public abstract class CheckoutContract extends StoreContract {
     UserId ada = user(100);
     ProductOptionId red = option(10, 9);
     ProductOptionId blue = option(7, 9);
-    Checkout cart = cart(ada, red, 2).item(blue, 1).discount(Money.of(6)).coupon(issued(ada, 5));
+    Checkout cart = cart(ada, red, 2).item(blue, 1).addDiscount(Money.of(6)).coupon(issued(ada, 5));
     Order order = engine.orders().checkout(cart, "k").orElseThrow();
     assertThat(order.discountAmount()).isEqualTo(Money.of(11));
     assertThat(order.paymentAmount()).isEqualTo(Money.of(16));
     assertRejected(
-        () -> engine.orders().checkout(cart.discount(Money.of(7)), "k"), new KeyReused("k"));
+        () -> engine.orders().checkout(cart.addDiscount(Money.of(7)), "k"), new KeyReused("k"));
     for (ProductOptionId unit : List.of(red, blue, red)) {
       engine.orders().refundItems(order.id(), List.of(ReturnedItem.toStock(unit, 1))).orElseThrow();
     }
     assertThat(balance(ada)).isEqualTo(100);
-    Checkout gift = cart(ada, red, 1).discount(Money.of(Long.MAX_VALUE)).coupon(issued(ada, 5));
+    Checkout gift = cart(ada, red, 1).addDiscount(Money.of(Long.MAX_VALUE)).coupon(issued(ada, 5));
     Order free = engine.orders().checkout(gift).orElseThrow();
     assertThat(free.discountAmount()).isEqualTo(Money.of(10));
     assertThat(balance(ada)).isEqualTo(100);
@@ -198,6 +199,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void aCheckoutIsRejectedForItsMoney() {
     UserId ada = user(100);
     ProductOptionId red = option(60, 5);

@@ -315,6 +315,22 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class CartAmounts extends CartAmountsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class FarTimes extends FarTimesContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class Overtaken extends OvertakenContract {
     @Override
     protected StoreFixture newFixture() {

@@ -39,7 +39,9 @@ public abstract class CouponTermsContract extends StoreContract {
         engine
             .orders()
             .checkout(
-                cart(ada, option(total, 1), 1).discount(Money.of(own)).coupon(issued(coupon, ada)))
+                cart(ada, option(total, 1), 1)
+                    .addDiscount(Money.of(own))
+                    .coupon(issued(coupon, ada)))
             .orElseThrow();
     assertThat(balance(ada)).isEqualTo(total - order.paymentAmount().amount());
     return order.discountAmount();
@@ -83,7 +85,7 @@ public abstract class CouponTermsContract extends StoreContract {
         () -> engine.orders().checkout(cart(ada, red, 2).coupon(five)),
         new BelowMinimumOrder(five, Money.of(300), Money.of(200)));
     assertRejected(
-        () -> engine.orders().checkout(cart(ada, red, 3).discount(Money.of(1)).coupon(five)),
+        () -> engine.orders().checkout(cart(ada, red, 3).addDiscount(Money.of(1)).coupon(five)),
         new BelowMinimumOrder(five, Money.of(300), Money.of(299)));
     Order order = engine.orders().checkout(cart(ada, red, 3).coupon(five)).orElseThrow();
     assertThat(order.discountAmount()).isEqualTo(Money.of(5));

@@ -199,6 +199,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void aNewPriceIsPaidAtOnce() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);

@@ -77,11 +77,11 @@ public abstract class OrderMoneyContract extends StoreContract {
     return Checkout.by(ada)
         .item(shoes, 1)
         .item(socks, 2)
-        .discount(shoes, Money.of(4_000))
-        .discount(Money.of(2_100))
-        .charge(shoes, Money.of(1_440))
-        .charge(socks, Money.of(72))
-        .fee(Money.of(3_000));
+        .addDiscount(shoes, Money.of(4_000))
+        .addDiscount(Money.of(2_100))
+        .addCharge(shoes, Money.of(1_440))
+        .addCharge(socks, Money.of(72))
+        .addFee(Money.of(3_000));
   }
 
   private static List<ReturnedItem> all(Order order) {
@@ -130,6 +130,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void everyAmountOfAnOrderIsKept() {
     OrderId id = engine.orders().place(cart(), "order").orElseThrow().id();
     reopen();
@@ -143,7 +144,7 @@ public abstract class OrderMoneyContract extends StoreContract {
     assertThat(order.items())
         .extracting(OrderItem::charge)
         .containsExactly(Money.of(1_440), Money.of(72));
-    assertThat(engine.orders().place(cart().fee(Money.of(1)), "order").rejection())
+    assertThat(engine.orders().place(cart().addFee(Money.of(1)), "order").rejection())
         .containsInstanceOf(KeyReused.class);
     assertThat(engine.orders().place(cart().expectTotal(Money.of(25_000))).rejection())
         .contains(new TotalChanged(Money.of(25_000), Money.of(29_512)));
@@ -161,9 +162,9 @@ public abstract class OrderMoneyContract extends StoreContract {
     Checkout cart =
         Checkout.by(ada)
             .item(shoes, 1)
-            .discount(shoes, Money.of(4_000))
-            .charge(shoes, Money.of(1_600))
-            .fee(Money.of(3_000))
+            .addDiscount(shoes, Money.of(4_000))
+            .addCharge(shoes, Money.of(1_600))
+            .addFee(Money.of(3_000))
             .coupon(coupon);
     assertThat(engine.orders().place(cart).rejection())
         .contains(new BelowMinimumOrder(coupon, Money.of(21_000), Money.of(20_000)));
@@ -175,7 +176,8 @@ public abstract class OrderMoneyContract extends StoreContract {
   void aCouponForShoesIsUsedUpWithADiscountOfTheApplication() {
     CouponId forShoes = engine.coupons().create(NewCoupon.withoutDiscount(1)).orElseThrow().id();
     IssuedCouponId mine = engine.coupons().issue(forShoes, ada).orElseThrow().id();
-    Checkout cart = Checkout.by(ada).item(shoes, 1).discount(shoes, Money.of(4_000)).coupon(mine);
+    Checkout cart =
+        Checkout.by(ada).item(shoes, 1).addDiscount(shoes, Money.of(4_000)).coupon(mine);
     assertAmounts(engine.orders().place(cart).orElseThrow(), 24_000, 4_000, 20_000);
     assertThat(engine.orders().place(cart).rejection()).contains(new CouponAlreadyUsed(mine));
   }
@@ -185,9 +187,9 @@ public abstract class OrderMoneyContract extends StoreContract {
     Checkout cart =
         Checkout.by(ada)
             .item(socks, 2)
-            .discount(socks, Money.of(5_000))
-            .discount(Money.of(5_000))
-            .fee(Money.of(3_000));
+            .addDiscount(socks, Money.of(5_000))
+            .addDiscount(Money.of(5_000))
+            .addFee(Money.of(3_000));
     Order order = engine.orders().checkout(cart).orElseThrow();
     assertAmounts(order, 4_000, 1_000, 3_000);
     assertThat(balance(ada)).isEqualTo(7_000);
@@ -200,10 +202,10 @@ public abstract class OrderMoneyContract extends StoreContract {
 
   @Test
   void amountsBelongToItemsOfTheCart() {
-    assertThatThrownBy(() -> Checkout.by(ada).charge(shoes, Money.of(1)))
+    assertThatThrownBy(() -> Checkout.by(ada).addCharge(shoes, Money.of(1)))
         .isInstanceOf(InvalidArgumentException.class)
         .hasMessageContaining("must be in the checkout first");
-    assertThatThrownBy(() -> cart().discount(shoes, Money.of(-1)))
+    assertThatThrownBy(() -> cart().addDiscount(shoes, Money.of(-1)))
         .isInstanceOf(InvalidArgumentException.class);
   }
 

@@ -47,11 +47,11 @@ public abstract class RandomMoneyContract extends StoreContract {
     for (ProductOptionId option : options.subList(0, 1 + random.nextInt(options.size()))) {
       cart =
           cart.item(option, 1 + random.nextInt(7))
-              .discount(option, money(random, 900))
-              .charge(option, money(random, 500));
+              .addDiscount(option, money(random, 900))
+              .addCharge(option, money(random, 500));
     }
-    return cart.discount(money(random, 2_000))
-        .fee(money(random, 3_000))
+    return cart.addDiscount(money(random, 2_000))
+        .addFee(money(random, 3_000))
         .fromBalance(money(random, 4_000));
   }
 

@@ -34,10 +34,10 @@ public final class DeliveryAndTaxMain {
           Checkout.by(ada)
               .item(shoes, 1)
               .item(socks, 2)
-              .discount(shoes, Money.of(4_000)) // a coupon for shoes
-              .charge(shoes, Money.of(1_280)) // 8 % tax on what is left
-              .charge(socks, Money.of(160))
-              .fee(Money.of(3_000)) // delivery
+              .addDiscount(shoes, Money.of(4_000)) // a coupon for shoes
+              .addCharge(shoes, Money.of(1_280)) // 8 % tax on what is left
+              .addCharge(socks, Money.of(160))
+              .addFee(Money.of(3_000)) // delivery
               .fromBalance(Money.of(5_000)); // points
       Order order = engine.orders().place(cart, "cart-17").orElseThrow();
       // end::cart[]

@@ -57,7 +57,7 @@ class RandomPaymentsTest {
       repayments = shop.engine().repayments();
       ada = shop.user("Ada", BALANCE).id();
       mug = shop.product("Mug", 300, 3).id();
-      order = orders.place(Checkout.by(ada).item(mug, 3).fee(Money.of(100))).orElseThrow().id();
+      order = orders.place(Checkout.by(ada).item(mug, 3).addFee(Money.of(100))).orElseThrow().id();
     }
 
     void run() {

@@ -164,7 +164,7 @@ public final class RepaymentSimulation implements Function<Map<String, String>, 
       Checkout cart =
           Checkout.by(customer)
               .item(mug, 2 + random.nextInt(3))
-              .fee(Money.of(5L * random.nextInt(2)))
+              .addFee(Money.of(5L * random.nextInt(2)))
               .fromBalance(Money.of(5L * random.nextInt(3)));
       Order[] placed = {null};
       servers.ask(key, engine -> placed[0] = engine.orders().place(cart, key).orElseThrow());

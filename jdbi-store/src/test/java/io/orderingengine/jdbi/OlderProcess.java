@@ -55,6 +55,7 @@ public final class OlderProcess implements BiFunction<DataSource, Runnable, List
   }
 
   /** Opens a shop, and returns commands that would all be accepted. */
+  @SuppressWarnings("deprecation")
   private static Map<String, Runnable> commands(OrderingEngine engine) {
     NewUser newUser = NewUser.named("Ada").openingBalance(Money.of(10_000));
     UserId ada = engine.users().register(newUser).orElseThrow().id();

@@ -104,6 +104,7 @@ final class StoredShop {
   }
 
   /** Commands that the first versions did not have: their shops get these rows now. */
+  @SuppressWarnings("deprecation")
   private void runWhatCameLater(UserId kim) {
     engine.users().change(kim, NAME, "minjun@example.com").orElseThrow();
     NewProduct shoe =

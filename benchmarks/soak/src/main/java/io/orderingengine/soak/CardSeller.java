@@ -58,7 +58,10 @@ final class CardSeller {
     Refunds.hideFailedAttempts();
     ProductOptionId mug = ProductOptionId.of(arguments[2]);
     Checkout cart =
-        Checkout.by(UserId.of(arguments[1])).item(mug, 3).fee(Money.of(2)).fromBalance(Money.of(1));
+        Checkout.by(UserId.of(arguments[1]))
+            .item(mug, 3)
+            .addFee(Money.of(2))
+            .fromBalance(Money.of(1));
     var provider =
         new ProviderClient(Integer.parseInt(arguments[4]), CardProvider.Kind.valueOf(arguments[5]));
     ShopProcess.work(

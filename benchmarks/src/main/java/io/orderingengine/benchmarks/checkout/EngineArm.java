@@ -44,7 +44,7 @@ record EngineArm(OrderingEngine engine, List<OrderingEngine> relays) implements 
     Checkout checkout =
         Checkout.by(UserId.of(cart.user()))
             .coupon(IssuedCouponId.of(cart.coupon()))
-            .expectTotal(Money.of(cart.total()))
+            .expectPayment(Money.of(Math.max(0, cart.total() - InitialRows.DISCOUNT)))
             .items(cart.lines().stream().map(EngineArm::item).toList());
     return engine.orders().checkout(checkout, cart.key()).orElseThrow().id().value();
   }

@@ -51,7 +51,7 @@ sealed interface Call {
   /** The discount is in percent or fixed. */
   record Terms(long discount, boolean isPercent, Long atMost, long minimum) {}
 
-  /** Times are given in seconds from the start of all time in a test. */
+  /** Times are in seconds from the start of a test. A validity of 0 means that none is set. */
   record CreateCoupon(
       Terms terms,
       long quantity,
@@ -91,8 +91,36 @@ sealed interface Call {
       Long payWithinSeconds,
       long fee,
       long fromBalance,
-      String key)
-      implements Call {}
+      String key,
+      Long expectedPayment)
+      implements Call {
+    Order(
+        boolean paysNow,
+        long user,
+        List<Line> lines,
+        Long issuedCoupon,
+        long discount,
+        Long expectedTotal,
+        String externalId,
+        Long payWithinSeconds,
+        long fee,
+        long fromBalance,
+        String key) {
+      this(
+          paysNow,
+          user,
+          lines,
+          issuedCoupon,
+          discount,
+          expectedTotal,
+          externalId,
+          payWithinSeconds,
+          fee,
+          fromBalance,
+          key,
+          null);
+    }
+  }
 
   record Pay(Long user, long order, String key) implements OnOrder {}
 

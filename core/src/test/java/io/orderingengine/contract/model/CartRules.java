@@ -58,6 +58,7 @@ final class CartRules {
             c.issuedCoupon(),
             c.discount(),
             c.expectedTotal(),
+            c.expectedPayment(),
             c.externalId(),
             c.payWithinSeconds(),
             c.fee(),
@@ -80,6 +81,12 @@ final class CartRules {
       return no;
     }
     Order order = draft(c, cart, user);
+    if (c.expectedPayment() != null && c.expectedPayment() != order.amount()) {
+      return Text.no("PAYMENT_AMOUNT_CHANGED", c.expectedPayment(), order.amount());
+    }
+    if (c.paysNow() && c.fromBalance() > 0 && c.fromBalance() < order.amount()) {
+      return Text.no("REMAINDER_UNPAID", order.amount(), c.fromBalance());
+    }
     long now = c.paysNow() ? order.amount() : Math.min(order.amount(), c.fromBalance());
     if (user.balance < now) {
       return Text.no("INSUFFICIENT_BALANCE", user.id, now, user.balance);

@@ -319,7 +319,8 @@ public final class ConcurrentCalls {
             c.payWithinSeconds(),
             c.fee(),
             c.fromBalance(),
-            c.key());
+            c.key(),
+            c.expectedPayment());
       }
       return call;
     }

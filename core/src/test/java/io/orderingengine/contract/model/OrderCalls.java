@@ -35,6 +35,7 @@ final class OrderCalls {
         : EngineSide.keyed(c.key(), () -> orders.place(cart), key -> orders.place(cart, key));
   }
 
+  @SuppressWarnings("deprecation") // expectTotal
   private Checkout cart(Call.Order c) {
     Checkout cart = Checkout.by(user(c.user()));
     for (Call.Line line : c.lines()) {
@@ -44,22 +45,21 @@ final class OrderCalls {
         c.issuedCoupon() == null
             ? cart
             : cart.coupon(IssuedCouponId.of(numbers.id(Kind.ISSUED, c.issuedCoupon())));
-    cart = c.discount() == 0 ? cart : cart.discount(Money.of(c.discount()));
+    cart = c.discount() == 0 ? cart : cart.addDiscount(Money.of(c.discount()));
     cart = c.expectedTotal() == null ? cart : cart.expectTotal(Money.of(c.expectedTotal()));
     Long seconds = c.payWithinSeconds();
     cart = seconds == null ? cart : cart.payWithin(Duration.ofSeconds(seconds));
-    cart = cart.fee(Money.of(c.fee())).fromBalance(Money.of(c.fromBalance()));
+    cart = cart.addFee(Money.of(c.fee()));
+    cart = c.fromBalance() == 0 ? cart : cart.fromBalance(Money.of(c.fromBalance()));
+    cart = c.expectedPayment() == null ? cart : cart.expectPayment(Money.of(c.expectedPayment()));
     return c.externalId() == null ? cart : cart.externalId(c.externalId());
   }
 
-  /** Adds a line to those before it. A sum beyond 64 bits is negative, which the cart refuses. */
   private Checkout with(Call.Line line, Checkout cart) {
     ProductOptionId option = option(line.option());
-    long charge = cart.charge(option).amount() + line.charge();
-    long discount = cart.discount(option).amount() + line.discount();
     return cart.item(option, line.quantity())
-        .charge(option, line.charge() < 0 ? Money.of(-1) : Money.of(charge))
-        .discount(option, line.discount() < 0 ? Money.of(-1) : Money.of(discount));
+        .addCharge(option, Money.of(line.charge()))
+        .addDiscount(option, Money.of(line.discount()));
   }
 
   Outcome<Order> confirm(Call.Confirm c) {

@@ -198,12 +198,13 @@ final class RandomCalls {
         lines,
         coupon,
         discount,
-        expected,
+        coupon == null ? expected : null,
         externalId,
         payWithin,
         extra(3, 1, 3, 20),
         extra(paysNow ? 20 : 2, 1, 2, 5, 50),
-        key());
+        key(),
+        coupon == null ? null : expected);
   }
 
   /** One of the amounts once in so many times, seldom an odd one, and mostly nothing. */
@@ -276,7 +277,7 @@ final class RandomCalls {
     Long end = random.nextInt(4) == 0 ? (Long) oneOf(90, 2_000) : null;
     long quantity = odd(0) ? rare : oneOf(1, 2, 3);
     return new CreateCoupon(
-        terms(), quantity, oneOf(60, 1_800, 9_999), from, until, end, externalId(), key());
+        terms(), quantity, oneOf(0, 60, 1_800, 9_999), from, until, end, externalId(), key());
   }
 
   private Call changedCoupon() {

@@ -26,6 +26,7 @@ class ContentTest {
   private static final Checkout CART = Checkout.by(UserId.of(7)).item(ONE, 2);
 
   @Test
+  @SuppressWarnings("deprecation")
   void differentArgumentsHaveDifferentDigests() {
     List<RepeatableCommand<?>> commands =
         List.of(

@@ -168,7 +168,7 @@ final class ShopPageTest {
   @Test
   void theSupportDeskKnowsWhatWasBought() {
     ProductOption mug = shop.product("Mug", 4_000, 5);
-    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1).fee(Money.of(3_000));
+    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1).addFee(Money.of(3_000));
     Order order = engine.orders().checkout(cart).orElseThrow();
     // tag::desk[]
     engine.catalog().rename(mug.productId(), "Cup").orElseThrow();

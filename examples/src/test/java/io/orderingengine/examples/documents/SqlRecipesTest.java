@@ -62,9 +62,9 @@ final class SqlRecipesTest {
 
   @Test
   void revenueIsCountedOnTheDayInSeoul() throws IOException {
-    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 2).fee(Money.of(3_000));
+    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 2).addFee(Money.of(3_000));
     host.clock.set(Instant.parse("2025-03-01T14:59:59Z")); // a second before midnight in Seoul
-    Order returned = paid(cart.discount(Money.of(500)));
+    Order returned = paid(cart.addDiscount(Money.of(500)));
     Order card = engine.orders().place(cart.fromBalance(Money.of(1_000))).orElseThrow();
     Order unpaid = engine.orders().place(cart).orElseThrow();
 

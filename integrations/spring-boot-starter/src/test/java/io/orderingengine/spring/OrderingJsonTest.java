@@ -111,8 +111,8 @@ final class OrderingJsonTest {
       Checkout cart =
           Checkout.by(engine.users().register(ada).orElseThrow().id())
               .item(mug, 2)
-              .charge(mug, Money.of(640))
-              .fee(Money.of(300))
+              .addCharge(mug, Money.of(640))
+              .addFee(Money.of(300))
               .fromBalance(Money.of(500));
       Order placed = engine.orders().place(cart).orElseThrow();
       PaymentEvent received = PaymentEvent.received("card", placed.toPay());

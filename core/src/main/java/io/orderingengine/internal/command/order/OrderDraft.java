@@ -21,7 +21,9 @@ import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.PaymentAmountChanged;
 import io.orderingengine.order.PaymentStatus;
+import io.orderingengine.order.RemainderUnpaid;
 import io.orderingengine.order.TotalChanged;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
@@ -158,6 +160,21 @@ final class OrderDraft {
       return fail(new BelowMinimumOrder(id, terms.minimumOrder(), bill.goods()));
     }
     bill.takeOff(terms.discountOn(bill.goods()));
+    return true;
+  }
+
+  /** Checks that the payment is what the user has agreed to. */
+  boolean checkPayment() {
+    Money expected = checkout.expectedPayment();
+    long payment = bill.payment();
+    if (expected != null && expected.amount() != payment) {
+      return fail(new PaymentAmountChanged(expected, Money.of(payment)));
+    }
+    if (command.paysNow()
+        && checkout.limitsBalance()
+        && checkout.fromBalance().amount() < payment) {
+      return fail(new RemainderUnpaid(Money.of(payment), checkout.fromBalance()));
+    }
     return true;
   }
 

@@ -93,6 +93,9 @@ public record PlaceOrder(
     if (paysPart()) {
       content.text("from balance").number(checkout.fromBalance().amount());
     }
+    if (checkout.expectedPayment() != null) {
+      content.text("expected payment").number(checkout.expectedPayment().amount());
+    }
   }
 
   private static void describe(
@@ -137,6 +140,7 @@ public record PlaceOrder(
 
   @Override
   public Decision<Order> decide(DecisionContext context) {
+    checkout.validate(); // not earlier, so that a retry of an order of an older version succeeds
     var draft = new OrderDraft(this, context);
     if (!(draft.findUser(debits()) && draft.passes(chosen().taken(context)) && draft.takeStock())) {
       return draft.rejection();
@@ -145,7 +149,11 @@ public record PlaceOrder(
     if (!needed.uniqueKeys().equals(limits.uniqueKeys())) {
       return Decision.more(new PlaceOrder(checkout, unpaidFor, isShared, tracking, reason, needed));
     }
-    return draft.checkLimits() && draft.sumUp() && draft.applyCoupon() && draft.debit()
+    return draft.checkLimits()
+            && draft.sumUp()
+            && draft.applyCoupon()
+            && draft.checkPayment()
+            && draft.debit()
         ? draft.accept()
         : draft.rejection();
   }

@@ -48,7 +48,7 @@ final class Crowd {
             .toList();
     ProductOption wanted = options.get(random.nextInt(options.size()));
     Checkout cart =
-        Checkout.by(shopper).item(wanted.id(), 1 + random.nextInt(2)).fee(Shelves.DELIVERY);
+        Checkout.by(shopper).item(wanted.id(), 1 + random.nextInt(2)).addFee(Shelves.DELIVERY);
     CouponId opening = engine.coupons().findByExternalId(Shelves.COUPON).orElseThrow().id();
     Outcome<IssuedCoupon> claimed = engine.coupons().issue(opening, shopper);
     var unused =

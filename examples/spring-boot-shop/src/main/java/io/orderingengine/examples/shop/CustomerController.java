@@ -61,7 +61,7 @@ final class CustomerController {
   /**
    * What a customer wants to buy.
    *
-   * @param total the price with delivery that the customer has seen, before the coupon
+   * @param total the amount that the customer has seen, with delivery and after the coupon
    * @param points how much to pay with points; the card pays the rest
    * @param card the last digits of a card, or null to pay everything with points
    */
@@ -105,7 +105,10 @@ final class CustomerController {
   @PostMapping("/{user}/orders")
   Order buy(@PathVariable UserId user, @RequestBody Basket basket, @RequestHeader(KEY) String key) {
     Checkout cart =
-        Checkout.by(user).items(basket.items()).fee(Shelves.DELIVERY).expectTotal(basket.total());
+        Checkout.by(user)
+            .items(basket.items())
+            .addFee(Shelves.DELIVERY)
+            .expectPayment(basket.total());
     if (basket.coupon() != null) {
       cart = cart.coupon(basket.coupon());
     }

@@ -74,7 +74,7 @@ final class CustomerMessages {
           "You already got this coupon. If you have not used it, it is in your basket.";
       case "COUPON_ALREADY_USED", "COUPON_EXPIRED" ->
           "Your coupon is no longer valid. Order without it.";
-      case "TOTAL_CHANGED" ->
+      case "PAYMENT_AMOUNT_CHANGED" ->
           "Prices have changed, and you have paid nothing. Look at the new total, and pay again if you agree.";
       case "USER_NOT_FOUND" -> "The shop was restarted. Reload the page to go on.";
       default -> "That did not work, and nothing was changed. Reload the page, and try again.";

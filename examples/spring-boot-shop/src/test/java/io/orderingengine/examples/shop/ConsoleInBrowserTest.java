@@ -48,7 +48,8 @@ final class ConsoleInBrowserTest {
     Orders orders = visit.engine().orders();
     Checkout cart = cart(visit);
     ProductOptionId option = cart.items().get(0).optionId();
-    cart = cart.charge(option, Money.of(1_280)).fee(Money.of(3_000)).fromBalance(Money.of(500));
+    cart =
+        cart.addCharge(option, Money.of(1_280)).addFee(Money.of(3_000)).fromBalance(Money.of(500));
     Order order = orders.place(cart).orElseThrow();
     PaymentEvent received = PaymentEvent.received("ch_" + "3PqT".repeat(12), order.toPay());
     visit.engine().payments().record(order.id(), received).orElseThrow();

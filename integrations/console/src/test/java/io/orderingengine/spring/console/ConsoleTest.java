@@ -170,8 +170,8 @@ class ConsoleTest {
     Checkout cart =
         Checkout.by(user.id())
             .item(mug.id(), 1)
-            .charge(mug.id(), Money.of(2_001))
-            .fee(Money.of(3_002))
+            .addCharge(mug.id(), Money.of(2_001))
+            .addFee(Money.of(3_002))
             .fromBalance(Money.of(7));
     Order order = engine.orders().place(cart).orElseThrow();
     assertThat(engine.orders().confirmPayment(order.id(), "<b>", Money.of(1)).isAccepted())

@@ -1,0 +1,136 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.PaymentAmountChanged;
+import io.orderingengine.order.RemainderUnpaid;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.KeyReused;
+import io.orderingengine.value.Money;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Nothing that a cart specifies is silently ignored. */
+public abstract class CartAmountsContract extends StoreContract {
+  private static final Money ENGRAVING = Money.of(500);
+  private static final Money TAX = Money.of(320);
+
+  private UserId ada;
+  private ProductOptionId mug;
+  private Checkout cart;
+
+  @BeforeEach
+  void fill() {
+    ada = user(20_000);
+    mug = option(4_000, 9);
+    cart = cart(ada, mug, 1);
+  }
+
+  private Order buy(Checkout checkout) {
+    return engine.orders().checkout(checkout).orElseThrow();
+  }
+
+  @Test
+  void checkoutTakesNoMoreThanFromBalance() {
+    for (long part : new long[] {500, 3_999, 0}) {
+      Checkout points = cart.fromBalance(Money.of(part));
+      assertThat(engine.orders().checkout(points).rejection())
+          .hasValueSatisfying(reason -> assertThat(reason.message()).contains("place"));
+      assertRejected(
+          () -> engine.orders().checkout(points),
+          new RemainderUnpaid(Money.of(4_000), Money.of(part)));
+    }
+    assertThat(buy(cart.fromBalance(Money.of(4_000))).paymentAmount()).isEqualTo(Money.of(4_000));
+    assertThat(balance(ada)).isEqualTo(16_000);
+  }
+
+  @Test
+  void amountsAddUp() {
+    Checkout all =
+        Checkout.by(ada)
+            .item(mug, 1, ENGRAVING)
+            .addCharge(mug, TAX)
+            .addDiscount(mug, Money.of(1))
+            .addDiscount(mug, Money.of(2))
+            .addDiscount(Money.of(10))
+            .addDiscount(Money.of(20))
+            .addFee(Money.of(100))
+            .addFee(Money.of(200));
+    Order order = buy(all);
+    assertThat(order.items().get(0).charge()).isEqualTo(Money.of(820));
+    assertThat(order.discountAmount()).isEqualTo(Money.of(33));
+    assertThat(order.feeAmount()).isEqualTo(Money.of(300));
+
+    Money most = Money.of(Long.MAX_VALUE);
+    assertBadArgument(() -> all.item(mug, 1, most), "charge", "64 bits");
+    assertBadArgument(() -> all.addDiscount(mug, most), "discount", "64 bits");
+    assertBadArgument(() -> all.addDiscount(most), "discount", "64 bits");
+    assertBadArgument(() -> all.addFee(most), "fee", "64 bits");
+  }
+
+  @Test
+  @SuppressWarnings("deprecation")
+  void chargeDoesNotDropTheChargeOfALine() {
+    Checkout engraved = Checkout.by(ada).item(mug, 1, ENGRAVING).charge(mug, TAX);
+    assertBadArgument(() -> buy(engraved), "charge", "addCharge");
+    assertBadArgument(
+        () -> engine.orders().place(engraved, "k").isAccepted(), "charge", "addCharge");
+    Order taxedFirst = buy(cart.charge(mug, TAX).item(mug, 1, ENGRAVING));
+    assertThat(taxedFirst.items().get(0).charge()).isEqualTo(Money.of(820));
+  }
+
+  @Test
+  @SuppressWarnings("deprecation")
+  void theDeprecatedSettersReplaceTheirAmounts() {
+    Money one = Money.of(1);
+    Checkout first = cart.charge(mug, TAX).discount(mug, TAX).discount(TAX).fee(TAX);
+    Order order = buy(first.charge(mug, one).discount(mug, one).discount(one).fee(one));
+    assertThat(order.totalAmount()).isEqualTo(Money.of(4_002));
+    assertThat(order.discountAmount()).isEqualTo(Money.of(2));
+  }
+
+  @Test
+  void aSecondCouponDoesNotDropTheFirst() {
+    IssuedCouponId first = issued(ada, 5);
+    Checkout both = cart.coupon(first).coupon(issued(ada, 7));
+    assertBadArgument(() -> buy(both), "issuedCouponId", "one coupon");
+    assertThat(buy(cart.coupon(first).coupon(first)).discountAmount()).isEqualTo(Money.of(5));
+  }
+
+  /** Older versions accepted these carts, and stored the key of the cart that they ordered. */
+  @Test
+  @SuppressWarnings("deprecation")
+  void aRetryOfACartThatOlderVersionsAcceptedReturnsItsOrder() {
+    IssuedCouponId dropped = issued(ada, 5);
+    IssuedCouponId used = issued(ada, 7);
+    Order order = engine.orders().checkout(cart.charge(mug, TAX).coupon(used), "k").orElseThrow();
+    Checkout retry =
+        Checkout.by(ada)
+            .item(mug, 1, ENGRAVING)
+            .charge(mug, TAX)
+            .coupon(dropped)
+            .coupon(used)
+            .fromBalance(Money.of(500));
+    assertThat(engine.orders().checkout(retry, "k").orElseThrow()).isEqualTo(order);
+  }
+
+  @Test
+  void expectPaymentComparesAfterDiscounts() {
+    Checkout cheaper = cart.coupon(issued(ada, 300)).addDiscount(Money.of(200)).addFee(TAX);
+    Money shown = Money.of(3_820);
+    Money gross = Money.of(4_320);
+    assertRejected(
+        () -> engine.orders().checkout(cheaper.expectPayment(gross)),
+        new PaymentAmountChanged(gross, shown));
+    Checkout points = cheaper.fromBalance(Money.of(20));
+    Order order = engine.orders().place(points.expectPayment(shown), "k").orElseThrow();
+    assertThat(order.paymentAmount()).isEqualTo(shown);
+    assertRejected(
+        () -> engine.orders().place(points.expectPayment(gross), "k"), new KeyReused("k"));
+    assertBadArgument(() -> cart.expectPayment(Money.of(-1)), "expectedPayment", "-1");
+  }
+}
