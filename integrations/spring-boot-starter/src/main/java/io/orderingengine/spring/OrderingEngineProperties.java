@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationUnit;
+import org.springframework.util.unit.DataSize;
 
 /**
  * The settings of the engine.
@@ -36,6 +37,7 @@ import org.springframework.boot.convert.DurationUnit;
  * @param forgetKeysAfter Age at which idempotency keys are deleted. By default never.
  * @param problemDetails Whether the engine's rejections and exceptions are returned as problem
  *     details (RFC 9457).
+ * @param maxCartSize Maximum size of a request body that contains checkout items, on Spring MVC.
  */
 @ConfigurationProperties("ordering-engine")
 record OrderingEngineProperties(
@@ -55,7 +57,8 @@ record OrderingEngineProperties(
     @DefaultValue("30m") @DurationUnit(SECONDS) Duration unpaidOrdersExpireAfter,
     @DefaultValue("true") boolean jobs,
     @DurationUnit(SECONDS) @Nullable Duration forgetKeysAfter,
-    @DefaultValue("true") boolean problemDetails) {
+    @DefaultValue("true") boolean problemDetails,
+    @DefaultValue("1MB") DataSize maxCartSize) {
   OrderingEngineProperties {
     if (forgetKeysAfter != null && forgetKeysAfter.compareTo(Duration.ZERO) <= 0) {
       throw new IllegalArgumentException(

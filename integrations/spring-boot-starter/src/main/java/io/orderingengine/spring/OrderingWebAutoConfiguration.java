@@ -4,22 +4,39 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
 
-/** Returns the engine's rejections and exceptions as problem details. */
+/**
+ * Returns the engine's rejections and exceptions as problem details, and limits the size of carts.
+ */
 @AutoConfiguration
-@ConditionalOnProperty(name = "ordering-engine.problem-details", matchIfMissing = true)
 class OrderingWebAutoConfiguration {
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
   @ConditionalOnClass(ResponseBodyAdvice.class)
+  @ConditionalOnProperty(name = "ordering-engine.problem-details", matchIfMissing = true)
   @Import(ProblemResponses.class)
   static class Mvc {}
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+  @ConditionalOnProperty(name = "ordering-engine.problem-details", matchIfMissing = true)
   @Import(ReactiveProblemResponses.class)
   static class WebFlux {}
+
+  /** WebFlux needs no counterpart: its codecs have a limit. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+  @ConditionalOnClass(ResponseBodyAdvice.class)
+  @EnableConfigurationProperties(OrderingEngineProperties.class)
+  static class Carts {
+    @Bean
+    CartSizeLimit orderingCartSizeLimit(OrderingEngineProperties properties) {
+      return new CartSizeLimit(properties.maxCartSize());
+    }
+  }
 }

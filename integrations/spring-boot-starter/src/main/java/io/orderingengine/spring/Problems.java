@@ -12,6 +12,7 @@ import java.util.Set;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 
@@ -19,6 +20,9 @@ import org.springframework.http.ResponseEntity;
 final class Problems {
   /** The begin of each problem's type, by which clients tell problems apart. */
   private static final String TYPE = "urn:ordering-engine:problem:";
+
+  /** A number, because Spring 6 and 7 have different names for this status. */
+  static final HttpStatusCode TOO_LARGE = HttpStatusCode.valueOf(413);
 
   private static final Set<HttpMethod> READS =
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
@@ -47,6 +51,13 @@ final class Problems {
         problem(HttpStatus.BAD_REQUEST, "INVALID_ARGUMENT", String.valueOf(invalid.getMessage()));
     problem.setProperty("field", invalid.field());
     return problem;
+  }
+
+  static ProblemDetail cartTooLarge(int maxBytes) {
+    return problem(
+        TOO_LARGE,
+        "CART_TOO_LARGE",
+        "The cart has more than " + maxBytes + " bytes; send fewer items.");
   }
 
   /**
@@ -78,7 +89,7 @@ final class Problems {
     return ResponseEntity.of(problem).header(HttpHeaders.RETRY_AFTER, "1").build();
   }
 
-  private static ProblemDetail problem(HttpStatus status, String code, String detail) {
+  private static ProblemDetail problem(HttpStatusCode status, String code, String detail) {
     ProblemDetail problem = ProblemDetail.forStatusAndDetail(status, detail);
     problem.setType(URI.create(TYPE + code.toLowerCase(Locale.ROOT).replace('_', '-')));
     problem.setProperty("code", code);

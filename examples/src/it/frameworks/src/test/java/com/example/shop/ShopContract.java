@@ -17,6 +17,7 @@ import jakarta.inject.Inject;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -186,13 +187,18 @@ abstract class ShopContract {
   }
 
   private HttpResponse<String> post(Object option, long quantity) throws Exception {
-    URI uri = URI.create("http://localhost:" + port() + "/users/" + ada + "/orders");
     String cart = "[{\"optionId\": %s, \"quantity\": %d}]".formatted(option, quantity);
+    return post(BodyPublishers.ofString(cart));
+  }
+
+  private HttpResponse<String> post(BodyPublisher cart) throws Exception {
+    URI uri = URI.create("http://localhost:" + port() + "/users/" + ada + "/orders");
     return HttpClient.newHttpClient()
         .send(
             HttpRequest.newBuilder(uri)
                 .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString(cart))
+                .version(HttpClient.Version.HTTP_1_1)
+                .POST(cart)
                 .build(),
             BodyHandlers.ofString());
   }
@@ -213,5 +219,11 @@ abstract class ShopContract {
     assertEquals(404, post(999_999_999, 1).statusCode());
     assertEquals(400, post(mug, 0).statusCode());
     assertSold(0);
+  }
+
+  @Test
+  void aHugeCartIsRefused() throws Exception {
+    BodyPublisher cart = BodyPublishers.ofString("[" + " ".repeat(1 << 20) + "]");
+    assertEquals(413, post(BodyPublishers.fromPublisher(cart)).statusCode(), "chunked");
   }
 }

@@ -36,6 +36,15 @@ record Http(int port) {
             .POST(BodyPublishers.ofString(json)));
   }
 
+  /** Sends the body in chunks, without a Content-Length. */
+  Answer postChunked(String path, String key, String json) {
+    return send(
+        request(path)
+            .header("Content-Type", "application/json")
+            .header("Idempotency-Key", key)
+            .POST(BodyPublishers.fromPublisher(BodyPublishers.ofString(json))));
+  }
+
   private HttpRequest.Builder request(String path) {
     return HttpRequest.newBuilder(URI.create("http://localhost:" + port + path));
   }

@@ -87,6 +87,14 @@ class ShopApplicationTests {
   }
 
   @Test
+  void aHugeCartIsRefused() {
+    String path = "/users/" + ada + "/orders";
+    String cart = "[" + " ".repeat(1 << 20) + "]";
+    assertThat(http.post(path, "huge", cart).status()).isEqualTo(413);
+    assertThat(http.postChunked(path, "huge", cart).at("$.code")).isEqualTo("CART_TOO_LARGE");
+  }
+
+  @Test
   void aControllerMayReturnAnOutcome() {
     String cancel = "/orders/" + buy("cart-0", mug, 1).at("$.id") + "/cancel";
     assertThat(http.post(cancel, "", "").at("$.status")).isEqualTo("CANCELLED");

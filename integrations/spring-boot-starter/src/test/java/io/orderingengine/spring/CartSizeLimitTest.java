@@ -1,0 +1,93 @@
+package io.orderingengine.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.order.CheckoutItem;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.http.HttpMessageConvertersAutoConfiguration;
+import org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration;
+import org.springframework.boot.autoconfigure.web.servlet.WebMvcAutoConfiguration;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.http.MediaType;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+import org.springframework.test.web.servlet.setup.MockMvcBuilders;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.context.WebApplicationContext;
+
+/** Which request bodies are limited, and to what size. */
+final class CartSizeLimitTest {
+  private static final int MEGABYTE = 1 << 20;
+
+  private final WebApplicationContextRunner application =
+      new WebApplicationContextRunner()
+          .withConfiguration(
+              AutoConfigurations.of(
+                  JacksonAutoConfiguration.class,
+                  HttpMessageConvertersAutoConfiguration.class,
+                  WebMvcAutoConfiguration.class,
+                  OrderingWebAutoConfiguration.class))
+          .withBean(Shop.class);
+
+  record Basket(List<Basket> parts, List<CheckoutItem> items) {}
+
+  record Tree(List<Tree> children) {}
+
+  @RestController
+  static final class Shop {
+    @PostMapping("/cart")
+    int cart(@RequestBody List<CheckoutItem> cart) {
+      return cart.size();
+    }
+
+    @PostMapping("/baskets")
+    int baskets(@RequestBody Basket[] baskets) {
+      return baskets.length;
+    }
+
+    @PostMapping("/trees")
+    int trees(@RequestBody List<Tree> trees) {
+      return trees.size();
+    }
+  }
+
+  private static MockHttpServletResponse post(WebApplicationContext context, String path, int bytes)
+      throws Exception {
+    String json = "[" + " ".repeat(bytes - 2) + "]";
+    return MockMvcBuilders.webAppContextSetup(context)
+        .build()
+        .perform(
+            MockMvcRequestBuilders.post(path).contentType(MediaType.APPLICATION_JSON).content(json))
+        .andReturn()
+        .getResponse();
+  }
+
+  @Test
+  void onlyCartsAreLimited() {
+    application.run(
+        context -> {
+          assertThat(post(context, "/cart", MEGABYTE).getContentAsString()).isEqualTo("0");
+          MockHttpServletResponse refused = post(context, "/cart", MEGABYTE + 1);
+          assertThat(refused.getStatus()).isEqualTo(413);
+          assertThat(refused.getContentAsString()).contains("CART_TOO_LARGE");
+          assertThat(post(context, "/baskets", MEGABYTE + 1).getStatus()).isEqualTo(413);
+          assertThat(post(context, "/trees", MEGABYTE + 1).getStatus()).isEqualTo(200);
+        });
+  }
+
+  @Test
+  void theLimitIsConfigurableAndNeedsNoProblemDetails() {
+    application
+        .withPropertyValues(
+            "ordering-engine.max-cart-size=10B", "ordering-engine.problem-details=false")
+        .run(
+            context -> {
+              assertThat(post(context, "/cart", 10).getStatus()).isEqualTo(200);
+              assertThat(post(context, "/cart", 11).getStatus()).isEqualTo(413);
+            });
+  }
+}
