@@ -36,10 +36,16 @@ import java.util.function.DoubleConsumer;
  *
  * <h2>Idempotency keys</h2>
  *
- * <p>Every command can take an idempotency key as its last argument: 1 to 255 characters that the
- * caller chooses for this one call, such as the id of a web request. A retry with the same key and
- * the same arguments changes nothing and returns the first result in its current state. The same
- * key with other arguments is rejected with {@link KeyReused}. Rejections are not remembered.
+ * <p>A command that creates or adds something, or whose repetition would be rejected, can take an
+ * idempotency key. A command that sets a value, such as {@code rename} or {@code ship}, is
+ * idempotent and takes none. There are two exceptions: the commands of {@link Payments} are
+ * identified by the ids of their payments and refunds, and a repeated {@link Orders#returnUnpaid}
+ * is rejected and changes nothing.
+ *
+ * <p>The key is the last argument: 1 to 255 characters that the caller chooses for this one call,
+ * such as the id of a web request. A retry with the same key and the same arguments changes nothing
+ * and returns the first result in its current state. The same key with other arguments is rejected
+ * with {@link KeyReused}. Rejections are not remembered.
  *
  * <p>Checkouts, placed orders, top-ups, withdrawals, issued coupons and everything under {@link
  * Orders#forUser} use the keys of the user; all other commands use those of the shop. So {@code

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param balanceAmount the part of the payment that came from the user's balance
  * @param otherRefunds the money refunded without units, less what was {@linkplain ReturnedItem#keep
  *     kept} of returned ones
- * @param toPay what is still to be paid, outside the engine or with {@link Orders#pay}. A paid
- *     order lacks it again if its money has gone back without a refund, as in a dispute
+ * @param toPay the amount due, after the balance's part and the provider payments so far. A paid
+ *     order has an amount due again after a chargeback
  * @param toReturn see {@link #toReturn()}
  * @param state where the order is in its life, such as awaiting shipment
  */

@@ -38,8 +38,9 @@ public record ReturnedItem(ProductOptionId optionId, long quantity, boolean rest
   }
 
   /**
-   * Keeps a part of the money, such as for the return label, restocking or wear. A later {@link
-   * Orders#refund} can give it back, and so does a cancellation.
+   * Sets the part of the refund that the shop withholds, such as for the return label, restocking
+   * or wear. A later {@link Orders#refund} can give it back. So does {@link Orders#cancel}, which
+   * is possible only before the order is shipped.
    *
    * @param amount zero or more, for all of these units together; if they are worth less, the shop
    *     keeps all of their money
