@@ -38,9 +38,10 @@ import java.util.function.DoubleConsumer;
  *
  * <p>A command that creates or adds something, or whose repetition would be rejected, can take an
  * idempotency key. A command that sets a value, such as {@code rename} or {@code ship}, is
- * idempotent and takes none. There are two exceptions: the commands of {@link Payments} are
- * identified by the ids of their payments and refunds, and a repeated {@link Orders#returnUnpaid}
- * is rejected and changes nothing.
+ * idempotent and takes none. Some others take none either: the commands of {@link Payments} are
+ * identified by the ids of their payments and refunds, and a repetition of {@link
+ * Orders#returnUnpaid} or of a conditional command, such as {@link Catalog#compareAndSetPrice}, may
+ * be rejected.
  *
  * <p>The key is the last argument: 1 to 255 characters that the caller chooses for this one call,
  * such as the id of a web request. A retry with the same key and the same arguments changes nothing

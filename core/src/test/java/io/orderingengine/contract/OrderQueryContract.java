@@ -62,7 +62,7 @@ public abstract class OrderQueryContract extends StoreContract {
       users.add(user(100_000));
     }
     UserId user = users.get(users.size() - 1);
-    Checkout cart = cart(user, options.get(random.nextInt(2)), 2).fee(Money.of(50));
+    Checkout cart = cart(user, options.get(random.nextInt(2)), 2).addFee(Money.of(50));
     if (campaign < 2) {
       cart = cart.coupon(engine.coupons().issue(campaigns.get(campaign), user).orElseThrow().id());
     }
