@@ -106,9 +106,7 @@ public final class EngineOrders extends OrderAccess implements Orders {
 
   private PlaceOrder placing(Checkout checkout, @Nullable Duration unpaidFor) {
     Require.positive("items", Require.present("checkout", checkout).items().size());
-    if (calls.options().version() != null) {
-      throw new IllegalStateException("a new order has no version: place it without ifVersion");
-    }
+    calls.options().requireNoVersion("a checkout");
     return new PlaceOrder(
         checkout, unpaidFor, sharesRefunds, calls.tracking(), calls.options().reason());
   }
@@ -196,6 +194,7 @@ public final class EngineOrders extends OrderAccess implements Orders {
   @Override
   public int expireUnpaid(int max) {
     Require.within(1, MAX_EXPIRED, "max", max);
+    calls.options().requireNoVersion("expireUnpaid");
     return expire(max, new LinkedHashSet<>());
   }
 

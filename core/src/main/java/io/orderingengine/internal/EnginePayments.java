@@ -132,6 +132,7 @@ public final class EnginePayments implements Payments {
   public int sendRefunds(RefundHandler handler, int max) {
     Require.present("handler", handler);
     Require.within(1, MAX_ATTEMPTS, "max", max);
+    calls.options().requireNoVersion("sendRefunds");
     return send(handler, max, () -> false, () -> {}, failure -> {});
   }
 

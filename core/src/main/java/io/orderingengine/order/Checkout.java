@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a user wants to order. Immutable: each method returns a changed copy.
  *
- * <p>Items, discounts, charges and fees add up. A setting, such as {@link #fromBalance} or {@link
- * #externalId}, has one value: the last one set.
+ * <p>Items, discounts, charges and fees add up. A setting, such as {@link #coupon} or {@link
+ * #fromBalance}, has one value: the last one set.
  */
 public final class Checkout {
   /** The maximum number of items in an order; items for the same option count as one. */
@@ -54,7 +54,6 @@ public final class Checkout {
     Set<ProductOptionId> addedCharges = Set.of();
 
     @Nullable ProductOptionId droppedCharge;
-    @Nullable IssuedCouponId droppedCoupon;
 
     Fields(UserId userId) {
       this.userId = userId;
@@ -93,21 +92,10 @@ public final class Checkout {
     return new Checkout(fields.with(next -> next.items = all));
   }
 
-  /**
-   * Uses a coupon that the user holds. An order takes one coupon, so a checkout with two different
-   * coupons is {@linkplain #validate invalid}.
-   */
+  /** Uses a coupon that the user holds. An order takes one, so it replaces an earlier coupon. */
   public Checkout coupon(IssuedCouponId id) {
     Require.present("issuedCouponId", id);
-    IssuedCouponId earlier = fields.issuedCouponId;
-    return new Checkout(
-        fields.with(
-            next -> {
-              next.issuedCouponId = id;
-              if (earlier != null && !earlier.equals(id)) {
-                next.droppedCoupon = earlier;
-              }
-            }));
+    return new Checkout(fields.with(next -> next.issuedCouponId = id));
   }
 
   /**
@@ -298,19 +286,12 @@ public final class Checkout {
   }
 
   /**
-   * Checks that no call has displaced a coupon or an added charge. The engine calls this method for
-   * each new order. A retry whose idempotency key already has an order returns that order instead.
+   * Checks that no call has replaced an added charge. The engine calls this method for each new
+   * order. A retry whose idempotency key already has an order returns that order instead.
    *
-   * @throws InvalidArgumentException if the checkout has two coupons, or a charge was replaced
+   * @throws InvalidArgumentException if a charge was replaced
    */
   public void validate() {
-    if (fields.droppedCoupon != null) {
-      throw new InvalidArgumentException(
-          "issuedCouponId",
-          fields.issuedCouponId,
-          "must be set once, because an order takes one coupon, but replaced "
-              + fields.droppedCoupon);
-    }
     if (fields.droppedCharge != null) {
       throw new InvalidArgumentException(
           "charge",

@@ -40,12 +40,18 @@ public record OrderQuery(
   public OrderQuery {
     Require.positive("states", Require.present("states", states).size());
     states = Set.copyOf(states);
-    since = since == null ? null : Require.time("since", since);
-    before = before == null ? null : Require.time("before", before);
+    since = since == null ? null : roundedUp("since", since);
+    before = before == null ? null : roundedUp("before", before);
     if (since != null && before != null && before.isBefore(since)) {
       throw new InvalidArgumentException(
           "before", before, "must not be before " + since + ", but was " + before);
     }
+  }
+
+  /** Stored times are whole microseconds, so the next one selects the same orders. */
+  private static Instant roundedUp(String field, Instant time) {
+    Instant micros = Require.time(field, time);
+    return micros.equals(time) || micros.equals(Require.LAST) ? micros : micros.plusNanos(1_000);
   }
 
   /** Returns a query for all orders. */

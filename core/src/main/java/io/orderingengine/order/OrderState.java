@@ -22,7 +22,10 @@ public enum OrderState {
    * may have been shipped.
    */
   PAYMENT_REVERSED,
-  /** Paid, and all of its units or all of its money were refunded. It may have been shipped. */
+  /**
+   * Paid, and all of its units or all of its money were refunded. It may have been shipped. If only
+   * money was refunded, its units stay reserved until it is cancelled, or shipped as a gift.
+   */
   REFUNDED,
   /** Cancelled by the engine, because it was not paid in time. */
   EXPIRED,

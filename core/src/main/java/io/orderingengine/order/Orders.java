@@ -352,6 +352,9 @@ public interface Orders {
    * Returns a view in which {@link #cancel} and {@link #returnUnpaid} do not put the order's units
    * back into stock, because they are missing or damaged. For refunds, each {@link ReturnedItem}
    * decides that itself.
+   *
+   * <p>While an option has a {@linkplain io.orderingengine.catalog.StockLevel#shortage shortage},
+   * these units are taken to be the missing ones. If others were damaged too, count again.
    */
   default Orders withoutRestocking() {
     throw new UnsupportedOperationException("these orders always restock");

@@ -94,10 +94,10 @@ public abstract class CartAmountsContract extends StoreContract {
   }
 
   @Test
-  void aSecondCouponDoesNotDropTheFirst() {
+  void secondCouponReplacesTheFirst() {
     IssuedCouponId first = issued(ada, 5);
     Checkout both = cart.coupon(first).coupon(issued(ada, 7));
-    assertBadArgument(() -> buy(both), "issuedCouponId", "one coupon");
+    assertThat(buy(both).discountAmount()).isEqualTo(Money.of(7));
     assertThat(buy(cart.coupon(first).coupon(first)).discountAmount()).isEqualTo(Money.of(5));
   }
 

@@ -167,8 +167,8 @@ public abstract class OrderQueryContract extends StoreContract {
     query = random.nextBoolean() ? query.inState(order.state(), other) : query;
     query = random.nextInt(4) == 0 ? query.ofUser(order.userId()) : query;
     query = random.nextInt(3) == 0 ? query.withOption(order.items().get(0).optionId()) : query;
-    query = random.nextInt(3) == 0 ? query.placedSince(order.createdAt()) : query;
-    query = random.nextInt(3) == 0 ? query.placedBefore(order.createdAt().plusSeconds(1)) : query;
+    query = random.nextInt(3) == 0 ? query.placedSince(order.createdAt().minusNanos(1)) : query;
+    query = random.nextInt(3) == 0 ? query.placedBefore(order.createdAt().plusNanos(1)) : query;
     CouponId coupon = coupons.get(order.id());
     return coupon != null && random.nextBoolean() ? query.withCoupon(coupon) : query;
   }

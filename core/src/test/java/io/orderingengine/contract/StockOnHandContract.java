@@ -84,6 +84,14 @@ public abstract class StockOnHandContract extends StoreContract {
   }
 
   @Test
+  void shippingUnitsThatWereNotCountedMakesTheShelfNegativeUntilTheNextCount() {
+    count(0);
+    engine.orders().ship(paid).orElseThrow();
+    assertLevel(-1, 2, 0, 3);
+    assertThat(count(4)).isEqualTo(new StockLevel(mug, 4, 2, 2, 0));
+  }
+
+  @Test
   void cancellationCanSkipRestocking() {
     Orders lost = engine.orders().withoutRestocking();
     lost.withReason("broken").cancel(paid, "c").orElseThrow();

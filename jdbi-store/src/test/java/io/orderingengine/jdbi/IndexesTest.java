@@ -285,7 +285,7 @@ class IndexesTest {
 
   /** How MariaDB and MySQL find the rows of one table for a statement. */
   private record Access(
-      String sql, String table, String type, String key, int length, String extra) {
+      String sql, String table, String type, String key, String length, String extra) {
     boolean locks() {
       return sql.contains("FOR UPDATE") || sql.startsWith("UPDATE");
     }
@@ -322,7 +322,7 @@ class IndexesTest {
               plan.getString("table"),
               String.valueOf(plan.getString("type")),
               String.valueOf(plan.getString("key")),
-              plan.getInt("key_len"),
+              String.valueOf(plan.getString("key_len")),
               String.valueOf(plan.getString("Extra"))));
     }
 
@@ -440,7 +440,11 @@ class IndexesTest {
       runQueries(store);
       store.atOneMoment(queries -> queries.orderChunk(FIRST, 3));
       assertThat(plans.plans).hasSizeGreaterThan(50);
-      assertThat(plans.plans).filteredOn(plan -> plan.contains("Join Filter")).isEmpty();
+      // Orders without coupon_id are from before version 6, so a table that was just filled has
+      // none.
+      assertThat(plans.plans)
+          .filteredOn(plan -> plan.contains("Join Filter") && !plan.contains("t.coupon_id IS NULL"))
+          .isEmpty();
     }
   }
 
@@ -504,7 +508,7 @@ class IndexesTest {
           .filteredOn(access -> access.sql().contains("t.coupon_id = d.coupon_id"))
           .filteredOn(Access::isOfATable)
           .isNotEmpty()
-          .allMatch(access -> access.length() == 2 * Long.BYTES);
+          .allMatch(access -> access.length().equals(String.valueOf(2 * Long.BYTES)));
     }
   }
 }

@@ -28,11 +28,7 @@ public record Stock(long optionId, DecisionContext context) {
   public static StockLevel level(StockRows rows) {
     ProductOptionRow row = rows.option();
     return new StockLevel(
-        ProductOptionId.of(row.id()),
-        Math.max(0, onHand(rows)),
-        rows.reserved(),
-        row.stock(),
-        shortage(row));
+        ProductOptionId.of(row.id()), onHand(rows), rows.reserved(), row.stock(), shortage(row));
   }
 
   /** Returns the units on hand; negative if the shop has shipped units that no count has found. */

@@ -21,6 +21,14 @@ public record ChangeOptions(@Nullable Long version, @Nullable String reason, boo
     return new ChangeOptions(version, Require.text("reason", text, Require.TEXT), restocks);
   }
 
+  /** Throws if a version is required of a call that does not change one existing order. */
+  public void requireNoVersion(String call) {
+    if (version != null) {
+      throw new IllegalStateException(
+          call + " does not change one existing order: call it without ifVersion");
+    }
+  }
+
   public ChangeOptions withoutRestocking() {
     return new ChangeOptions(version, reason, false);
   }
