@@ -26,7 +26,12 @@ public record BalanceEntry(
     Instant createdAt,
     @Nullable OrderId orderId,
     @Nullable String reason) {
-  /** An entry without a reason. */
+  /**
+   * An entry without a reason.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code reason}.
+   */
+  @Deprecated
   public BalanceEntry(
       long id,
       BalanceEntryType type,
@@ -37,7 +42,12 @@ public record BalanceEntry(
     this(id, type, amount, issuedCouponId, createdAt, orderId, null);
   }
 
-  /** An entry that belongs to no order. */
+  /**
+   * An entry that belongs to no order.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code orderId} and {@code reason}.
+   */
+  @Deprecated
   public BalanceEntry(
       long id,
       BalanceEntryType type,

@@ -34,7 +34,12 @@ public record ProductOption(
     Instant modifiedAt,
     @Nullable Long perCustomer,
     @Nullable ProductOptionId sharedLimitId) {
-  /** An option that shares no limit with others. */
+  /**
+   * An option that shares no limit with others.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code sharedLimitId}.
+   */
+  @Deprecated
   public ProductOption(
       ProductOptionId id,
       ProductId productId,
@@ -60,7 +65,13 @@ public record ProductOption(
         null);
   }
 
-  /** An option without a limit for each customer. */
+  /**
+   * An option without a limit for each customer.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code perCustomer} and {@code
+   *     sharedLimitId}.
+   */
+  @Deprecated
   public ProductOption(
       ProductOptionId id,
       ProductId productId,

@@ -43,7 +43,13 @@ public record Coupon(
     return openingQuantity == NewCoupon.UNLIMITED;
   }
 
-  /** A coupon with a fixed discount, and without a name or an end. */
+  /**
+   * A coupon with a fixed discount, and without a name or an end.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code name}, {@code terms} and
+   *     {@code usableUntil}.
+   */
+  @Deprecated
   public Coupon(
       CouponId id,
       Money discount,

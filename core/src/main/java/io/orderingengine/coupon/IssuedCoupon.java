@@ -36,7 +36,12 @@ public record IssuedCoupon(
     terms = Objects.requireNonNullElse(terms, UNKNOWN);
   }
 
-  /** An issued coupon without a name or a discount. */
+  /**
+   * An issued coupon without a name or a discount.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code name} and {@code terms}.
+   */
+  @Deprecated
   public IssuedCoupon(
       IssuedCouponId id,
       UserId userId,

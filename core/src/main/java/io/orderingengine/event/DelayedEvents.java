@@ -23,7 +23,12 @@ public record DelayedEvents(
     @Nullable Instant retryAt,
     Instant createdAt,
     @Nullable EventType type) {
-  /** The same without a type. */
+  /**
+   * The same without a type.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code type}.
+   */
+  @Deprecated
   public DelayedEvents(
       long subjectId,
       long eventId,

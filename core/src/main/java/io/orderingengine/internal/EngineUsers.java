@@ -64,6 +64,7 @@ public final class EngineUsers implements Users {
     return gateway.findByExternalId(Table.USERS, externalId, FromRows::user);
   }
 
+  @Deprecated
   @Override
   public List<User> search(String text) {
     return search(text, MAX_FOUND);

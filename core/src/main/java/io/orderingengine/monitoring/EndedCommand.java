@@ -29,7 +29,12 @@ public record EndedCommand(
     int attempts,
     @Nullable UserId userId,
     @Nullable OrderId orderId) {
-  /** A command without a user or an order. */
+  /**
+   * A command without a user or an order.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code userId} and {@code orderId}.
+   */
+  @Deprecated
   public EndedCommand(
       String kind,
       @Nullable Rejection rejection,

@@ -34,7 +34,12 @@ public record OrderItem(
     charge = Objects.requireNonNullElse(charge, Money.ZERO);
   }
 
-  /** An item without a charge. */
+  /**
+   * An item without a charge.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code charge}.
+   */
+  @Deprecated
   public OrderItem(
       long id,
       ProductOptionId optionId,
@@ -56,7 +61,12 @@ public record OrderItem(
         Money.ZERO);
   }
 
-  /** An item without a name. */
+  /**
+   * An item without a name.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code name} and {@code charge}.
+   */
+  @Deprecated
   public OrderItem(
       long id,
       ProductOptionId optionId,

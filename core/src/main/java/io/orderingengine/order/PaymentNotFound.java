@@ -7,7 +7,10 @@ import io.orderingengine.value.Rejection;
  * report of a refund can arrive before the report of its payment.
  *
  * @param reference the reference
+ * @deprecated Only {@link Repayments} returns this rejection. Use {@code
+ *     engine.payments().record(...)}, which accepts events in any order.
  */
+@Deprecated
 public record PaymentNotFound(String reference) implements Rejection {
   @Override
   public String code() {

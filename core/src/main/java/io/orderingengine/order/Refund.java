@@ -36,7 +36,13 @@ public record Refund(
     toReturn = Objects.requireNonNullElse(toReturn, amount.minus(toBalance).minus(deducted));
   }
 
-  /** A refund of a paid order. */
+  /**
+   * A refund of a paid order.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code deducted} and {@code
+   *     toReturn}.
+   */
+  @Deprecated
   @SuppressWarnings("NullAway") // the last values follow from the others
   public Refund(
       long id,
@@ -48,7 +54,13 @@ public record Refund(
     this(id, orderId, amount, reference, createdAt, toBalance, Money.ZERO, null);
   }
 
-  /** A refund that went one way: to the balance if it has no reference. */
+  /**
+   * A refund that went one way: to the balance if it has no reference.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code toBalance}, {@code deducted}
+   *     and {@code toReturn}.
+   */
+  @Deprecated
   public Refund(
       long id, OrderId orderId, Money amount, @Nullable String reference, Instant createdAt) {
     this(id, orderId, amount, reference, createdAt, reference == null ? amount : Money.ZERO);

@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param failedAt when it failed or was withdrawn because the money went back in another way, or
  *     null
  * @param status what has happened to it
+ * @deprecated Use {@code PendingRefund} and {@code RecordedPaymentEvent}, which {@code
+ *     engine.payments()} returns.
  */
+@Deprecated
 public record Repayment(
     long id,
     OrderId orderId,

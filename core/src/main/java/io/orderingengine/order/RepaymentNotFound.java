@@ -6,7 +6,10 @@ import io.orderingengine.value.Rejection;
  * The repayment does not exist.
  *
  * @param repaymentId the id that was given
+ * @deprecated Only {@link Repayments} returns this rejection. {@code engine.payments()} returns
+ *     {@code RefundNotPending}.
  */
+@Deprecated
 public record RepaymentNotFound(long repaymentId) implements Rejection {
   @Override
   public String code() {

@@ -1,6 +1,12 @@
 package io.orderingengine.order;
 
-/** What has happened to a {@link Repayment}. */
+/**
+ * What has happened to a {@link Repayment}.
+ *
+ * @deprecated Use {@code PendingRefund.Status}, and {@code engine.payments().history(...)} for
+ *     refunds that have ended.
+ */
+@Deprecated
 public enum RepaymentStatus {
   /** The money is still owed. */
   DUE,

@@ -22,7 +22,12 @@ public record ReturnedItem(ProductOptionId optionId, long quantity, boolean rest
     Require.notNegative("kept", kept.amount());
   }
 
-  /** Units that bring back all of their money. */
+  /**
+   * Units that bring back all of their money.
+   *
+   * @deprecated Use {@link #toStock} or {@link #discarded}.
+   */
+  @Deprecated
   public ReturnedItem(ProductOptionId optionId, long quantity, boolean restocked) {
     this(optionId, quantity, restocked, Money.ZERO);
   }

@@ -20,7 +20,12 @@ public record BalanceHistoryRow(
     @Nullable Long orderId,
     @Nullable String reason)
     implements Row {
-  /** An entry without a reason. */
+  /**
+   * An entry without a reason.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code reason}.
+   */
+  @Deprecated
   public BalanceHistoryRow(
       long id,
       long balanceId,
@@ -32,7 +37,12 @@ public record BalanceHistoryRow(
     this(id, balanceId, issuedCouponId, amount, transactionType, createdAt, orderId, null);
   }
 
-  /** An entry that belongs to no order. */
+  /**
+   * An entry that belongs to no order.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code orderId} and {@code reason}.
+   */
+  @Deprecated
   public BalanceHistoryRow(
       long id,
       long balanceId,

@@ -45,7 +45,12 @@ public record CouponRow(
     @Column(STATE) @Nullable Instant usableUntil,
     @Column(STATE) @Nullable Instant earlierEnd)
     implements Row {
-  /** A coupon whose end is not being changed. */
+  /**
+   * A coupon whose end is not being changed.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code earlierEnd}.
+   */
+  @Deprecated
   public CouponRow(
       long id,
       long discountPrice,
@@ -81,7 +86,12 @@ public record CouponRow(
         null);
   }
 
-  /** A coupon with a fixed discount, and without a name or an end. */
+  /**
+   * A coupon with a fixed discount, and without a name or an end.
+   *
+   * @deprecated Use the canonical constructor, which takes all components.
+   */
+  @Deprecated
   public CouponRow(
       long id,
       long discountPrice,
@@ -131,7 +141,12 @@ public record CouponRow(
         quantity, openingQuantity, validityMicros, issueUntil, next, usableUntil, earlierEnd, at);
   }
 
-  /** The row of a coupon that is neither issued nor used from now on. */
+  /**
+   * The row of a coupon that is neither issued nor used from now on.
+   *
+   * @deprecated Use {@link #ending}.
+   */
+  @Deprecated
   public CouponRow stopped(Instant at) {
     return ending(at, at);
   }

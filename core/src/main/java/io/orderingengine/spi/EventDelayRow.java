@@ -31,7 +31,12 @@ public record EventDelayRow(
   /** How many characters of two reasons are compared. */
   private static final int SAME = 200;
 
-  /** A delay whose event is being tried for the first time if there is no reason. */
+  /**
+   * A delay whose event is being tried for the first time if there is no reason.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code isBeingTried}.
+   */
+  @Deprecated
   public EventDelayRow(
       long id,
       long subjectId,

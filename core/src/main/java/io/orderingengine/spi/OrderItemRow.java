@@ -30,7 +30,12 @@ public record OrderItemRow(
     @Nullable Long customerLimitId,
     @Nullable Long charge)
     implements Row {
-  /** An item without a charge. */
+  /**
+   * An item without a charge.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code charge}.
+   */
+  @Deprecated
   public OrderItemRow(
       long id,
       long orderId,
@@ -60,7 +65,13 @@ public record OrderItemRow(
         null);
   }
 
-  /** An item without a name, of an option without a limit. */
+  /**
+   * An item without a name, of an option without a limit.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code name}, {@code
+   *     customerLimitId} and {@code charge}.
+   */
+  @Deprecated
   public OrderItemRow(
       long id,
       long orderId,

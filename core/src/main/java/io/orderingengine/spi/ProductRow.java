@@ -15,7 +15,12 @@ public record ProductRow(
     Instant createdAt,
     @Column(TIME) Instant modifiedAt)
     implements Row {
-  /** The row with another name. */
+  /**
+   * The row with another name.
+   *
+   * @deprecated Use {@link #renamed(String, String, Instant)}.
+   */
+  @Deprecated
   public ProductRow renamed(String next, Instant at) {
     return renamed(brand, next, at);
   }

@@ -21,13 +21,25 @@ public record RefundRow(
     @Nullable Long deductedAmount,
     @Nullable Long releasedAmount)
     implements Row {
-  /** A refund of a paid order without a chargeback. */
+  /**
+   * A refund of a paid order without a chargeback.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code deductedAmount} and {@code
+   *     releasedAmount}.
+   */
+  @Deprecated
   public RefundRow(
       long id, long orderId, long amount, Instant createdAt, @Nullable Long balanceAmount) {
     this(id, orderId, amount, createdAt, balanceAmount, null, null);
   }
 
-  /** A refund of an order that was paid in one way. */
+  /**
+   * A refund of an order that was paid in one way.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code balanceAmount}, {@code
+   *     deductedAmount} and {@code releasedAmount}.
+   */
+  @Deprecated
   public RefundRow(long id, long orderId, long amount, Instant createdAt) {
     this(id, orderId, amount, createdAt, null);
   }

@@ -52,7 +52,12 @@ public record RepaymentRow(
     @Column(STATE) @Nullable Instant retryAt,
     @Column(STATE) @Nullable String lastError)
     implements Row {
-  /** A row of version 5 of the tables. */
+  /**
+   * A row of version 5 of the tables.
+   *
+   * @deprecated Use the canonical constructor, which takes all components.
+   */
+  @Deprecated
   public RepaymentRow(
       long id,
       long orderId,
@@ -89,7 +94,12 @@ public record RepaymentRow(
         null);
   }
 
-  /** Money that was owed before version 5 of the tables. */
+  /**
+   * Money that was owed before version 5 of the tables.
+   *
+   * @deprecated Use the canonical constructor, which takes all components.
+   */
+  @Deprecated
   public RepaymentRow(
       long id,
       long orderId,

@@ -19,7 +19,12 @@ public record StockAdjustmentRow(
     @Nullable Long orderId,
     @Nullable String reason)
     implements Row {
-  /** A change without a reason. */
+  /**
+   * A change without a reason.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code orderId} and {@code reason}.
+   */
+  @Deprecated
   public StockAdjustmentRow(long id, long productDetailId, long units, Instant createdAt) {
     this(id, productDetailId, units, createdAt, null, null);
   }

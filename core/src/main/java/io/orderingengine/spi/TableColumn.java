@@ -75,7 +75,12 @@ public final class TableColumn<R> {
     return guard;
   }
 
-  /** What earlier versions said of {@link #guard}, which stores should ask. */
+  /**
+   * What earlier versions said of {@link #guard}, which stores should ask.
+   *
+   * @deprecated Use {@link #guard}.
+   */
+  @Deprecated
   public Kind treatment() {
     return treatment;
   }

@@ -48,18 +48,20 @@ public interface Users {
   Optional<User> findByExternalId(String externalId);
 
   /**
-   * The users whose name or email address contains the text, without regard to case: at most 20,
-   * the newest first. For people who look for somebody, not for each request of a shop: it reads
-   * all users, which takes about a second for a million of them.
+   * Returns at most 20 users whose name or email address contains the text.
    *
-   * @param text 1 to 255 characters, not blank
+   * @deprecated Use {@link #search(String, int)}, which makes the limit explicit.
    */
+  @Deprecated
   List<User> search(String text);
 
   /**
-   * The same search with another limit than 20 users.
+   * Returns the users whose name or email address contains the text, ignoring case, the newest
+   * first. Use it for an operator's search, not for each request of a shop: it reads all users,
+   * which takes about a second for a million.
    *
-   * @param limit 1 to 1,000
+   * @param text 1 to 255 characters, not blank
+   * @param limit the maximum number of users, 1 to 1,000
    */
   List<User> search(String text, int limit);
 }

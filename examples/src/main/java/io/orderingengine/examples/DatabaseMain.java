@@ -24,7 +24,7 @@ public final class DatabaseMain {
 
   public static void main(String[] args) {
     try (HikariDataSource pool = pool()) {
-      Schema.in(pool).createIfMissing();
+      Schema.in(pool).migrate();
       try (OrderingEngine engine = open(pool)) {
         System.out.println("checked out: " + told(checkout(engine)));
       }

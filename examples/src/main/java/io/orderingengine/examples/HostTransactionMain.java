@@ -37,7 +37,7 @@ public final class HostTransactionMain {
         Connection connection = pool.getConnection();
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE parcel (address VARCHAR(100) NOT NULL)");
-      Schema.in(pool).createIfMissing();
+      Schema.in(pool).migrate();
       JdbiStore store = JdbiStore.of(pool).joining(CURRENT::get).build();
       try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
         Checkout threeMugs = threeOfFiveMugs(engine);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * returns each connection with its original settings. Thread-safe.
  *
  * <pre>{@code
- * Schema.in(dataSource).createIfMissing();
+ * Schema.in(dataSource).migrate();
  * try (OrderingEngine engine =
  *     OrderingEngine.builder().store(JdbiStore.of(dataSource).build()).build()) {
  *   ...

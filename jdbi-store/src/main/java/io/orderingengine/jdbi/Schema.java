@@ -97,16 +97,21 @@ public final class Schema {
    * @throws SchemaException if the upgrade would break one of your views, triggers or other
    *     objects, or if the version of the tables is too new or unknown; nothing has changed then
    */
-  public void createIfMissing() {
+  public void migrate() {
     StoreTables tables = tables();
     Database database = tables.database();
     new Installation(tables, scripts.apply(database), foreignKeys, wait -> sessions(database, wait))
         .run();
   }
 
-  /** Does the same as {@link #createIfMissing}. */
-  public void migrate() {
-    createIfMissing();
+  /**
+   * Creates the tables if there are none, and upgrades older ones.
+   *
+   * @deprecated Use {@link #migrate}, which does the same.
+   */
+  @Deprecated
+  public void createIfMissing() {
+    migrate();
   }
 
   /**
@@ -172,12 +177,12 @@ public final class Schema {
     int newest = versions.newest();
     if (version == 0) {
       throw new SchemaException(
-          "there are no tables with the prefix %s: call Schema.in(dataSource).createIfMissing(), or run the scripts under META-INF/ordering-engine/%s"
+          "there are no tables with the prefix %s: call Schema.in(dataSource).migrate(), or run the scripts under META-INF/ordering-engine/%s"
               .formatted(prefix, database.folder()));
     }
     if (version < newest) {
       throw new SchemaException(
-          "the tables with the prefix %s have version %d, but this library needs version %d: call Schema.in(dataSource).createIfMissing(), or run the newer scripts under META-INF/ordering-engine/%s"
+          "the tables with the prefix %s have version %d, but this library needs version %d: call Schema.in(dataSource).migrate(), or run the newer scripts under META-INF/ordering-engine/%s"
               .formatted(prefix, version, newest, database.folder()));
     }
   }

@@ -127,7 +127,7 @@ abstract class SchemaSuite {
     assertThatThrownBy(() -> store(dataSource, "shop_"))
         .isInstanceOf(SchemaException.class)
         .hasMessageContaining("no tables with the prefix shop_")
-        .hasMessageContaining("Schema.in(dataSource).createIfMissing()");
+        .hasMessageContaining("Schema.in(dataSource).migrate()");
   }
 
   @Test
@@ -207,7 +207,7 @@ abstract class SchemaSuite {
         .isInstanceOf(SchemaException.class)
         .hasMessageContaining(
             "have version %d, but this library needs version %d".formatted(NEWEST, NEWEST + 1))
-        .hasMessageContaining("Schema.in(dataSource).createIfMissing()");
+        .hasMessageContaining("Schema.in(dataSource).migrate()");
     next.createIfMissing();
     next.migrate();
     next.check();

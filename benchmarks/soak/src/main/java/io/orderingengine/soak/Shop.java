@@ -46,7 +46,7 @@ final class Shop {
   /** Opens a new shop in an empty database, or in place of an earlier one. */
   static Shop open(HikariDataSource pool) {
     Schema schema = Schema.in(pool);
-    schema.createIfMissing();
+    schema.migrate();
     schema.deleteAllRows();
     return open(JdbiStore.of(pool).build());
   }

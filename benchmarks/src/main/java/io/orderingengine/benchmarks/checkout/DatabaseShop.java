@@ -64,7 +64,7 @@ final class DatabaseShop implements Shop {
         statement.execute("DROP TABLE IF EXISTS ordering_" + table);
       }
     }
-    Schema.in(single).createIfMissing();
+    Schema.in(single).migrate();
   }
 
   /** Updates the statistics, and prints the settings that speed and durability depend on. */

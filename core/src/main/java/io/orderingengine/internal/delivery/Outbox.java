@@ -294,7 +294,7 @@ public final class Outbox {
     }
     if (present == null) {
       long id = retry.run(() -> ids.take(1, store));
-      present = new EventDelayRow(id, batch.subject(), event.id(), 0, null, now, now);
+      present = new EventDelayRow(id, batch.subject(), event.id(), 0, null, now, now, true);
     }
     if (progress.failure() != null) {
       return failed(present, progress.failure(), delivery, now);

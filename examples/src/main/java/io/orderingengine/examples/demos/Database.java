@@ -43,7 +43,7 @@ final class Database implements Storage {
       DriverManager.getDriver(url);
       database.connect().close();
       try (HikariDataSource pool = database.pool()) {
-        Schema.in(pool).tablePrefix(database.prefix).createIfMissing();
+        Schema.in(pool).tablePrefix(database.prefix).migrate();
       }
       return database;
     } catch (SQLException | StoreException refused) {

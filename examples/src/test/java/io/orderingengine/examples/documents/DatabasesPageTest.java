@@ -41,7 +41,7 @@ final class DatabasesPageTest {
   @Test
   void anEngineKeepsItsRowsInADatabase() {
     // tag::store[]
-    Schema.in(pool).createIfMissing();
+    Schema.in(pool).migrate();
     OrderingStore store = JdbiStore.of(pool).build();
     OrderingEngine engine = OrderingEngine.builder().store(store).build();
     // end::store[]
@@ -51,7 +51,7 @@ final class DatabasesPageTest {
 
   @Test
   void anOrderIsAPartOfATransactionOfJdbi() {
-    Schema.in(pool).createIfMissing();
+    Schema.in(pool).migrate();
     Jdbi jdbi = Jdbi.create(pool);
     jdbi.useHandle(handle -> handle.execute("CREATE TABLE parcel (order_id BIGINT PRIMARY KEY)"));
     // tag::jdbi[]
@@ -83,7 +83,7 @@ final class DatabasesPageTest {
   /** A host that keeps its connection where the engine finds it. */
   @Test
   void anOrderIsAPartOfAnotherTransaction() throws SQLException {
-    Schema.in(pool).createIfMissing();
+    Schema.in(pool).migrate();
     // tag::joining[]
     OrderingStore store = JdbiStore.of(pool).joining(CURRENT::get).build();
     // end::joining[]

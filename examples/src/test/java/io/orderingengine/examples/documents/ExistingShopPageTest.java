@@ -97,7 +97,7 @@ final class ExistingShopPageTest {
             .accept("PAYMENT_KEPT"); // what the import would do is right
     // end::explain[]
     // tag::copy[]
-    Schema.in(pool).createIfMissing();
+    Schema.in(pool).migrate();
     OrderingStore store = JdbiStore.of(pool).build();
     System.out.println(explained.copyTo(store));
     OrderingEngine engine = OrderingEngine.builder().store(store).build();

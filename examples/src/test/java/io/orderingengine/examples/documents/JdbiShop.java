@@ -31,7 +31,7 @@ final class JdbiShop implements AutoCloseable {
     config.setJdbcUrl("jdbc:h2:mem:recipes;LOCK_TIMEOUT=20000");
     database = new HikariDataSource(config);
     jdbi = Jdbi.create(database);
-    Schema.in(database).createIfMissing();
+    Schema.in(database).migrate();
     Duration patience = Duration.ofSeconds(20); // the machine may be busy
     var store = JdbiStore.of(database).joining(jdbi).lockTimeout(patience).build();
     engine = OrderingEngine.builder().store(store).clock(clock).build();

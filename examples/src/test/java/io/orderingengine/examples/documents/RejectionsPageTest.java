@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The list in docs/rejections.md is made from the source of the rejections. After a change, run
- * this test with {@code -Dapi.accept} to write it anew.
+ * The list in docs/rejections.md is made from the source of the current rejections. After a change,
+ * run this test with {@code -Dapi.accept} to write it anew.
  */
 final class RejectionsPageTest {
   private static final Path PAGE = Path.of("..", "docs", "rejections.md");
@@ -72,6 +72,7 @@ final class RejectionsPageTest {
           files
               .filter(Files::isRegularFile)
               .map(RejectionsPageTest::read)
+              .filter(source -> !source.contains("\n@Deprecated\n"))
               .map(REJECTION::matcher)
               .filter(Matcher::find)
               .map(RejectionsPageTest::line)

@@ -43,7 +43,7 @@ final class YourTablesPageTest {
 
   @BeforeEach
   void open() {
-    Schema.in(database).createIfMissing();
+    Schema.in(database).migrate();
     store = store();
     engine = OrderingEngine.builder().store(store).build();
     jdbi.useHandle(

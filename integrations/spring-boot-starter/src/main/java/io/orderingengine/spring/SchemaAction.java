@@ -6,7 +6,7 @@ import io.orderingengine.jdbi.Schema;
 enum SchemaAction {
   /** Creates the tables if there are none, and upgrades older ones. */
   MIGRATE,
-  /** Creates the tables if there are none. */
+  /** Does the same as {@link #MIGRATE}, for existing configurations. */
   CREATE,
   /** Refuses to start if anything is missing or different. */
   VALIDATE,
@@ -15,8 +15,7 @@ enum SchemaAction {
 
   void run(Schema schema) {
     switch (this) {
-      case MIGRATE -> schema.migrate();
-      case CREATE -> schema.createIfMissing();
+      case MIGRATE, CREATE -> schema.migrate();
       case VALIDATE -> schema.validate();
       case NONE -> {}
     }

@@ -60,7 +60,8 @@ final class OptionRows {
             null);
     context.insert(Table.PRODUCT_OPTIONS, row);
     context.insert(
-        Table.STOCK_ADJUSTMENTS, new StockAdjustmentRow(context.nextId(), id, stock, now));
+        Table.STOCK_ADJUSTMENTS,
+        new StockAdjustmentRow(context.nextId(), id, stock, now, null, null));
     context.emit(EventType.OPTION_ADDED, id, 0, stock);
     return row;
   }

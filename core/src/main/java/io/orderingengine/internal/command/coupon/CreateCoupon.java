@@ -91,7 +91,8 @@ public record CreateCoupon(NewCoupon coupon) implements RepeatableCommand<Coupon
         terms.percent(),
         terms.dependsOnOrder() && highest != null ? (Long) highest.amount() : null,
         terms.minimumOrder().amount(),
-        coupon.usableUntil());
+        coupon.usableUntil(),
+        null);
   }
 
   private static @Nullable Instant earlier(@Nullable Instant one, @Nullable Instant other) {

@@ -227,6 +227,12 @@ public final class PaymentLedger {
             key,
             null,
             null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
             null);
     var entry = new LedgerEntry(row, paymentId, true);
     entries.add(entry);

@@ -219,7 +219,8 @@ final class OrderDraft {
               -fromBalance,
               BalanceEntryType.USE,
               now,
-              orderId));
+              orderId,
+              null));
     }
     context.emit(paid ? EventType.ORDER_PAID : EventType.ORDER_PLACED, null, order, bill.payment());
     String reason = command.reason();

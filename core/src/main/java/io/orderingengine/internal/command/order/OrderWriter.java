@@ -187,7 +187,8 @@ record OrderWriter(
             -taken,
             type,
             context.now(),
-            order.id()));
+            order.id(),
+            null));
   }
 
   static boolean fits(BalanceRow balance, long more) {

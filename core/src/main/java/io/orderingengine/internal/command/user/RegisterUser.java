@@ -73,7 +73,8 @@ public record RegisterUser(NewUser user) implements RepeatableCommand<User> {
     context.insert(Table.BALANCES, new BalanceRow(id, id, amount, now, now));
     context.insert(
         Table.BALANCE_HISTORIES,
-        new BalanceHistoryRow(context.nextId(), id, null, amount, BalanceEntryType.TOP_UP, now));
+        new BalanceHistoryRow(
+            context.nextId(), id, null, amount, BalanceEntryType.TOP_UP, now, null, null));
     context.emit(EventType.USER_REGISTERED, id, id, amount);
     return context.accept(FromRows.user(row), id);
   }

@@ -16,6 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A customer with orders, balance and coupons. */
+@SuppressWarnings("deprecation") // also serves shops that use the deprecated payment calls
 record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
   /** A small page size, so that the balance history below is easy to reach on a phone. */
   private static final PageRequest NEWEST = PageRequest.newestFirst(8);

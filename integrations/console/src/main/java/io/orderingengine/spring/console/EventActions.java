@@ -31,6 +31,6 @@ record EventActions(OrderingEngine engine) {
 
   static DelayedEvents chosen(PageContext context) {
     return new DelayedEvents(
-        context.number("subject"), context.number("event"), 0, null, null, Instant.EPOCH);
+        context.number("subject"), context.number("event"), 0, null, null, Instant.EPOCH, null);
   }
 }

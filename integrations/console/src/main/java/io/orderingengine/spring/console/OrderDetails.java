@@ -22,9 +22,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An order with all its amounts, its story and its items. */
+@SuppressWarnings("deprecation") // also serves shops that use the deprecated payment calls
 record OrderDetails(OrderingEngine engine, LocalizedHtml html) {
   /** The repayments, if the engine records them. */
-  @SuppressWarnings("deprecation")
   static Optional<Repayments> repayments(OrderingEngine engine) {
     try {
       return Optional.of(engine.repayments());
@@ -34,7 +34,6 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html) {
   }
 
   /** Returns an order's repayments, or none if the engine does not record them. */
-  @SuppressWarnings("deprecation")
   static List<Repayment> repayments(OrderingEngine engine, Order order) {
     return repayments(engine).map(each -> each.of(order.id())).orElse(List.of());
   }

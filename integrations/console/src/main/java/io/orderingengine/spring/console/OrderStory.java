@@ -23,6 +23,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Shows an order's history in chronological order, followed by its current state. */
+@SuppressWarnings("deprecation") // also serves shops that use the deprecated payment calls
 record OrderStory(OrderingEngine engine, LocalizedHtml html) {
   /**
    * One line of the story.

@@ -124,7 +124,7 @@ final class BalanceCopy {
       }
     }
     Instant at = old.time("created_at", "modified_at");
-    var entry = new BalanceHistoryRow(old.id(), userId, null, signed, type, at);
+    var entry = new BalanceHistoryRow(old.id(), userId, null, signed, type, at, null, null);
     if (type == BalanceEntryType.TOP_UP && order > 0) {
       old.report(Problem.TOP_UP_OF_ORDER, signed, old.money(signed));
     }
@@ -193,7 +193,8 @@ final class BalanceCopy {
   /** Creates the missing entry for a payment that the old shop marks as paid from the balance. */
   private BalanceHistoryRow missing(long amount, Instant at) {
     sum -= amount;
-    return new BalanceHistoryRow(ids.next(), userId, null, -amount, BalanceEntryType.USE, at);
+    return new BalanceHistoryRow(
+        ids.next(), userId, null, -amount, BalanceEntryType.USE, at, null, null);
   }
 
   /** Looks for the entry that refunded the amount that an order took from the balance. */
@@ -246,7 +247,8 @@ final class BalanceCopy {
                             entry.amount(),
                             entry.transactionType(),
                             entry.createdAt(),
-                            order))
+                            order,
+                            null))
                 .toList();
   }
 
@@ -268,7 +270,7 @@ final class BalanceCopy {
 
   private BalanceHistoryRow with(
       long id, long amount, BalanceEntryType type, BalanceHistoryRow entry) {
-    return new BalanceHistoryRow(id, userId, null, amount, type, entry.createdAt());
+    return new BalanceHistoryRow(id, userId, null, amount, type, entry.createdAt(), null, null);
   }
 
   /**
@@ -300,7 +302,8 @@ final class BalanceCopy {
           "difference = " + findings.money(missing),
           missing);
       var entry =
-          new BalanceHistoryRow(difference, userId, null, missing, BalanceEntryType.TOP_UP, opened);
+          new BalanceHistoryRow(
+              difference, userId, null, missing, BalanceEntryType.TOP_UP, opened, null, null);
       writer.add(Table.BALANCE_HISTORIES, plain(entry));
     }
   }
@@ -313,6 +316,7 @@ final class BalanceCopy {
   private BalanceHistoryRow plain(BalanceHistoryRow entry) {
     BalanceEntryType type =
         entry.amount() < 0 ? BalanceEntryType.WITHDRAWAL : BalanceEntryType.TOP_UP;
-    return new BalanceHistoryRow(entry.id(), userId, null, entry.amount(), type, entry.createdAt());
+    return new BalanceHistoryRow(
+        entry.id(), userId, null, entry.amount(), type, entry.createdAt(), null, null);
   }
 }

@@ -192,6 +192,6 @@ final class CatalogCopy {
             writer.add(
                 Table.STOCK_ADJUSTMENTS,
                 new StockAdjustmentRow(
-                    id, id, option.row.stock() + option.sold, option.row.createdAt())));
+                    id, id, option.row.stock() + option.sold, option.row.createdAt(), null, null)));
   }
 }

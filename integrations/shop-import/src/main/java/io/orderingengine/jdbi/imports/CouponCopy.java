@@ -98,7 +98,8 @@ record CouponCopy(
             percent,
             isFixed || highest <= 0 ? null : highest,
             minimum,
-            end)
+            end,
+            null)
         .validFor(
             days > 0 ? Duration.ofDays(days) : end == null ? NewCoupon.DEFAULT_VALIDITY : null);
   }

@@ -50,7 +50,8 @@ final class OrderCopy {
     addItems();
     others.insert(Table.PAYMENTS, payment());
     if (refunded > 0) {
-      others.insert(Table.REFUNDS, new RefundRow(ids.next(), id, refunded, paidAt()));
+      others.insert(
+          Table.REFUNDS, new RefundRow(ids.next(), id, refunded, paidAt(), null, null, null));
     }
     OrderRow row = row(userId, coupon, coupons.couponOf(coupon), null);
     if (reference != null) {

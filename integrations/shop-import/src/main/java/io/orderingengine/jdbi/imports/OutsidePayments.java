@@ -59,7 +59,25 @@ final class OutsidePayments {
         rows.insert(
             Table.REPAYMENTS,
             new RepaymentRow(
-                refund, id, reason.name(), Long.toString(refund), name, part.back, at, at, at));
+                refund,
+                id,
+                reason.name(),
+                Long.toString(refund),
+                name,
+                part.back,
+                at,
+                at,
+                at,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null));
       }
     }
     return parts.size() == 1 && parts.get(0).reference.equals(reference);

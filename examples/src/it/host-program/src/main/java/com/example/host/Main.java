@@ -30,7 +30,7 @@ public final class Main {
   public static void main(String[] args) {
     var database = new JdbcDataSource();
     database.setURL("jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1");
-    Schema.in(database).createIfMissing();
+    Schema.in(database).migrate();
     sellTheLast("in memory", InMemoryStore.create());
     sellTheLast("in a database", JdbiStore.of(database).build());
     importUser(database);
