@@ -3,99 +3,160 @@ package io.orderingengine.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.imports.ShopImport;
-import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.UserOrders;
+import io.orderingengine.spi.OrderingStore;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.lang.module.ModuleDescriptor.Exports;
-import java.lang.module.ModuleFinder;
-import java.lang.module.ModuleReader;
-import java.lang.module.ModuleReference;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /**
- * Keeps the public API of each published module in {@code docs/api}, so that a change of it shows
- * in the review. To accept a change, run this test with {@code -Dapi.accept}, and commit the files.
+ * Keeps the public API in {@code docs/api}, so that a change of it shows in the review: a file for
+ * the user API of each module, one for the store SPI, and one for everything that is deprecated. To
+ * accept a change, run this test with {@code -Dapi.accept}, and commit the files.
  */
 final class PublicApiTest {
   private static final Path FOLDER = Path.of("..", "docs", "api");
   private static final ToolProvider JAVAP = ToolProvider.findFirst("javap").orElseThrow();
 
-  @ParameterizedTest
-  @ValueSource(
-      classes = {OrderingEngine.class, InMemoryStore.class, ShopImport.class, JdbiStore.class})
-  void theApiIsAsReviewed(Class<?> entrance) throws Exception {
-    ModuleReference module = moduleOf(entrance);
-    String api = apiOf(module);
-    Path reviewed = FOLDER.resolve(module.descriptor().name() + ".txt");
+  /** How many current methods the engine's interfaces may have together. */
+  private static final int MAX_METHODS = 125;
+
+  /** A member in the output of {@code javap -s}. */
+  private static final Pattern MEMBER =
+      Pattern.compile("(?m)^(?<line>  .*?(?<name>[\\w$]+)(?:\\(.*)?;)\\R +descriptor: (?<type>.*)");
+
+  private static final Set<String> UNLISTED =
+      Set.of("toString", "hashCode", "equals", "values", "valueOf");
+
+  @Test
+  void theApiIsAsReviewed() throws IOException {
+    Map<String, String> files = new TreeMap<>();
+    PublishedTypes.byModule()
+        .forEach(
+            (module, types) -> {
+              Iterator<String> texts = javap(types).iterator();
+              types.forEach(type -> describe(module, type, texts.next(), files));
+            });
     if (System.getProperty("api.accept") != null) {
-      Files.writeString(reviewed, api);
+      for (Map.Entry<String, String> file : files.entrySet()) {
+        Files.writeString(FOLDER.resolve(file.getKey()), file.getValue());
+      }
     }
-    assertThat(api).as("the public API: see the Javadoc of this test").isEqualTo(read(reviewed));
-  }
-
-  private static String read(Path file) throws IOException {
-    return Files.exists(file) ? Files.readString(file) : "";
-  }
-
-  private static ModuleReference moduleOf(Class<?> type) throws URISyntaxException {
-    Path classes = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-    return ModuleFinder.of(classes).findAll().iterator().next();
-  }
-
-  private static String apiOf(ModuleReference module) throws IOException {
-    Set<String> exported =
-        module.descriptor().exports().stream()
-            .filter(exports -> !exports.isQualified())
-            .map(Exports::source)
-            .collect(Collectors.toSet());
-    try (ModuleReader reader = module.open()) {
-      List<String> types =
-          reader
-              .list()
-              .filter(file -> file.endsWith(".class") && !file.endsWith("-info.class"))
-              .map(file -> file.substring(0, file.length() - ".class".length()).replace('/', '.'))
-              .filter(name -> exported.contains(name.substring(0, name.lastIndexOf('.'))))
-              .filter(PublicApiTest::isPublic)
-              .sorted()
-              .toList();
-      return types.stream().map(PublicApiTest::describe).collect(Collectors.joining("\n"));
+    assertThat(FOLDER.toFile().list()).containsExactlyInAnyOrderElementsOf(files.keySet());
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      assertThat(file.getValue())
+          .as("docs/api/%s: see the Javadoc of this test", file.getKey())
+          .isEqualTo(Files.readString(FOLDER.resolve(file.getKey())));
     }
   }
 
-  private static boolean isPublic(String name) {
-    try {
-      Class<?> type = Class.forName(name, false, PublicApiTest.class.getClassLoader());
-      return Modifier.isPublic(type.getModifiers()) && !type.isAnonymousClass();
-    } catch (ClassNotFoundException e) {
-      throw new IllegalStateException(e);
+  @Test
+  void theEnginesInterfacesStaySmall() {
+    Map<String, Long> counts = new TreeMap<>();
+    Stream<Class<?>> features = currentMethods(OrderingEngine.class).map(Method::getReturnType);
+    Stream.concat(
+            Stream.of(OrderingEngine.class, UserOrders.class), features.filter(Class::isInterface))
+        .forEach(type -> counts.put(type.getSimpleName(), currentMethods(type).count()));
+    assertThat(counts).containsKeys("Users", "Catalog", "Orders", "Payments", "Events");
+    assertThat(counts.values().stream().mapToLong(Long::longValue).sum())
+        .as("methods that are not deprecated: %s", counts)
+        .isLessThanOrEqualTo(MAX_METHODS);
+  }
+
+  private static Stream<Method> currentMethods(Class<?> type) {
+    return Stream.of(type.getDeclaredMethods())
+        .filter(method -> Modifier.isPublic(method.getModifiers()) && !method.isSynthetic())
+        .filter(method -> !PublishedTypes.isDeprecated(method));
+  }
+
+  /** Appends the current members of a type to one file, and its deprecated members to another. */
+  private static void describe(
+      String module, Class<?> type, String text, Map<String, String> files) {
+    Set<String> deprecatedMembers = deprecatedMembers(type);
+    List<String> current = new ArrayList<>();
+    List<String> deprecated = new ArrayList<>();
+    for (Matcher member = MEMBER.matcher(text); member.find(); ) {
+      String name = member.group("name");
+      if (!UNLISTED.contains(name)) {
+        boolean isDeprecated = deprecatedMembers.contains(name + member.group("type"));
+        (isDeprecated ? deprecated : current).add(member.group("line"));
+      }
+    }
+    String head = text.lines().filter(line -> line.endsWith("{")).findFirst().orElseThrow();
+    boolean isTypeDeprecated = PublishedTypes.isDeprecated(type);
+    if (!isTypeDeprecated) {
+      boolean isSpi = type.getPackageName().equals(OrderingStore.class.getPackageName());
+      append(files, isSpi ? "store-spi.txt" : module + ".txt", block(type, head, current));
+    }
+    if (isTypeDeprecated || !deprecated.isEmpty()) {
+      append(files, "deprecated.txt", block(type, head, deprecated));
     }
   }
 
-  /** The type with its public members, without the packages of what they name. */
-  private static String describe(String type) {
-    var text = new StringWriter();
-    var out = new PrintWriter(text);
-    int code = JAVAP.run(out, out, "-public", "-cp", System.getProperty("java.class.path"), type);
-    assertThat(code).as(text.toString()).isZero();
-    return type
+  private static void append(Map<String, String> files, String file, String block) {
+    files.merge(file, block, (earlier, next) -> earlier + "\n" + next);
+  }
+
+  /** Returns the name and the descriptor of each deprecated member. */
+  private static Set<String> deprecatedMembers(Class<?> type) {
+    Set<String> members = new HashSet<>();
+    String name = type.getName().substring(type.getPackageName().length() + 1);
+    Stream.of(type.getConstructors())
+        .filter(PublishedTypes::isDeprecated)
+        .forEach(each -> members.add(name + descriptor(void.class, each.getParameterTypes())));
+    Stream.of(type.getDeclaredMethods())
+        .filter(PublishedTypes::isDeprecated)
+        .map(each -> each.getName() + descriptor(each.getReturnType(), each.getParameterTypes()))
+        .forEach(members::add);
+    Stream.of(type.getDeclaredFields())
+        .filter(PublishedTypes::isDeprecated)
+        .forEach(each -> members.add(each.getName() + each.getType().descriptorString()));
+    return members;
+  }
+
+  private static String descriptor(Class<?> result, Class<?>[] parameters) {
+    return MethodType.methodType(result, parameters).descriptorString();
+  }
+
+  /** Returns a type with these members, without the packages of the types that they name. */
+  private static String block(Class<?> type, String head, List<String> members) {
+    var text = new StringBuilder(head).append('\n');
+    members.forEach(member -> text.append(member).append('\n'));
+    return type.getName()
         + "\n"
         + text.toString()
-            .replaceAll("Compiled from .*\\R", "")
-            .replaceAll(".* (?:toString|hashCode|equals|values|valueOf)\\(.*\\R", "")
             .replaceAll("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])", "")
             .replace("public ", "")
-            .replace("abstract ", "");
+            .replace("abstract ", "")
+        + "}\n";
+  }
+
+  /** Returns the public members of each type, with their descriptors. */
+  private static List<String> javap(List<Class<?>> types) {
+    List<String> arguments = new ArrayList<>(List.of("-public", "-s"));
+    for (Class<?> type : types) {
+      arguments.add(type.getResource("/" + type.getName().replace('.', '/') + ".class").toString());
+    }
+    var text = new StringWriter();
+    var out = new PrintWriter(text);
+    assertThat(JAVAP.run(out, out, arguments.toArray(String[]::new))).as(text.toString()).isZero();
+    return List.of(text.toString().split("(?m)^}", -1));
   }
 }

@@ -34,18 +34,21 @@ final class ReleasedApiTest {
           "io.orderingengine.spi.StoreQueries",
           "io.orderingengine.value.Rejection");
 
-  static Stream<Path> released() throws IOException {
-    try (Stream<Path> files = Files.walk(RELEASED)) {
-      return files.filter(Files::isRegularFile).toList().stream();
+  static List<Path> released() throws IOException {
+    return files(RELEASED);
+  }
+
+  private static List<Path> files(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.filter(Files::isRegularFile).toList();
     }
   }
 
   @ParameterizedTest
   @MethodSource("released")
   void everythingIsStillThere(Path then) throws IOException {
-    Map<String, Set<String>> now = types(NOW.resolve(then.getFileName()));
-    now.putAll(types(NOW.resolve("io.orderingengine.imports.txt"))); // comes with the JDBI store
-    types(then)
+    Map<String, Set<String>> now = types(files(NOW));
+    types(List.of(then))
         .forEach(
             (type, members) -> {
               assertThat(now).as("public types").containsKey(type);
@@ -60,14 +63,16 @@ final class ReleasedApiTest {
   }
 
   /** The members of each type, and its supertypes. */
-  private static Map<String, Set<String>> types(Path api) throws IOException {
+  private static Map<String, Set<String>> types(List<Path> files) throws IOException {
     Map<String, Set<String>> types = new TreeMap<>();
-    for (String type : Files.readString(api).split("\n\n", -1)) {
-      List<String> lines = type.lines().map(String::strip).toList();
-      Set<String> members = new TreeSet<>(lines.subList(2, lines.size()));
-      String[] heads = lines.get(1).split(" extends | implements |, | \\{", -1);
-      members.addAll(List.of(heads).subList(1, heads.length));
-      types.put(lines.get(0), members);
+    for (Path file : files) {
+      for (String type : Files.readString(file).split("\n\n", -1)) {
+        List<String> lines = type.lines().map(String::strip).toList();
+        Set<String> members = new TreeSet<>(lines.subList(2, lines.size()));
+        String[] heads = lines.get(1).split(" extends | implements |, | \\{", -1);
+        members.addAll(List.of(heads).subList(1, heads.length));
+        types.computeIfAbsent(lines.get(0), name -> new TreeSet<>()).addAll(members);
+      }
     }
     return types;
   }

@@ -1,0 +1,77 @@
+package io.orderingengine.examples;
+
+import static java.util.stream.Collectors.toSet;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.imports.ShopImport;
+import io.orderingengine.memory.InMemoryStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.module.ModuleDescriptor.Exports;
+import java.lang.module.ModuleFinder;
+import java.lang.module.ModuleReader;
+import java.lang.module.ModuleReference;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Member;
+import java.lang.reflect.Modifier;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The public types in the packages that the engine's Java modules export. */
+final class PublishedTypes {
+  private PublishedTypes() {}
+
+  /** Returns the types of each module, sorted by name. */
+  static Map<String, List<Class<?>>> byModule() {
+    Map<String, List<Class<?>>> types = new TreeMap<>();
+    Stream.of(OrderingEngine.class, InMemoryStore.class, ShopImport.class, JdbiStore.class)
+        .map(type -> ModuleFinder.of(location(type)).findAll().iterator().next())
+        .forEach(module -> types.put(module.descriptor().name(), typesOf(module)));
+    return types;
+  }
+
+  /** Returns whether a type or a member is deprecated, or the type that declares the member. */
+  static boolean isDeprecated(AnnotatedElement element) {
+    return element.isAnnotationPresent(Deprecated.class)
+        || (element instanceof Member member && isDeprecated(member.getDeclaringClass()));
+  }
+
+  private static Path location(Class<?> type) {
+    return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
+  }
+
+  private static List<Class<?>> typesOf(ModuleReference module) {
+    Set<String> exported =
+        module.descriptor().exports().stream()
+            .filter(exports -> !exports.isQualified())
+            .map(Exports::source)
+            .collect(toSet());
+    try (ModuleReader reader = module.open()) {
+      return reader
+          .list()
+          .filter(file -> file.endsWith(".class") && !file.endsWith("-info.class"))
+          .map(file -> file.substring(0, file.length() - ".class".length()).replace('/', '.'))
+          .filter(name -> exported.contains(name.substring(0, name.lastIndexOf('.'))))
+          .sorted()
+          .<Class<?>>map(PublishedTypes::load)
+          .filter(type -> Modifier.isPublic(type.getModifiers()) && !type.isAnonymousClass())
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Class<?> load(String name) {
+    try {
+      return Class.forName(name, false, PublishedTypes.class.getClassLoader());
+    } catch (ClassNotFoundException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}
