@@ -33,6 +33,7 @@
   </scm>
 
   <modules>
+    <module>bom</module>
     <module>core</module>
     <module>in-memory-store</module>
     <module>integrations/shop-import</module>
@@ -525,6 +526,9 @@
           <version>3.12.0</version>
           <configuration>
             <doclint>all,-missing</doclint>
+            <nodeprecated>true</nodeprecated>
+            <!-- The "Use" pages would list deprecated members all the same. -->
+            <use>false</use>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
           </configuration>

@@ -59,6 +59,37 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <!-- Javadoc groups packages only if it does not document them as a module, so it must not see module-info.java. -->
+          <legacyMode>true</legacyMode>
+          <sourcepath>src/main/java/io</sourcepath>
+          <sourceFileExcludes>
+            <sourceFileExclude>orderingengine/check/**</sourceFileExclude>
+            <sourceFileExclude>orderingengine/internal/**</sourceFileExclude>
+          </sourceFileExcludes>
+          <additionalDependencies>
+            <!-- The excluded classes -->
+            <additionalDependency>
+              <groupId>${project.groupId}</groupId>
+              <artifactId>${project.artifactId}</artifactId>
+              <version>${project.version}</version>
+            </additionalDependency>
+          </additionalDependencies>
+          <groups>
+            <group>
+              <title>User API</title>
+              <packages>io.orderingengine*</packages>
+            </group>
+            <group>
+              <title>Store SPI</title>
+              <packages>io.orderingengine.spi</packages>
+            </group>
+          </groups>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>

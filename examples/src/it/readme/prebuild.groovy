@@ -23,6 +23,6 @@ def shown = pages.collectMany { file ->
   (file.text =~ /io\.orderingengine(?::|<\/groupId>\s*<artifactId>)([\w-]+)(?::|<\/artifactId>\s*<version>)([\w.-]+)/)
       .collect { [file.name, it[1], it[2]] }
 }
-assert shown.count { it[0] == 'maven-and-gradle.md' } == 3
+assert shown.count { it[0] == 'maven-and-gradle.md' } == 5
 shown.each { assert it[1] in modules && it[2] == version }
 return true

@@ -1,4 +1,8 @@
-/** The interface that a store implements, to read rows and commit changes. */
+/**
+ * The store SPI: the interfaces and rows that a store implements and stores. An application that
+ * uses one of the provided stores needs it only to tune {@link io.orderingengine.spi.Grouping} or to
+ * name a {@link io.orderingengine.spi.Table} in an import.
+ */
 @NullMarked
 package io.orderingengine.spi;
 
