@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param toBalance the part of the amount that went back to the user's balance
  * @param deducted the part of the amount that lowered the amount due, because the order was not
  *     paid yet
- * @param toReturn see {@link #toReturn()}
+ * @param toReturn deprecated, and zero if the shop tracks refunds: see {@code engine.payments()}
  */
 public record Refund(
     long id,

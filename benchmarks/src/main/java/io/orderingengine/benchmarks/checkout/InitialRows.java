@@ -118,7 +118,8 @@ record InitialRows(int users, int skus, int issued, int orders) {
         .insert(Table.BALANCES, new BalanceRow(id, id, BALANCE, TIME, TIME))
         .insert(
             Table.BALANCE_HISTORIES,
-            new BalanceHistoryRow(id, id, null, BALANCE, BalanceEntryType.TOP_UP, TIME));
+            new BalanceHistoryRow(
+                id, id, null, BALANCE, BalanceEntryType.TOP_UP, TIME, null, null));
   }
 
   private void addProduct(Changes.Builder changes, int n) {
@@ -129,7 +130,7 @@ record InitialRows(int users, int skus, int issued, int orders) {
       var row = new ProductOptionRow(id, product, "red", price(sku), STOCK, true, null, TIME, TIME);
       changes
           .insert(Table.PRODUCT_OPTIONS, row.withItemName("Acme Mug, red", TIME))
-          .insert(Table.STOCK_ADJUSTMENTS, new StockAdjustmentRow(id, id, STOCK, TIME));
+          .insert(Table.STOCK_ADJUSTMENTS, new StockAdjustmentRow(id, id, STOCK, TIME, null, null));
     }
   }
 
@@ -139,7 +140,9 @@ record InitialRows(int users, int skus, int issued, int orders) {
     long validity = TimeUnit.DAYS.toMicros(3_650);
     changes.insert(
         Table.COUPONS,
-        new CouponRow(id(n), DISCOUNT, left, COUPONS, validity, null, null, null, TIME, TIME));
+        new CouponRow(
+            id(n), DISCOUNT, left, COUPONS, validity, null, null, null, TIME, TIME, null, 0, null,
+            0, null, null));
   }
 
   private void addIssuedCoupon(Changes.Builder changes, int n) {
@@ -158,12 +161,14 @@ record InitialRows(int users, int skus, int issued, int orders) {
             new OrderRow(
                 id, user, null, TIME, OrderStatus.PAID, 0, 0, 0, null, null, 1, TIME, TIME))
         .insert(
-            Table.ORDER_ITEMS, new OrderItemRow(id, id, id(n % skus), 0, 1, 0, 0, 1, TIME, TIME))
+            Table.ORDER_ITEMS,
+            new OrderItemRow(id, id, id(n % skus), 0, 1, 0, 0, 1, TIME, TIME, null, null, null))
         .insert(
             Table.PAYMENTS, new PaymentRow(id, id, PaymentStatus.PAID, 0, TIME, null, TIME, TIME))
         .insert(
             Table.BALANCE_HISTORIES,
-            new BalanceHistoryRow(users + id, user, null, 0, BalanceEntryType.USE, TIME))
+            new BalanceHistoryRow(
+                users + id, user, null, 0, BalanceEntryType.USE, TIME, null, null))
         .insert(Table.COMMAND_KEYS, new CommandKeyRow(user, "order", "old-" + n, "none", id, TIME));
   }
 
