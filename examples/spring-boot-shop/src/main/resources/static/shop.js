@@ -190,18 +190,20 @@ function parts(byCard, points) {
 
 const reasons = {
   CUSTOMER: 'You cancelled this order.',
-  CARD_DECLINED: 'Cancelled, because your card was declined.',
   NOT_PAID_IN_TIME: 'Cancelled, because it was not paid in time.',
   SHOP: 'The shop cancelled this order.',
 };
 
 function orderLine({ id, status, items, paymentAmount, balanceAmount, payment }) {
   const paid = parts(paymentAmount - balanceAmount, balanceAmount);
+  const end = payment.paidAt ? `You get back ${paid}.` : 'You paid nothing.';
   const cancel = button('Cancel', `Cancel order ${id}`, () => act(async () => {
     await call(`customers/${customer}/orders/${id}/cancel`, 'POST');
-    return `Order ${id} is cancelled. You get back ${paid}.`;
+    return `Order ${id} is cancelled. ${end}`;
   }));
-  const end = payment.paidAt ? `You get back ${paid}.` : 'You paid nothing.';
+  const retry = button('Pay with the card ending in 4242', `Pay order ${id} with the card ending in 4242`, () =>
+    act(async () => result(await call(`customers/${customer}/orders/${id}/pay?card=4242`, 'POST'))));
+  const buttons = { PLACED: [retry, ' ', cancel], PAID: [cancel], CANCELLED: [] };
   const state = {
     PLACED: 'Not paid yet.',
     PAID: `Paid ${paid}.`,
@@ -209,7 +211,7 @@ function orderLine({ id, status, items, paymentAmount, balanceAmount, payment })
   };
   const units = items.map(({ quantity, name }) => node('p', '', `${quantity} × ${name}`));
   const head = node('h3', '', `Order ${id}`, node('span', 'price', price(paymentAmount)));
-  return node('li', '', head, ...units, node('p', 'small', state[status]), ...(status === 'PAID' ? [cancel] : []));
+  return node('li', '', head, ...units, node('p', 'small', state[status]), ...buttons[status]);
 }
 
 async function refresh() {
@@ -240,16 +242,25 @@ on('claim', async () => {
   return `The coupon is yours: ${price(shop.coupon.discount)} off your next order.`;
 });
 
+function result({ id, status, paymentAmount, balanceAmount }) {
+  if (status !== 'PAID') return `Order ${id} was cancelled.`;
+  return `Thank you! Order ${id} is paid: ${parts(paymentAmount - balanceAmount, balanceAmount)}.`;
+}
+
+function emptyBasket() {
+  basket.clear();
+  keepBasket();
+}
+
 /** Sends the order that was begun. After a reload it has the same key, so it is never placed twice. */
 async function pay() {
   const { body, key } = JSON.parse(localStorage.begun);
   try {
-    const { id, status, paymentAmount, balanceAmount } = await call(`customers/${customer}/orders`, 'POST', body, key);
-    if (status !== 'PAID') return `Order ${id} was cancelled.`;
-    basket.clear();
-    keepBasket();
-    return `Thank you! Order ${id} is paid: ${parts(paymentAmount - balanceAmount, balanceAmount)}.`;
+    const placed = await call(`customers/${customer}/orders`, 'POST', body, key);
+    if (placed.status === 'PAID') emptyBasket();
+    return result(placed);
   } catch (problem) {
+    if (problem.code === 'CARD_DECLINED') emptyBasket(); // its units are in the unpaid order
     if (problem.code === 'PAYMENT_AMOUNT_CHANGED') asked = problem.facts.actual;
     throw problem;
   } finally {

@@ -33,7 +33,7 @@ public final class FirstTenMinutesMain {
       Outcome<Order> outcome = engine.orders().checkout(cart, "cart-17"); // a retry is safe
       String message =
           outcome.fold(
-              order -> order.awaitsShipping() ? "paid " + order.paymentAmount() : "cancelled",
+              order -> order.state() + ": paid " + order.paymentAmount(),
               reason -> reason.message());
       System.out.println(message);
     }

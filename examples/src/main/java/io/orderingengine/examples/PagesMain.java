@@ -7,6 +7,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -38,7 +39,7 @@ public final class PagesMain {
 
   /** What a web request does: takes the token that the client sent, and returns the next one. */
   private static Optional<String> printOrders(OrderingEngine engine, UserId user, String token) {
-    Page<Order> page = engine.orders().forUser(user).page(PageRequest.of(token));
+    Page<Order> page = engine.orders().page(OrderQuery.all().ofUser(user), PageRequest.of(token));
     System.out.println("orders: " + page.map(Order::totalAmount).items());
     return page.next().map(PageRequest::token);
   }

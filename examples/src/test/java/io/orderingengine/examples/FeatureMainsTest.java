@@ -14,7 +14,8 @@ final class FeatureMainsTest {
 
   @Test
   void theFirstTenMinutesEndWithAPaidOrder() throws Exception {
-    assertThat(Printed.by(out -> FirstTenMinutesMain.main(NO_ARGS))).containsExactly("paid 7500");
+    assertThat(Printed.by(out -> FirstTenMinutesMain.main(NO_ARGS)))
+        .containsExactly("AWAITING_SHIPMENT: paid 7500");
   }
 
   @Test

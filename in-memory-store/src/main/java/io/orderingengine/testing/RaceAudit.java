@@ -7,6 +7,7 @@ import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
@@ -122,6 +123,6 @@ record RaceAudit(OrderingEngine engine, List<User> buyers, List<Order> told) {
   }
 
   private Page<Order> orders(User buyer, PageRequest request) {
-    return engine.orders().forUser(buyer.id()).page(request);
+    return engine.orders().page(OrderQuery.all().ofUser(buyer.id()), request);
   }
 }

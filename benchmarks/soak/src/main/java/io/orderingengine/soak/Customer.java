@@ -4,6 +4,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
@@ -48,7 +49,7 @@ final class Customer {
       }
       case 4 -> engine.balances().topUp(id, Money.of(1_000), key()).orElseThrow();
       case 5 -> {
-        var unused = engine.orders().forUser(id).page(PageRequest.newestFirst(20));
+        var unused = engine.orders().page(OrderQuery.all().ofUser(id), PageRequest.newestFirst(20));
       }
       case 6 -> {
         var unused = engine.balances().history(id, PageRequest.newestFirst(20));

@@ -127,9 +127,26 @@ record InitialRows(int users, int skus, int issued, int orders) {
     changes.insert(Table.PRODUCTS, new ProductRow(product, "Acme", "Mug", null, TIME, TIME));
     for (int sku = n * SKUS_PER_PRODUCT; sku < (n + 1) * SKUS_PER_PRODUCT; sku++) {
       long id = id(sku);
-      var row = new ProductOptionRow(id, product, "red", price(sku), STOCK, true, null, TIME, TIME);
+      var row =
+          new ProductOptionRow(
+              id,
+              product,
+              "red",
+              price(sku),
+              STOCK,
+              true,
+              null,
+              TIME,
+              TIME,
+              "Acme Mug, red",
+              null,
+              false,
+              false,
+              null,
+              null,
+              null);
       changes
-          .insert(Table.PRODUCT_OPTIONS, row.withItemName("Acme Mug, red", TIME))
+          .insert(Table.PRODUCT_OPTIONS, row)
           .insert(Table.STOCK_ADJUSTMENTS, new StockAdjustmentRow(id, id, STOCK, TIME, null, null));
     }
   }
@@ -159,7 +176,33 @@ record InitialRows(int users, int skus, int issued, int orders) {
         .insert(
             Table.ORDERS,
             new OrderRow(
-                id, user, null, TIME, OrderStatus.PAID, 0, 0, 0, null, null, 1, TIME, TIME))
+                id,
+                user,
+                null,
+                TIME,
+                OrderStatus.PAID,
+                0,
+                0,
+                0,
+                null,
+                null,
+                1,
+                TIME,
+                TIME,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                false,
+                null,
+                null,
+                null,
+                null,
+                null,
+                0L,
+                false))
         .insert(
             Table.ORDER_ITEMS,
             new OrderItemRow(id, id, id(n % skus), 0, 1, 0, 0, 1, TIME, TIME, null, null, null))

@@ -5,7 +5,8 @@ import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.catalog.BestSeller;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
@@ -82,12 +83,12 @@ public class QueryBenchmark {
 
   @Benchmark
   public Page<Order> newestOrdersOfUser() {
-    return engine.orders().forUser(user()).page(NEWEST);
+    return engine.orders().page(OrderQuery.all().ofUser(user()), NEWEST);
   }
 
   @Benchmark
-  public Page<Order> newestPaidOrders() {
-    return engine.orders().page(OrderStatus.PAID, NEWEST);
+  public Page<Order> newestOrdersToShip() {
+    return engine.orders().page(OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT), NEWEST);
   }
 
   @Benchmark

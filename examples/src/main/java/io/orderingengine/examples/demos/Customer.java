@@ -7,6 +7,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
@@ -73,8 +74,9 @@ record Customer(
       return false;
     }
     long units = -line.units();
+    OrderQuery own = OrderQuery.all().ofUser(id);
     Optional<Order> sale =
-        Page.stream(PageRequest.newestFirst(100), page -> engine.orders().forUser(id).page(page))
+        Page.stream(PageRequest.newestFirst(100), page -> engine.orders().page(own, page))
             .filter(order -> hasLeft(order, product, units))
             .findFirst();
     sale.ifPresent(

@@ -2,14 +2,13 @@ package io.orderingengine.examples.demos;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
-import java.util.stream.Stream;
 
 /** A program that reads its options, does its work, and checks the result. */
 @FunctionalInterface
@@ -45,11 +44,8 @@ interface Demo {
 
   /** Reads all orders of a shop. */
   static List<Order> orders(OrderingEngine engine) {
-    return Stream.of(OrderStatus.values())
-        .flatMap(
-            status ->
-                Page.stream(
-                    PageRequest.oldestFirst(1_000), page -> engine.orders().page(status, page)))
+    return Page.stream(
+            PageRequest.oldestFirst(1_000), page -> engine.orders().page(OrderQuery.all(), page))
         .toList();
   }
 }

@@ -48,10 +48,10 @@ final class KoreanPageTest {
             .orders()
             .checkout(cart, "주문-17") // 같은 키로 다시 보내도 주문은 하나입니다
             .fold(
-                order -> order.awaitsShipping() ? order.paymentAmount() + "원 결제 완료" : "취소된 주문",
+                order -> order.state() + ": " + order.paymentAmount() + "원 결제",
                 reason -> reason.code());
     // end::order[]
-    assertEquals("24000원 결제 완료", message);
+    assertEquals("AWAITING_SHIPMENT: 24000원 결제", message);
 
     // tag::coupon[]
     Coupon coupon = engine.coupons().create(NewCoupon.of(Money.of(3_000), 100)).orElseThrow();

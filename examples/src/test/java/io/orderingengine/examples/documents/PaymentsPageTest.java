@@ -8,6 +8,7 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
@@ -77,7 +78,7 @@ final class PaymentsPageTest {
   private Order placed() {
     // tag::place[]
     Order order = engine.orders().place(cart, "cart-17").orElseThrow();
-    if (order.awaitsPayment()) { // a repeated call may find it paid or cancelled
+    if (order.state() == OrderState.AWAITING_PAYMENT) { // a retry may find it paid or cancelled
       gateway.charge(order.id(), order.toPay());
     }
     // end::place[]

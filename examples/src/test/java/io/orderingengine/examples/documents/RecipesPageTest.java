@@ -14,6 +14,8 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
@@ -162,9 +164,10 @@ final class RecipesPageTest {
   List<String> openFor(UserId customer) {
     List<String> open = new ArrayList<>();
     var newest = PageRequest.newestFirst(100);
-    for (Order order : Page.stream(newest, engine.orders().forUser(customer)::page).toList()) {
+    var own = OrderQuery.all().ofUser(customer);
+    for (Order order : Page.stream(newest, page -> engine.orders().page(own, page)).toList()) {
       boolean isOwed = !engine.payments().pendingRefunds(order.id()).isEmpty();
-      if (order.awaitsPayment() || order.awaitsShipping() || isOwed) {
+      if (order.toPay().isPositive() || order.state() == OrderState.AWAITING_SHIPMENT || isOwed) {
         open.add("order " + order.id());
       }
     }

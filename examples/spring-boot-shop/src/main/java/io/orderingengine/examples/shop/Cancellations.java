@@ -2,9 +2,9 @@ package io.orderingengine.examples.shop;
 
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.value.Outcome;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -18,7 +18,6 @@ import org.springframework.transaction.annotation.Transactional;
 class Cancellations {
   enum Reason {
     CUSTOMER,
-    CARD_DECLINED,
     NOT_PAID_IN_TIME,
     SHOP
   }
@@ -54,11 +53,6 @@ class Cancellations {
         .param(order.id().value())
         .query(Reason.class)
         .optional()
-        .orElse(isOverdue(order) ? Reason.NOT_PAID_IN_TIME : Reason.SHOP);
-  }
-
-  private static boolean isOverdue(Order order) {
-    Instant end = order.expiresAt();
-    return order.payment().paidAt() == null && end != null && !order.modifiedAt().isBefore(end);
+        .orElse(order.state() == OrderState.EXPIRED ? Reason.NOT_PAID_IN_TIME : Reason.SHOP);
   }
 }

@@ -6,11 +6,12 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.examples.shop.Cancellations.Reason;
-import io.orderingengine.examples.shop.CardProvider.CardDeclinedException;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
@@ -20,6 +21,7 @@ import io.orderingengine.value.PageRequest;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -28,6 +30,7 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
 
 /** What a customer does. A real shop takes the customer from the session, not from the path. */
 @RestController
@@ -82,7 +85,7 @@ final class CustomerController {
   @GetMapping("/{user}")
   Purse purse(@PathVariable UserId user) {
     PageRequest newest = PageRequest.newestFirst(5);
-    List<Order> orders = engine.orders().forUser(user).page(newest).items();
+    List<Order> orders = engine.orders().page(OrderQuery.all().ofUser(user), newest).items();
     return new Purse(
         engine.balances().find(user).map(Balance::amount).orElse(Money.ZERO),
         engine.coupons().issuedTo(user, newest).items(),
@@ -116,20 +119,33 @@ final class CustomerController {
       return engine.orders().checkout(cart, key).orElseThrow();
     }
     Order order = engine.orders().place(cart.fromBalance(basket.points()), key).orElseThrow();
-    return order.awaitsPayment() ? payByCard(order, basket.card()) : order;
+    return payByCard(order, basket.card());
   }
 
-  /** The order is placed, so nobody else can buy its units while the card is charged. */
+  /** Pays an order whose first card was declined. */
+  @PostMapping("/{user}/orders/{order}/pay")
+  Order pay(@PathVariable UserId user, @PathVariable OrderId order, @RequestParam String card) {
+    Order own =
+        engine
+            .orders()
+            .forUser(user)
+            .find(order)
+            .orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
+    return payByCard(own, card);
+  }
+
+  /**
+   * Charges a card, unless the order was paid or cancelled in the meantime. If the card is
+   * declined, the order keeps its units, coupon and points until another card pays it, or until it
+   * expires.
+   */
   private Order payByCard(Order order, String card) {
-    try {
-      String reference = cards.charge(card, order.toPay(), "order-" + order.id());
-      PaymentEvent received = PaymentEvent.received(reference, order.toPay());
-      return engine.payments().record(order.id(), received).orElseThrow();
-    } catch (CardDeclinedException declined) {
-      // This returns stock, coupon and points.
-      cancellations.because(Reason.CARD_DECLINED, () -> engine.orders().cancelUnpaid(order.id()));
-      throw declined;
+    if (order.state() != OrderState.AWAITING_PAYMENT) {
+      return order;
     }
+    String paymentId = cards.charge(card, order.toPay(), "order-" + order.id() + "-" + card);
+    PaymentEvent received = PaymentEvent.received(paymentId, order.toPay());
+    return engine.payments().record(order.id(), received).orElseThrow();
   }
 
   /** Cancels an order. Points are returned at once, and {@link CardProvider} returns the rest. */

@@ -44,7 +44,11 @@ final class CustomerMessages {
 
   @ExceptionHandler
   ProblemDetail declined(CardDeclinedException declined) {
-    return problem("Your card was declined, and you paid nothing. Choose another way to pay.");
+    ProblemDetail problem =
+        problem(
+            "Your card was declined. We keep your order: pay it with another card, or cancel it.");
+    problem.setProperty("code", "CARD_DECLINED");
+    return problem;
   }
 
   private static ProblemDetail problem(String message) {

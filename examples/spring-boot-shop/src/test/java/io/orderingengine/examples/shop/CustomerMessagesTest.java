@@ -9,7 +9,6 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
-import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.examples.shop.Cancellations.Reason;
 import io.orderingengine.examples.shop.CustomerController.Basket;
@@ -17,6 +16,7 @@ import io.orderingengine.examples.shop.CustomerController.Purse;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.NewUser;
@@ -123,15 +123,22 @@ final class CustomerMessagesTest {
   }
 
   @Test
-  void aDeclinedCardReturnsEverything() {
+  void anotherCardPaysTheOrderAfterADecline() {
     ProductOption clock = clock(20_00, 1);
     IssuedCoupon coupon = coupon(NewCoupon.of(Money.of(5_00), 1));
     assertThat(buy(basket(clock, 1, coupon.id(), DECLINED)))
-        .isEqualTo("Your card was declined, and you paid nothing. Choose another way to pay.");
-    assertThat(engine.catalog().findOption(clock.id()).orElseThrow().stock()).isEqualTo(1);
-    assertThat(engine.balances().find(ada).orElseThrow().amount()).isEqualTo(Money.of(10_00));
-    assertThat(engine.coupons().findIssued(coupon.id()).orElseThrow().status())
-        .isEqualTo(IssuedCouponStatus.ISSUED);
+        .isEqualTo(
+            "Your card was declined. We keep your order: pay it with another card, or cancel it.");
+    assertThat(lastOrder().state()).isEqualTo(OrderState.AWAITING_PAYMENT);
+    assertThat(engine.catalog().findOption(clock.id()).orElseThrow().stock()).isZero();
+
+    String pay = "/" + ada + "/orders/" + lastOrder().id() + "/pay?card=" + GOOD;
+    assertThat(send(pay, "")).isNull();
+    assertThat(send(pay, "")).as("a second click").isNull();
+    assertThat(lastOrder().state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
+    assertThat(engine.payments().history(lastOrder().id()))
+        .extracting(each -> each.event().amount())
+        .containsExactly(Money.of(9_00));
   }
 
   @Test
@@ -169,9 +176,6 @@ final class CustomerMessagesTest {
     assertThat(whyCancelled()).isNull();
     assertThat(send("/" + ada + "/orders/" + lastOrder().id() + "/cancel", "")).isNull();
     assertThat(whyCancelled()).isEqualTo(Reason.CUSTOMER);
-
-    assertThat(buy(basket(clock, 9, null, DECLINED))).isNotNull();
-    assertThat(whyCancelled()).isEqualTo(Reason.CARD_DECLINED);
 
     Checkout cart = Checkout.by(ada).item(clock.id(), 1);
     engine.orders().place(cart).orElseThrow();

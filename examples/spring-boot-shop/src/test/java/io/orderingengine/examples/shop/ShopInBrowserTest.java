@@ -146,7 +146,11 @@ final class ShopInBrowserTest {
       visit.click(RED_MUG);
       new Select(visit.find("#card")).selectByValue("0002");
       visit.click("#pay");
-      visit.until("it is declined", () -> newestOrder(visit).contains("your card was declined"));
+      visit.until("it is declined", () -> newestOrder(visit).contains("Not paid yet."));
+      visit.until("the basket is empty", () -> basket(visit).equals("Nothing yet."));
+      visit.click("#orders button");
+      visit.until(
+          "another card has paid it", () -> newestOrder(visit).contains("Paid $6.00 by card"));
 
       Order first = orders.page(OrderStatus.CANCELLED, PageRequest.oldestFirst(1)).items().get(0);
       Checkout cart = Checkout.by(first.userId()).item(first.items().get(0).optionId(), 3);

@@ -9,6 +9,8 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -102,7 +104,7 @@ abstract class ShopContract {
   void assertSold(long mugs) {
     assertEquals(CALLERS - mugs, engine.catalog().findOption(mug).orElseThrow().stock());
     PageRequest all = PageRequest.oldestFirst(CALLERS + 1);
-    assertEquals(mugs, engine.orders().forUser(ada).page(all).items().size());
+    assertEquals(mugs, engine.orders().page(OrderQuery.all().ofUser(ada), all).items().size());
   }
 
   private long greetings() {
@@ -153,7 +155,7 @@ abstract class ShopContract {
               Order placed = engine.orders().place(cart()).orElseThrow();
               return engine.orders().pay(placed.id()).orElseThrow();
             });
-    assertTrue(paid.awaitsShipping());
+    assertEquals(OrderState.AWAITING_SHIPMENT, paid.state());
     assertSold(1);
   }
 

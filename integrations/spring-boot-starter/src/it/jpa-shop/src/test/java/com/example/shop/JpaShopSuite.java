@@ -95,7 +95,8 @@ abstract class JpaShopSuite {
 
   @Test
   void hundredBuyersInTransactionsGetTwentyUnitsOrSoldOut() throws Exception {
-    engine.catalog().setStock(mug, 20).orElseThrow();
+    long stock = engine.catalog().findOption(mug).orElseThrow().stock();
+    engine.catalog().compareAndSetStock(mug, stock, 20).orElseThrow();
     List<Callable<Integer>> buyers =
         IntStream.range(0, 100)
             .mapToObj(this::join)
@@ -200,7 +201,7 @@ abstract class JpaShopSuite {
   private OrderId payTooLate(Member customer) {
     Checkout cart = Checkout.by(UserId.of(customer.getAccount())).item(mug, 1);
     OrderId order = engine.orders().place(cart).orElseThrow().id();
-    engine.orders().cancelUnpaid(order).orElseThrow();
+    engine.orders().cancel(order).orElseThrow();
     String path = "/orders/%s/payments?reference=card-%s&amount=10".formatted(order, order);
     assertThat(repeat("report", () -> http.post(path, "", "{}").status()))
         .containsOnly("report 200");
