@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Iterates over orders, newest first. */
+@SuppressWarnings("deprecation") // still lists orders by their status
 final class NewestOrders implements Iterator<Order> {
   private static final PageRequest NEWEST = PageRequest.newestFirst(200);
 

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Selects the orders that an operator wants to view, cancel or refund: by option, product or
  * coupon, and by status, age and total.
  */
+@SuppressWarnings("deprecation") // still lists orders by their status
 final class OrderFilter {
   /** The status filter for orders that await shipping. */
   private static final String TO_SHIP = "ship";
