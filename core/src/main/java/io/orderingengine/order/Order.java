@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *     kept} of returned ones
  * @param toPay the amount due, after the balance's part and the provider payments so far. A paid
  *     order has an amount due again after a chargeback
- * @param toReturn see {@link #toReturn()}
+ * @param toReturn deprecated, and zero if the shop tracks refunds: see {@code engine.payments()}
  * @param state where the order is in its life, such as awaiting shipment
  */
 public record Order(

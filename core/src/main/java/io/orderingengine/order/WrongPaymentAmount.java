@@ -8,9 +8,9 @@ import io.orderingengine.value.Rejection;
  *
  * @param orderId the order
  * @param due what has to be paid
- * @param paid what was offered from the balance, which is not taken; or what {@link
- *     Orders#confirmPayment} has refused. With refund tracking, that is a pending refund. Otherwise
- *     the application must refund it, unless the rest is paid under the same reference
+ * @param paid what was offered from the balance, which is not taken; or what a deprecated payment
+ *     call has refused. With refund tracking, that is a pending refund. Otherwise the application
+ *     must refund it, unless the rest is paid under the same reference
  */
 public record WrongPaymentAmount(OrderId orderId, Money due, Money paid) implements Rejection {
   @Override
