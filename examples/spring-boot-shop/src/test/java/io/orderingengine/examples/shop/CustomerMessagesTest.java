@@ -77,7 +77,8 @@ final class CustomerMessagesTest {
 
   private static Basket basket(
       ProductOption option, long quantity, @Nullable IssuedCouponId coupon, @Nullable String card) {
-    Money total = option.price().times(quantity).plus(Shelves.DELIVERY);
+    Money discount = coupon == null ? Money.ZERO : Money.of(5_00);
+    Money total = option.price().times(quantity).plus(Shelves.DELIVERY).minus(discount);
     List<CheckoutItem> items = List.of(new CheckoutItem(option.id(), quantity));
     return new Basket(items, coupon, total, Money.of(10_00), card);
   }
