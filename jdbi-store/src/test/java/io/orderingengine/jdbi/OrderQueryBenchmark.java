@@ -17,9 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Prints how long order queries take among a million orders. See docs/shop.md for the command. */
@@ -62,6 +64,7 @@ class OrderQueryBenchmark {
   private static final int RUNS = 9;
 
   @OnEachDatabase({EachDatabase.POSTGRESQL, EachDatabase.MARIADB, EachDatabase.MYSQL})
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void query(EachDatabase kind) throws IOException {
     try (var pool = new HikariDataSource()) {
       pool.setDataSource(filled(kind));

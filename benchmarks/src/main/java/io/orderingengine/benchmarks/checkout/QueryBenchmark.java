@@ -87,7 +87,7 @@ public class QueryBenchmark {
   }
 
   @Benchmark
-  public Page<Order> newestOrdersToShip() {
+  public Page<Order> newestPaidOrders() {
     return engine.orders().page(OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT), NEWEST);
   }
 
