@@ -163,7 +163,8 @@ public abstract class OrderQueryContract extends StoreContract {
   /** Returns a random query that this order matches. */
   private OrderQuery queryLike(Order order) {
     OrderQuery query = OrderQuery.all();
-    OrderState other = OrderState.values()[random.nextInt(OrderState.values().length)];
+    List<OrderState> every = List.of(OrderState.values());
+    OrderState other = every.get(random.nextInt(every.size()));
     query = random.nextBoolean() ? query.inState(order.state(), other) : query;
     query = random.nextInt(4) == 0 ? query.ofUser(order.userId()) : query;
     query = random.nextInt(3) == 0 ? query.withOption(order.items().get(0).optionId()) : query;
