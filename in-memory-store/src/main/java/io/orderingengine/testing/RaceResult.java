@@ -29,7 +29,6 @@ public record RaceResult(
    * A result without coupons.
    *
    * @deprecated Use the canonical constructor.
-   * @hidden
    */
   @Deprecated
   public RaceResult(List<Order> orders, Map<String, Integer> rejected) {

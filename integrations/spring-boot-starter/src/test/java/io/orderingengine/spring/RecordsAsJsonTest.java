@@ -92,6 +92,9 @@ class RecordsAsJsonTest {
   private static Object value(Type type, boolean whole) throws ReflectiveOperationException {
     if (type instanceof ParameterizedType container) {
       Type content = container.getActualTypeArguments()[0];
+      if (container.getRawType() == Set.class) {
+        return Set.of(value(content, whole));
+      }
       return container.getRawType() == List.class
           ? List.of(value(content, whole))
           : Optional.of(value(content, whole));
