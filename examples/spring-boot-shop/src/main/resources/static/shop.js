@@ -98,11 +98,13 @@ function card(product) {
 }
 
 function showProducts() {
-  if (element('products').children.length !== shop.products.length) {
+  if (element('products').querySelectorAll('.option').length !== options.size) {
     element('products').replaceChildren(...shop.products.map(card));
   }
+  shop.products.forEach((product, i) => element('products').children[i].hidden = !product.options.some(option => option.forSale));
   for (const option of options.values()) {
     const row = element('option-' + option.id);
+    row.hidden = !option.forSale;
     const part = option.stock / Math.max(option.stock, shop.shelves[option.id] ?? 1);
     row.classList.toggle('low', part <= 1 / 4);
     row.querySelector('.bar i').style.width = 100 * part + '%';
@@ -124,6 +126,15 @@ function change(id, units) {
   if (!basket.get(id).quantity) basket.delete(id);
   keepBasket();
   showBasket();
+}
+
+/** Takes what is no longer for sale out of the basket, and tells the customer. */
+function removeUnavailable() {
+  const gone = [...basket.keys()].filter(id => !options.get(id).forSale);
+  if (!gone.length) return;
+  gone.forEach(id => basket.delete(id));
+  keepBasket();
+  say(`No longer for sale, and removed from your basket: ${gone.map(id => options.get(id).name).join('; ')}.`, 'problem');
 }
 
 const myCoupon = () => purse.coupons.find(coupon => coupon.couponId === shop.coupon.id);
@@ -194,7 +205,13 @@ const reasons = {
   SHOP: 'The shop cancelled this order.',
 };
 
-function orderLine({ id, status, items, paymentAmount, balanceAmount, payment }) {
+function refundLines(id) {
+  const { granted, pending } = purse.refunds[id];
+  return [granted && `Refunded: ${price(granted)}.`, pending && `${price(pending)} is on its way back to your card.`]
+    .filter(Boolean).map(text => node('p', 'small', text));
+}
+
+function orderLine({ id, status, items, paymentAmount, balanceAmount, payment, shippedAt }) {
   const paid = parts(paymentAmount - balanceAmount, balanceAmount);
   const end = payment.paidAt ? `You get back ${paid}.` : 'You paid nothing.';
   const cancel = button('Cancel', `Cancel order ${id}`, () => act(async () => {
@@ -203,15 +220,15 @@ function orderLine({ id, status, items, paymentAmount, balanceAmount, payment })
   }));
   const retry = button('Pay with the card ending in 4242', `Pay order ${id} with the card ending in 4242`, () =>
     act(async () => result(await call(`customers/${customer}/orders/${id}/pay?card=4242`, 'POST'))));
-  const buttons = { PLACED: [retry, ' ', cancel], PAID: [cancel], CANCELLED: [] };
+  const buttons = { PLACED: [retry, ' ', cancel], PAID: shippedAt ? [] : [cancel], CANCELLED: [] };
   const state = {
     PLACED: 'Not paid yet.',
-    PAID: `Paid ${paid}.`,
+    PAID: `Paid ${paid}.${shippedAt ? ' Shipped.' : ''}`,
     CANCELLED: `${reasons[purse.cancelled[id]]} ${end}`,
   };
   const units = items.map(({ quantity, name }) => node('p', '', `${quantity} × ${name}`));
   const head = node('h3', '', `Order ${id}`, node('span', 'price', price(paymentAmount)));
-  return node('li', '', head, ...units, node('p', 'small', state[status]), ...buttons[status]);
+  return node('li', '', head, ...units, node('p', 'small', state[status]), ...refundLines(id), ...buttons[status]);
 }
 
 async function refresh() {
@@ -219,6 +236,7 @@ async function refresh() {
   options = new Map(shop.products.flatMap(product =>
     product.options.map(option => [option.id, { ...option, name: `${product.name}, ${option.value}` }])));
   basket = new Map(JSON.parse(localStorage.basket ?? '[]').filter(([id]) => options.has(id)));
+  removeUnavailable();
   showProducts();
   showBasket();
   const { discount, terms, remaining, openingQuantity } = shop.coupon;

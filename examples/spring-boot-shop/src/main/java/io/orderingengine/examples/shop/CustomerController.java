@@ -13,6 +13,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
@@ -20,6 +21,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -54,12 +56,22 @@ final class CustomerController {
    *
    * @param points the balance that the engine keeps for each user
    * @param cancelled why orders were cancelled
+   * @param refunds the money that each order has returned
    */
   record Purse(
       Money points,
       List<IssuedCoupon> coupons,
       List<Order> orders,
-      Map<OrderId, Reason> cancelled) {}
+      Map<OrderId, Reason> cancelled,
+      Map<OrderId, Refunds> refunds) {}
+
+  /**
+   * The refunds of an order.
+   *
+   * @param granted what the shop has refunded without cancelling the order, in points or by card
+   * @param pending what the provider has not refunded to the card yet
+   */
+  record Refunds(Money granted, Money pending) {}
 
   /**
    * What a customer wants to buy.
@@ -90,7 +102,16 @@ final class CustomerController {
         engine.balances().find(user).map(Balance::amount).orElse(Money.ZERO),
         engine.coupons().issuedTo(user, newest).items(),
         orders,
-        cancellations.reasons(orders));
+        cancellations.reasons(orders),
+        orders.stream().collect(Collectors.toMap(Order::id, this::refunds)));
+  }
+
+  private Refunds refunds(Order order) {
+    Money pending =
+        engine.payments().pendingRefunds(order.id()).stream()
+            .map(PendingRefund::amount)
+            .reduce(Money.ZERO, Money::plus);
+    return new Refunds(order.refundedAmount(), pending);
   }
 
   @PostMapping("/{user}/points")

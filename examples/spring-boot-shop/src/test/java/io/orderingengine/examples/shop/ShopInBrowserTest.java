@@ -2,12 +2,14 @@ package io.orderingengine.examples.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PaymentEvent;
@@ -15,6 +17,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.support.ui.Select;
@@ -170,6 +173,39 @@ final class ShopInBrowserTest {
           "the shop has cancelled it",
           () -> newestOrder(visit).contains("The shop cancelled this order. You get back $36.00"));
       photographOnPhone(visit, "#orders", "shop-orders");
+    }
+  }
+
+  @Test
+  void refundsAreShownAndItemsOffSaleAreNotOffered() throws IOException {
+    try (var visit = new ShopVisit("/")) {
+      OrderingEngine engine = visit.engine();
+      engine.maintenance().start().close(); // so that the refund stays pending
+      visit.click(RED_MUG);
+      visit.click("#pay");
+      untilItSays(visit, "Thank you! .*");
+      Order order = engine.orders().page(OrderQuery.all(), NEWEST).items().get(0);
+      engine.orders().ship(order.id()).orElseThrow();
+      engine.orders().refund(order.id(), Money.of(4_00)).orElseThrow();
+      visit.until("the refund is shown", () -> newestOrder(visit).contains("Refunded: $4.00."));
+      assertThat(newestOrder(visit))
+          .contains("Shipped.", "$4.00 is on its way back to your card.")
+          .doesNotContain("Cancel");
+      photographOnPhone(visit, "#orders", "shop-refund");
+      assertThat(engine.maintenance().runOnce().orElseThrow().sentRefunds()).isEqualTo(1);
+      visit.until("the refund is sent", () -> !newestOrder(visit).contains("on its way"));
+
+      visit.show(1280, "light");
+      visit.click(RED_MUG);
+      List<Product> products = engine.catalog().page(PageRequest.oldestFirst(2)).items();
+      engine.catalog().setForSale(products.get(1).onlyOption().id(), false).orElseThrow();
+      engine.catalog().setForSale(products.get(0).option("red").id(), false).orElseThrow();
+      untilItSays(visit, "No longer for sale, and removed from your basket: Mug, red.");
+      assertThat(basket(visit)).isEqualTo("Nothing yet.");
+      assertThat(visit.find("#products").getText())
+          .contains("blue")
+          .doesNotContain("red", "Teapot");
+      visit.photograph("shop-off-sale");
     }
   }
 
