@@ -263,6 +263,17 @@ public record OrderRow(
   }
 
   /**
+   * Returns the version.
+   *
+   * @deprecated Use {@link #version}.
+   */
+  @Deprecated
+  @Override
+  public @Nullable Long moneyVersion() {
+    return moneyVersion;
+  }
+
+  /**
    * When it expires unless it is paid, or null: it was accepted unpaid, or paid at once.
    *
    * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and

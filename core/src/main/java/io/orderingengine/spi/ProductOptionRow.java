@@ -196,6 +196,28 @@ public record ProductOptionRow(
   }
 
   /**
+   * Returns false.
+   *
+   * @deprecated Use {@link #onSale}.
+   */
+  @Deprecated
+  @Override
+  public boolean onLimitedSale() {
+    return onLimitedSale;
+  }
+
+  /**
+   * Returns false.
+   *
+   * @deprecated Use {@link #onSale}.
+   */
+  @Deprecated
+  @Override
+  public boolean onSharedSale() {
+    return onSharedSale;
+  }
+
+  /**
    * Returns {@link #onSale}.
    *
    * @deprecated Use {@link #onSale}.
