@@ -570,6 +570,7 @@
         <module>integrations/console</module>
         <module>integrations/spring-boot-starter</module>
         <module>examples/spring-boot-shop</module>
+        <module>examples/payment-providers</module>
         <module>benchmarks</module>
         <module>benchmarks/soak</module>
       </modules>
@@ -582,6 +583,7 @@
         <module>integrations/console</module>
         <module>integrations/spring-boot-starter</module>
         <module>examples/spring-boot-shop</module>
+        <module>examples/payment-providers</module>
         <module>benchmarks</module>
         <module>benchmarks/soak</module>
       </modules>
@@ -601,6 +603,7 @@
         <module>integrations/console</module>
         <module>integrations/spring-boot-starter</module>
         <module>examples/spring-boot-shop</module>
+        <module>examples/payment-providers</module>
         <module>benchmarks</module>
         <module>benchmarks/soak</module>
       </modules>

@@ -30,6 +30,7 @@ final class CurrentApiTest {
       List.of(
           "examples/src",
           "examples/spring-boot-shop/src",
+          "examples/payment-providers/src",
           "benchmarks/src",
           "benchmarks/soak/src",
           STARTER);

@@ -1,0 +1,340 @@
+package io.orderingengine.examples.providers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.adyen.enums.Environment;
+import com.adyen.model.RequestOptions;
+import com.adyen.model.checkout.Amount;
+import com.adyen.model.checkout.PaymentRefundRequest;
+import com.adyen.model.checkout.PaymentReversalRequest;
+import com.adyen.model.notification.NotificationRequest;
+import com.adyen.model.notification.NotificationRequestItem;
+import com.adyen.service.checkout.ModificationsApi;
+import com.adyen.service.exception.ApiException;
+import com.adyen.util.HMACValidator;
+import com.adyen.util.Util;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RecordedPaymentEvent;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.value.Money;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.math.BigDecimal;
+import java.security.SignatureException;
+import java.time.Duration;
+import java.util.Currency;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adyen's standard webhook and refunds. Create each payment with {@link #reference} and {@link
+ * #amount}, pass each webhook to {@link #webhook}, and use this object as the refund handler.
+ *
+ * <p>An authorisation counts as money, whether it is captured at once or later. Multiple partial
+ * captures and authorisation adjustments are not supported. Thread-safe.
+ */
+public final class AdyenPayments implements RefundHandler {
+  private static final Logger LOGGER = System.getLogger(AdyenPayments.class.getName());
+  private static final int MAX_BODY = 256 * 1024;
+  private static final Pattern PSP_REFERENCE = Pattern.compile("[0-9A-Z]{16}");
+
+  /** The reversal id of a payment that is not collected. Several events may report that loss. */
+  private static final String VOID = "void";
+
+  /** The reversal id of the remainder that a partial capture releases. */
+  private static final String UNCAPTURED = "uncaptured";
+
+  private final OrderingEngine engine;
+  private final ModificationsApi api;
+  private final String merchantAccount;
+  private final List<String> hmacKeys;
+  private final String shop;
+  private final Pattern references;
+  private final String currency;
+  private final int extraDecimals;
+
+  /**
+   * Creates the integration for one merchant account.
+   *
+   * @param api its client's environment determines whether live or test webhooks count
+   * @param hmacKeys the webhook's HMAC key, and during a rotation also the previous key
+   * @param shop 1 to 20 letters or digits, unique among the shops that share the merchant account
+   */
+  public AdyenPayments(
+      OrderingEngine engine,
+      ModificationsApi api,
+      String merchantAccount,
+      List<String> hmacKeys,
+      String shop,
+      Currency currency) {
+    if (hmacKeys.isEmpty() || !hmacKeys.stream().allMatch(key -> key.matches("\\p{XDigit}{64}"))) {
+      throw new IllegalArgumentException("an HMAC key must have 64 hexadecimal digits");
+    }
+    if (!shop.matches("\\p{Alnum}{1,20}")) {
+      throw new IllegalArgumentException("shop must have 1 to 20 letters or digits");
+    }
+    this.engine = engine;
+    this.api = api;
+    this.merchantAccount = merchantAccount;
+    this.hmacKeys = List.copyOf(hmacKeys);
+    this.shop = shop;
+    this.references = Pattern.compile(shop + "-([1-9][0-9]{0,17})(?:-(.+))?");
+    this.currency = currency.getCurrencyCode();
+    this.extraDecimals = Util.getDecimalPlaces(this.currency) - currency.getDefaultFractionDigits();
+  }
+
+  /** Returns the {@code reference} for an order's payment or session. */
+  public String reference(OrderId order) {
+    return shop + "-" + order;
+  }
+
+  /**
+   * Converts from the minor units of ISO 4217 to Adyen's, which differ for CLP, CVE, IDR and ISK.
+   *
+   * @throws ArithmeticException if Adyen has no such amount, such as a fraction of a rupiah
+   */
+  public Amount amount(Money money) {
+    return new Amount().currency(currency).value(shift(money.amount(), extraDecimals));
+  }
+
+  private static long shift(long amount, int decimals) {
+    return BigDecimal.valueOf(amount).movePointRight(decimals).longValueExact();
+  }
+
+  /**
+   * Handles a JSON webhook. An authentic event that can never be recorded is logged and
+   * acknowledged, because Adyen holds back later webhooks while it retries one.
+   *
+   * @return the HTTP status for the response. If the engine's store fails, the method throws
+   *     instead: respond with 500, and Adyen sends the webhook again
+   */
+  public int webhook(InputStream body) throws IOException {
+    byte[] bytes = body.readNBytes(MAX_BODY + 1);
+    if (bytes.length > MAX_BODY) {
+      return 413;
+    }
+    NotificationRequest request;
+    List<NotificationRequestItem> items;
+    try {
+      request = NotificationRequest.fromJson(new String(bytes, UTF_8));
+      items = List.copyOf(request.getNotificationItems());
+    } catch (RuntimeException malformed) {
+      return 400;
+    }
+    if (!items.stream().allMatch(item -> hmacKeys.stream().anyMatch(key -> isSigned(item, key)))) {
+      return 401;
+    }
+    for (NotificationRequestItem item : items) {
+      try {
+        handle(item, Boolean.parseBoolean(request.getLive()));
+      } catch (IllegalArgumentException | ArithmeticException permanent) {
+        LOGGER.log(
+            Level.ERROR,
+            "Adyen event {0} {1} for {2} needs an operator: {3}",
+            item.getEventCode(),
+            item.getPspReference(),
+            item.getMerchantReference(),
+            permanent.getMessage());
+      }
+    }
+    return 200;
+  }
+
+  private static boolean isSigned(NotificationRequestItem item, String key) {
+    try {
+      return new HMACValidator().validateHMAC(item, key);
+    } catch (IllegalArgumentException | SignatureException unsigned) {
+      return false;
+    }
+  }
+
+  private void handle(NotificationRequestItem item, boolean isLive) {
+    Kind kind = Kind.of(item);
+    if (kind == null || !merchantAccount.equals(item.getMerchantAccountCode())) {
+      return;
+    }
+    Matcher reference = references.matcher(text(item.getMerchantReference()));
+    boolean isOurs = reference.matches();
+    // A refund from the Customer Area can have any reference, so the payment decides first.
+    Optional<OrderId> order =
+        Optional.ofNullable(item.getOriginalReference())
+            .filter(payment -> !payment.isBlank())
+            .flatMap(engine.orders()::findByPaymentReference)
+            .map(Order::id)
+            .or(() -> isOurs ? Optional.of(OrderId.of(reference.group(1))) : Optional.empty());
+    if (order.isEmpty()) {
+      return;
+    }
+    if (isLive != (api.getClient().getConfig().getEnvironment() == Environment.LIVE)) {
+      throw new IllegalArgumentException("it is from the other environment");
+    }
+    for (PaymentEvent event : events(kind, item, history(order.get()))) {
+      boolean hasKey = isOurs && (kind == Kind.REFUND || kind == Kind.FAILED_REFUND);
+      engine
+          .payments()
+          .record(order.get(), hasKey ? event.withRefundKey(reference.group(2)) : event)
+          .orElseThrow(rejection -> new IllegalArgumentException(rejection.toString()));
+    }
+  }
+
+  /** The events that move money. */
+  private enum Kind {
+    AUTHORISATION,
+    CAPTURE,
+    RECAPTURE,
+    FAILED_CAPTURE,
+    CANCELLATION,
+    REFUND,
+    FAILED_REFUND,
+    CHARGEBACK,
+    SECOND_CHARGEBACK,
+    REVERSED_CHARGEBACK;
+
+    static @Nullable Kind of(NotificationRequestItem item) {
+      String code = text(item.getEventCode());
+      if (!item.isSuccess()) {
+        return Set.of("REFUND", "CANCEL_OR_REFUND").contains(code) ? FAILED_REFUND : null;
+      }
+      boolean isRetried = text(item.getReason()).toLowerCase(Locale.ROOT).endsWith("recaptured");
+      return switch (code) {
+        case "AUTHORISATION" -> AUTHORISATION;
+        case "CAPTURE" -> isRetried ? RECAPTURE : CAPTURE;
+        case "CAPTURE_FAILED" -> FAILED_CAPTURE;
+        case "CANCELLATION", "TECHNICAL_CANCEL", "EXPIRE" -> CANCELLATION;
+        case "REFUND", "CANCEL_OR_REFUND" -> REFUND;
+        case "REFUND_FAILED", "REFUNDED_REVERSED" -> FAILED_REFUND;
+        case "CHARGEBACK" -> CHARGEBACK;
+        case "SECOND_CHARGEBACK" -> SECOND_CHARGEBACK;
+        case "CHARGEBACK_REVERSED" -> REVERSED_CHARGEBACK;
+        default -> null;
+      };
+    }
+  }
+
+  private List<PaymentEvent> events(
+      Kind kind, NotificationRequestItem item, List<PaymentEvent> history) {
+    String id = text(item.getPspReference());
+    String payment = kind == Kind.AUTHORISATION ? id : paymentOf(item, history);
+    Money amount = money(item);
+    Money known = find(history, payment, PaymentEvent.Type.RECEIVED, payment);
+    return switch (kind) {
+      // A partial capture may be reported before or after its authorisation.
+      case AUTHORISATION -> received(payment, amount, known.isPositive() ? known : amount, amount);
+      case CAPTURE -> received(payment, known, amount, amount);
+      case RECAPTURE -> List.of(PaymentEvent.reinstated(payment, VOID, amount));
+      case FAILED_CAPTURE -> List.of(PaymentEvent.reversed(payment, VOID, amount));
+      // EXPIRE has the authorised amount, even if only the remainder of a capture has expired.
+      case CANCELLATION ->
+          find(history, payment, PaymentEvent.Type.REVERSED, UNCAPTURED).isPositive()
+              ? List.of()
+              : List.of(PaymentEvent.reversed(payment, VOID, amount));
+      case REFUND -> List.of(PaymentEvent.refunded(payment, id, amount));
+      case FAILED_REFUND -> List.of(PaymentEvent.refundFailed(payment, id, amount));
+      case CHARGEBACK -> List.of(PaymentEvent.reversed(payment, id, amount));
+      // All events of a dispute have the same pspReference.
+      case SECOND_CHARGEBACK -> List.of(PaymentEvent.reversed(payment, id + "-second", amount));
+      case REVERSED_CHARGEBACK -> List.of(PaymentEvent.reinstated(payment, id, amount));
+    };
+  }
+
+  /** Returns the reversal first, so that money which was never captured cannot pay the order. */
+  private static List<PaymentEvent> received(
+      String payment, Money authorised, Money captured, Money reported) {
+    Money released = authorised.minus(captured);
+    PaymentEvent received = PaymentEvent.received(payment, reported);
+    return released.isPositive()
+        ? List.of(PaymentEvent.reversed(payment, UNCAPTURED, released), received)
+        : List.of(received);
+  }
+
+  /** Returns the payment of a modification or dispute, whose originalReference is optional. */
+  private static String paymentOf(NotificationRequestItem item, List<PaymentEvent> history) {
+    if (!text(item.getOriginalReference()).isBlank()) {
+      return item.getOriginalReference();
+    }
+    String id = text(item.getPspReference());
+    List<String> payments =
+        history.stream()
+            .map(PaymentEvent::paymentId)
+            .filter(PSP_REFERENCE.asMatchPredicate())
+            .distinct()
+            .toList();
+    if (payments.isEmpty() && "EXPIRE".equals(item.getEventCode())) {
+      return id;
+    }
+    return history.stream()
+        .filter(event -> event.id().equals(id)) // the payment itself, or the same dispute
+        .map(PaymentEvent::paymentId)
+        .findFirst()
+        .or(() -> payments.size() == 1 ? Optional.of(payments.get(0)) : Optional.empty())
+        .orElseThrow(() -> new IllegalArgumentException("its payment is not one of " + payments));
+  }
+
+  private Money money(NotificationRequestItem item) {
+    var amount = item.getAmount();
+    if (amount == null || amount.getValue() == null || !currency.equals(amount.getCurrency())) {
+      throw new IllegalArgumentException("it has no amount in " + currency);
+    }
+    return Money.of(shift(amount.getValue(), -extraDecimals));
+  }
+
+  /**
+   * Refunds a part of a payment, or reverses all of it. Adyen refuses to refund a payment that is
+   * not captured, but a reversal cancels or refunds it, whichever is possible.
+   */
+  @Override
+  public String refund(RefundRequest request) throws ApiException, IOException {
+    String payment = request.paymentId();
+    String reference = reference(request.orderId()) + "-" + request.key();
+    var options = new RequestOptions().idempotencyKey(request.key());
+    Money total = find(history(request.orderId()), payment, PaymentEvent.Type.RECEIVED, payment);
+    if (request.amount().equals(total)) {
+      var all = new PaymentReversalRequest().merchantAccount(merchantAccount).reference(reference);
+      return api.refundOrCancelPayment(payment, all, options).getPspReference();
+    }
+    var part = new PaymentRefundRequest().merchantAccount(merchantAccount).reference(reference);
+    return api.refundCapturedPayment(payment, part.amount(amount(request.amount())), options)
+        .getPspReference();
+  }
+
+  @Override
+  public Duration keyLifetime() {
+    return Duration.ofDays(7);
+  }
+
+  /** Returns a lease that outlasts two tries with the library's three timeouts of a minute each. */
+  @Override
+  public Duration lease() {
+    return Duration.ofMinutes(10);
+  }
+
+  private List<PaymentEvent> history(OrderId order) {
+    return engine.payments().history(order).stream().map(RecordedPaymentEvent::event).toList();
+  }
+
+  /** Returns the amount of a recorded event, or zero. */
+  private static Money find(
+      List<PaymentEvent> history, String payment, PaymentEvent.Type type, String id) {
+    return history.stream()
+        .filter(e -> e.type() == type && e.paymentId().equals(payment) && e.id().equals(id))
+        .map(PaymentEvent::amount)
+        .findFirst()
+        .orElse(Money.ZERO);
+  }
+
+  private static String text(@Nullable String text) {
+    return Objects.requireNonNullElse(text, "");
+  }
+}

@@ -1,0 +1,357 @@
+package io.orderingengine.examples.providers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonParseException;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RecordedPaymentEvent;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.value.Money;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.math.BigDecimal;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Toss Payments' confirmation, webhook and refunds, for a shop in won. Open the payment window with
+ * {@link #newOrderId}, call {@link #confirm} from the success URL, pass each webhook to {@link
+ * #webhook}, and use this object as the refund handler.
+ *
+ * <p>Anyone can send a webhook, so its content only selects a payment. This class fetches that
+ * payment with the secret key, and records how it differs from the ledger. Thread-safe.
+ */
+public final class TossPayments implements RefundHandler {
+  private static final Logger LOGGER = System.getLogger(TossPayments.class.getName());
+  private static final Gson GSON = new Gson();
+  private static final int MAX_BODY = 256 * 1024;
+  private static final int MAX_FETCHES = 5;
+  private static final Pattern PAYMENT_KEY = Pattern.compile("[\\w-][\\w.=-]{0,199}");
+  private static final String REASON = "Refund ";
+
+  /** The bank account that receives the refunds of a virtual account payment. */
+  public record RefundAccount(String bank, String accountNumber, String holderName) {}
+
+  /** An error response from Toss, such as for a declined card. */
+  public static final class TossException extends IOException {
+    private static final long serialVersionUID = 1;
+    private final String code;
+
+    private TossException(int status, String code) {
+      super("Toss responded with " + status + " " + code);
+      this.code = code;
+    }
+
+    /** Returns Toss's error code, or an empty string if the response has none. */
+    public String code() {
+      return code;
+    }
+  }
+
+  private record Webhook(@Nullable String orderId, @Nullable Subject data) {}
+
+  private record Subject(@Nullable String orderId, @Nullable String paymentKey) {}
+
+  private record Failure(@Nullable String code) {}
+
+  private record Cancel(
+      String transactionKey, BigDecimal cancelAmount, String cancelReason, String cancelStatus) {}
+
+  private record Payment(
+      String paymentKey,
+      String orderId,
+      String status,
+      String currency,
+      BigDecimal totalAmount,
+      @Nullable Object virtualAccount,
+      @Nullable List<Cancel> cancels) {}
+
+  private final OrderingEngine engine;
+  private final URI api;
+  private final String authorization;
+  private final String shop;
+  private final Pattern orderIds;
+  private final Function<OrderId, Optional<RefundAccount>> refundAccounts;
+
+  /**
+   * Creates the integration for one secret key.
+   *
+   * @param api {@code https://api.tosspayments.com}
+   * @param isLive whether the shop takes real money; the key must be of that mode
+   * @param shop 1 to 20 letters or digits, unique among the shops that share the key
+   * @param refundAccounts returns the customer's account, if the order was paid by virtual account
+   */
+  public TossPayments(
+      OrderingEngine engine,
+      URI api,
+      String secretKey,
+      boolean isLive,
+      String shop,
+      Function<OrderId, Optional<RefundAccount>> refundAccounts) {
+    String mode = isLive ? "live_" : "test_";
+    if (!secretKey.startsWith(mode)) {
+      throw new IllegalArgumentException("the secret key must start with " + mode);
+    }
+    if (!shop.matches("\\p{Alnum}{1,20}")) {
+      throw new IllegalArgumentException("shop must have 1 to 20 letters or digits");
+    }
+    this.engine = engine;
+    this.api = api;
+    this.authorization =
+        "Basic " + Base64.getEncoder().encodeToString((secretKey + ":").getBytes(UTF_8));
+    this.shop = shop;
+    this.orderIds = Pattern.compile(shop + "-([1-9][0-9]{0,17})-[0-9a-f]{12}");
+    this.refundAccounts = refundAccounts;
+  }
+
+  /** Returns an {@code orderId} for the payment window. Toss needs a new one for each payment. */
+  public String newOrderId(OrderId order) {
+    return shop + "-" + order + "-" + UUID.randomUUID().toString().substring(24);
+  }
+
+  /**
+   * Confirms a payment with the parameters of the success URL, and records it. The call can be
+   * repeated. After a virtual account was issued, the returned order still awaits its payment.
+   *
+   * @throws IllegalArgumentException if the parameters are not those of an amount that is due
+   * @throws TossException if Toss responds with an error; the customer may try another card
+   * @throws IOException if the outcome is unknown; a repeated call or the webhook records it
+   */
+  public Order confirm(String paymentKey, String orderId, long amount) throws IOException {
+    Order order = orderOf(orderId).orElse(null);
+    if (order == null || !PAYMENT_KEY.matcher(paymentKey).matches()) {
+      throw new IllegalArgumentException("this is not a payment of this shop");
+    }
+    if (engine.orders().findByPaymentReference(paymentKey).isEmpty()) {
+      if (amount <= 0 || amount != order.toPay().amount()) {
+        throw new IllegalArgumentException("the amount due is " + order.toPay());
+      }
+      try {
+        var body = Map.of("paymentKey", paymentKey, "orderId", orderId, "amount", amount);
+        call("confirm", body, "confirm-" + paymentKey);
+      } catch (TossException e) {
+        if (!e.code().equals("ALREADY_PROCESSED_PAYMENT")) {
+          throw e;
+        }
+      }
+    }
+    synchronize(order.id(), paymentKey);
+    return engine.orders().find(order.id()).orElseThrow();
+  }
+
+  /**
+   * Handles {@code PAYMENT_STATUS_CHANGED} and {@code DEPOSIT_CALLBACK}.
+   *
+   * @return the HTTP status for the response. If Toss or the engine's store fails, the method
+   *     throws instead: respond with 500, and Toss sends the webhook again
+   */
+  public int webhook(InputStream body) throws IOException {
+    byte[] bytes = body.readNBytes(MAX_BODY + 1);
+    if (bytes.length > MAX_BODY) {
+      return 413;
+    }
+    Webhook webhook = parse(bytes, Webhook.class).orElse(null);
+    if (webhook == null) {
+      return 400;
+    }
+    Subject subject =
+        Objects.requireNonNullElse(webhook.data(), new Subject(webhook.orderId(), null));
+    Order order = orderOf(subject.orderId()).orElse(null);
+    String key = subject.paymentKey();
+    if (order != null && (key == null || PAYMENT_KEY.matcher(key).matches())) {
+      try {
+        synchronize(order.id(), key == null ? "orders/" + subject.orderId() : key);
+      } catch (IllegalArgumentException | ArithmeticException permanent) {
+        LOGGER.log(
+            Level.ERROR,
+            "Toss payment {0} needs an operator: {1}",
+            subject.orderId(),
+            permanent.getMessage());
+      }
+    }
+    return 200;
+  }
+
+  private Optional<Order> orderOf(@Nullable String orderId) {
+    return idOf(orderId).flatMap(engine.orders()::find);
+  }
+
+  private Optional<OrderId> idOf(@Nullable String orderId) {
+    Matcher matcher = orderIds.matcher(Objects.requireNonNullElse(orderId, ""));
+    return matcher.matches() ? Optional.of(OrderId.of(matcher.group(1))) : Optional.empty();
+  }
+
+  /**
+   * Makes the ledger agree with Toss. A status can go back, and a concurrent call may have seen a
+   * newer one. So the ledger is read before the payment, and each change is checked by a new fetch.
+   *
+   * @return false if Toss has no such payment for the order
+   */
+  private boolean synchronize(OrderId order, String path) throws IOException {
+    for (int i = 0; i < MAX_FETCHES; i++) {
+      List<RecordedPaymentEvent> history = engine.payments().history(order);
+      Payment payment = fetch(path);
+      if (payment == null || !idOf(payment.orderId()).equals(Optional.of(order))) {
+        return false;
+      }
+      if (!"KRW".equals(payment.currency())) {
+        throw new IllegalArgumentException("the payment is in " + payment.currency());
+      }
+      List<PaymentEvent> missing = missing(payment, history);
+      if (missing.isEmpty()) {
+        return true;
+      }
+      for (PaymentEvent event : missing) {
+        engine
+            .payments()
+            .record(order, event)
+            .orElseThrow(rejection -> new IllegalArgumentException(rejection.toString()));
+      }
+    }
+    throw new IOException("the payment of order " + order + " keeps changing");
+  }
+
+  private static List<PaymentEvent> missing(Payment payment, List<RecordedPaymentEvent> history) {
+    String key = payment.paymentKey();
+    List<PaymentEvent> known =
+        history.stream()
+            .map(recorded -> recorded.event().withRefundKey(null))
+            .filter(event -> event.paymentId().equals(key))
+            .toList();
+    Money total = Money.of(payment.totalAmount().longValueExact());
+    long reversals = count(known, PaymentEvent.Type.REVERSED);
+    boolean isReversed = reversals > count(known, PaymentEvent.Type.REINSTATED);
+    boolean isCounted = !known.isEmpty() && !isReversed;
+    boolean isPaid = Set.of("DONE", "PARTIAL_CANCELED").contains(payment.status());
+    List<PaymentEvent> events = new ArrayList<>();
+    // A cancelled payment holds nothing, and may never have had a deposit. Unless the ledger counts
+    // it already, it is left out. Refunds come first, so that refunded money cannot pay the order.
+    if (isPaid || (isCounted && payment.status().equals("CANCELED"))) {
+      cancels(payment).forEach(cancel -> events.add(event(key, cancel)));
+      events.add(PaymentEvent.received(key, total));
+      if (isReversed) {
+        events.add(PaymentEvent.reinstated(key, "deposit-" + reversals, total));
+      }
+    } else if (isCounted) { // the bank has taken a deposit back
+      events.add(PaymentEvent.reversed(key, "deposit-" + (reversals + 1), total));
+    }
+    return events.stream().filter(event -> !known.contains(event.withRefundKey(null))).toList();
+  }
+
+  private static long count(List<PaymentEvent> events, PaymentEvent.Type type) {
+    return events.stream().filter(event -> event.type() == type).count();
+  }
+
+  private static List<Cancel> cancels(Payment payment) {
+    return Objects.requireNonNullElse(payment.cancels(), List.of());
+  }
+
+  private static PaymentEvent event(String paymentKey, Cancel cancel) {
+    Money amount = Money.of(cancel.cancelAmount().longValueExact());
+    PaymentEvent event =
+        "ABORTED".equals(cancel.cancelStatus())
+            ? PaymentEvent.refundFailed(paymentKey, cancel.transactionKey(), amount)
+            : PaymentEvent.refunded(paymentKey, cancel.transactionKey(), amount);
+    String reason = Objects.requireNonNullElse(cancel.cancelReason(), "");
+    return event.withRefundKey(
+        reason.startsWith(REASON) ? reason.substring(REASON.length()) : null);
+  }
+
+  /** Cancels an amount. The reason contains the key, which identifies the cancellation later. */
+  @Override
+  public String refund(RefundRequest request) throws IOException {
+    Map<String, Object> body = new HashMap<>();
+    body.put("cancelReason", REASON + request.key());
+    body.put("cancelAmount", request.amount().amount());
+    if (call(request.paymentId(), null, null).virtualAccount() != null) {
+      body.put(
+          "refundReceiveAccount",
+          refundAccounts
+              .apply(request.orderId())
+              .orElseThrow(() -> new IOException("the customer's refund account is missing")));
+    }
+    return cancels(call(request.paymentId() + "/cancel", body, request.key())).stream()
+        .filter(cancel -> (REASON + request.key()).equals(cancel.cancelReason()))
+        .map(Cancel::transactionKey)
+        .findFirst()
+        .orElseThrow(() -> new IOException("Toss does not list the cancellation"));
+  }
+
+  /** Records the payment's events itself, as a webhook does, and so returns no further events. */
+  @Override
+  public Optional<List<PaymentEvent>> events(String paymentId) throws IOException {
+    Order order = engine.orders().findByPaymentReference(paymentId).orElse(null);
+    boolean isListed =
+        order != null
+            && PAYMENT_KEY.matcher(paymentId).matches()
+            && synchronize(order.id(), paymentId);
+    return isListed ? Optional.of(List.of()) : Optional.empty();
+  }
+
+  private @Nullable Payment fetch(String path) throws IOException {
+    try {
+      return call(path, null, null);
+    } catch (TossException e) {
+      if (e.code().equals("NOT_FOUND_PAYMENT")) {
+        return null;
+      }
+      throw e;
+    }
+  }
+
+  /** Sends a GET request, or a POST request if there is a body. */
+  private Payment call(String path, @Nullable Object body, @Nullable String idempotencyKey)
+      throws IOException {
+    var http = (HttpURLConnection) api.resolve("/v1/payments/" + path).toURL().openConnection();
+    http.setConnectTimeout(5_000);
+    http.setReadTimeout(60_000);
+    http.setInstanceFollowRedirects(false);
+    http.setRequestProperty("Authorization", authorization);
+    http.setRequestProperty("Accept", "application/json");
+    if (body != null) {
+      http.setRequestProperty("Content-Type", "application/json");
+      http.setRequestProperty("Idempotency-Key", idempotencyKey);
+      http.setDoOutput(true);
+      try (OutputStream out = http.getOutputStream()) {
+        out.write(GSON.toJson(body).getBytes(UTF_8));
+      }
+    }
+    int status = http.getResponseCode();
+    try (InputStream in = status < 400 ? http.getInputStream() : http.getErrorStream()) {
+      byte[] bytes = in == null ? new byte[0] : in.readNBytes(MAX_BODY);
+      if (status != 200) {
+        throw new TossException(status, parse(bytes, Failure.class).map(Failure::code).orElse(""));
+      }
+      return parse(bytes, Payment.class).orElseThrow(() -> new TossException(status, ""));
+    }
+  }
+
+  private static <T> Optional<T> parse(byte[] json, Class<T> type) {
+    try {
+      return Optional.ofNullable(GSON.fromJson(new String(json, UTF_8), type));
+    } catch (JsonParseException malformed) {
+      return Optional.empty();
+    }
+  }
+}
