@@ -86,7 +86,7 @@ final class MockAdyen extends MockProvider {
 
   /** Accepts each modification, and reports its outcome in a webhook. */
   @Override
-  Response respond(List<String> path, Headers headers, JsonObject body) {
+  synchronized Response respond(List<String> path, Headers headers, JsonObject body) {
     if (!"api-key".equals(headers.getFirst("x-api-key"))
         || !path.subList(0, 2).equals(List.of("payments", PAYMENT))
         || !account.equals(body.get("merchantAccount").getAsString())
