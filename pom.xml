@@ -104,6 +104,10 @@
     <tomcat.version>10.1.50</tomcat.version>
     <flyway.version>11.7.2</flyway.version>
 
+    <!-- The Stripe module's: the SDK, and the Gson that it brings -->
+    <stripe.version>31.1.0</stripe.version>
+    <stripe-gson.version>2.10.1</stripe-gson.version>
+
     <!-- JTA transactions, and the pool that takes part in them, as Quarkus has both -->
     <narayana.version>7.3.3.Final</narayana.version>
     <agroal.version>3.0.1</agroal.version>
@@ -197,6 +201,11 @@
       <dependency>
         <groupId>io.orderingengine</groupId>
         <artifactId>ordering-engine-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.orderingengine</groupId>
+        <artifactId>ordering-engine-stripe</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -569,6 +578,7 @@
       <modules>
         <module>integrations/console</module>
         <module>integrations/spring-boot-starter</module>
+        <module>integrations/stripe</module>
         <module>examples/spring-boot-shop</module>
         <module>examples/payment-providers</module>
         <module>benchmarks</module>
@@ -582,6 +592,7 @@
       <modules>
         <module>integrations/console</module>
         <module>integrations/spring-boot-starter</module>
+        <module>integrations/stripe</module>
         <module>examples/spring-boot-shop</module>
         <module>examples/payment-providers</module>
         <module>benchmarks</module>
@@ -602,6 +613,7 @@
       <modules>
         <module>integrations/console</module>
         <module>integrations/spring-boot-starter</module>
+        <module>integrations/stripe</module>
         <module>examples/spring-boot-shop</module>
         <module>examples/payment-providers</module>
         <module>benchmarks</module>
@@ -775,6 +787,7 @@
       <modules>
         <module>integrations/console</module>
         <module>integrations/spring-boot-starter</module>
+        <module>integrations/stripe</module>
       </modules>
       <build>
         <plugins>

@@ -53,6 +53,11 @@
         <artifactId>ordering-engine-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.orderingengine</groupId>
+        <artifactId>ordering-engine-stripe</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -33,11 +33,12 @@ final class CurrentApiTest {
           "examples/payment-providers/src",
           "benchmarks/src",
           "benchmarks/soak/src",
+          "integrations/stripe/src",
           STARTER);
 
   /** The folders whose tests contain the snippets of the documents. */
   private static final List<String> SNIPPETS =
-      List.of("examples/src/test", "in-memory-store/src/test");
+      List.of("examples/src/test", "in-memory-store/src/test", "integrations/stripe/src");
 
   /** The compatibility adapters, which keep the starter's deprecated API working. */
   private static final Set<String> ADAPTERS = inStarter("RepaymentHandler", "RepaymentJob");

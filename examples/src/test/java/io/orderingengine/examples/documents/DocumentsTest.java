@@ -65,7 +65,7 @@ final class DocumentsTest {
   @Test
   void eachSnippetIsAPartOfATestedProgram() {
     List<List<String>> tested =
-        Stream.of("examples/src", "in-memory-store/src/test")
+        Stream.of("examples/src", "in-memory-store/src/test", "integrations/stripe/src")
             .flatMap(folder -> files(folder, ".java"))
             .flatMap(file -> found(TAGGED, file))
             .map(DocumentsTest::unindented)

@@ -1,0 +1,108 @@
+package io.orderingengine.stripe;
+
+import com.stripe.StripeClient;
+import com.stripe.exception.StripeException;
+import com.stripe.model.BalanceTransaction;
+import com.stripe.model.Dispute;
+import com.stripe.model.HasId;
+import com.stripe.model.PaymentIntent;
+import com.stripe.model.Refund;
+import com.stripe.model.StripeCollection;
+import com.stripe.param.DisputeListParams;
+import com.stripe.param.RefundListParams;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.value.Money;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the current state of a payment from Stripe's API, as ledger events. Thread-safe. */
+record StripeEvents(StripeClient client, StripeCurrency currency) {
+  static final String REFUND_KEY = "ordering_engine_refund";
+  private static final long PAGE = 100;
+  private static final int MAX_ITEMS = 10_000;
+
+  List<PaymentEvent> of(PaymentIntent intent) throws StripeException {
+    if (intent.getAmountReceived() == 0) {
+      return List.of(); // a released authorization can have a refund, which moved no money
+    }
+    List<PaymentEvent> events = new ArrayList<>();
+    events.add(
+        PaymentEvent.received(intent.getId(), currency.fromStripe(intent.getAmountReceived())));
+    var refunds = RefundListParams.builder().setPaymentIntent(intent.getId()).setLimit(PAGE);
+    if (intent.getAmountReceived() < intent.getAmount()) {
+      refunds.addExpand("data.balance_transaction");
+    }
+    for (Refund refund : all(client.v1().refunds().list(refunds.build()))) {
+      if (!isUncapturedRemainder(refund)) {
+        events.add(event(intent.getId(), refund));
+      }
+    }
+    var disputes = DisputeListParams.builder().setPaymentIntent(intent.getId()).setLimit(PAGE);
+    for (Dispute dispute : all(client.v1().disputes().list(disputes.build()))) {
+      events.addAll(events(intent.getId(), dispute));
+    }
+    return events;
+  }
+
+  static boolean hasFailed(Refund refund) {
+    return "failed".equals(refund.getStatus()) || "canceled".equals(refund.getStatus());
+  }
+
+  /** Older API versions list as a refund what {@code amount_received} already leaves out. */
+  private static boolean isUncapturedRemainder(Refund refund) {
+    BalanceTransaction transaction = refund.getBalanceTransactionObject();
+    return transaction != null
+        && "partial_capture_reversal".equals(transaction.getReportingCategory());
+  }
+
+  private PaymentEvent event(String payment, Refund refund) {
+    Money amount = currency.fromStripe(refund.getAmount());
+    PaymentEvent event =
+        hasFailed(refund)
+            ? PaymentEvent.refundFailed(payment, refund.getId(), amount)
+            : PaymentEvent.refunded(payment, refund.getId(), amount);
+    return refund.getMetadata() == null
+        ? event
+        : event.withRefundKey(refund.getMetadata().get(REFUND_KEY));
+  }
+
+  /**
+   * Returns the money that a dispute has moved, which its balance transactions show. They are in
+   * the account's settlement currency. If the shop has another currency, a reinstatement counts as
+   * its share of the withdrawal, and a won dispute returns everything, whatever the exchange rate.
+   */
+  private List<PaymentEvent> events(String payment, Dispute dispute) {
+    List<BalanceTransaction> moves = dispute.getBalanceTransactions();
+    long withdrawn = -moves.stream().mapToLong(move -> Math.min(0, move.getAmount())).sum();
+    if (withdrawn == 0) {
+      return List.of();
+    }
+    boolean isConverted = !currency.code().equals(moves.get(0).getCurrency());
+    long reversed = isConverted ? dispute.getAmount() : withdrawn;
+    List<PaymentEvent> events = new ArrayList<>();
+    events.add(PaymentEvent.reversed(payment, dispute.getId(), currency.fromStripe(reversed)));
+    long open = reversed;
+    for (BalanceTransaction move : moves) {
+      long share = Math.min(reversed, Math.round((double) move.getAmount() * reversed / withdrawn));
+      if (share > 0) {
+        events.add(PaymentEvent.reinstated(payment, move.getId(), currency.fromStripe(share)));
+        open -= share;
+      }
+    }
+    if (isConverted && "won".equals(dispute.getStatus()) && open > 0 && open < reversed) {
+      events.add(PaymentEvent.reinstated(payment, dispute.getId(), currency.fromStripe(open)));
+    }
+    return events;
+  }
+
+  private static <T extends HasId> List<T> all(StripeCollection<T> firstPage) {
+    List<T> items = new ArrayList<>();
+    for (T item : firstPage.autoPagingIterable()) {
+      if (items.size() == MAX_ITEMS) {
+        throw new IllegalStateException("Stripe lists over " + MAX_ITEMS + " items for a payment");
+      }
+      items.add(item);
+    }
+    return items;
+  }
+}
