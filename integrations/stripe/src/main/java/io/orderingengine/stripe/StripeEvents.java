@@ -48,7 +48,7 @@ record StripeEvents(StripeClient client, StripeCurrency currency) {
     return "failed".equals(refund.getStatus()) || "canceled".equals(refund.getStatus());
   }
 
-  /** Older API versions list as a refund what {@code amount_received} already leaves out. */
+  /** Returns whether this is the rest of a partial capture, which older API versions list. */
   private static boolean isUncapturedRemainder(Refund refund) {
     BalanceTransaction transaction = refund.getBalanceTransactionObject();
     return transaction != null

@@ -41,6 +41,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
+import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.security.web.csrf.CsrfToken;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -52,6 +55,7 @@ final class ShopTest {
   private static final int CUSTOMERS = 40;
   private static final String LOGIN =
       "Basic " + Base64.getEncoder().encodeToString("user:test".getBytes(UTF_8));
+  private static final PasswordEncoder PASSWORDS = new BCryptPasswordEncoder(4); // the fastest
   private static final MockStripe ACCOUNT = new MockStripe();
   private static final HttpClient STRIPE = HttpClient.newHttpClient();
   private static ConfigurableApplicationContext context;
@@ -72,6 +76,11 @@ final class ShopTest {
       this.engine = engine;
       this.stripe = stripe;
       this.entities = entities;
+    }
+
+    @Bean
+    static PasswordEncoder passwords() {
+      return PASSWORDS;
     }
 
     @GetMapping("/csrf")
@@ -107,7 +116,7 @@ final class ShopTest {
             Shop.class,
             "--server.address=127.0.0.1",
             "--server.port=0",
-            "--spring.security.user.password=test",
+            "--spring.security.user.password=" + PASSWORDS.encode("test"),
             "--ordering-engine.stripe.api-base=" + ACCOUNT.url(),
             "--ordering-engine.stripe.api-key=" + MockStripe.API_KEY,
             "--ordering-engine.stripe.webhook-secret=" + MockStripe.SECRET,
