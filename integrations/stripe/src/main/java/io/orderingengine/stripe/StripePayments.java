@@ -12,6 +12,7 @@ import com.stripe.param.RefundCreateParams;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRequest;
@@ -59,9 +60,9 @@ public final class StripePayments implements RefundHandler {
   }
 
   /**
-   * Creates a PaymentIntent for the amount due, or returns an empty optional if nothing is due.
-   * While the order is unchanged, repeated calls within a day return the same PaymentIntent, in the
-   * state in which it was created.
+   * Creates a PaymentIntent for the amount due, or returns an empty optional if nothing is due or
+   * the order is cancelled. While the order is unchanged, repeated calls within a day return the
+   * same PaymentIntent, in the state in which it was created.
    *
    * @throws IllegalArgumentException if there is no such order, or the amount due is a fraction of
    *     Stripe's unit
@@ -84,7 +85,7 @@ public final class StripePayments implements RefundHandler {
             .orders()
             .find(orderId)
             .orElseThrow(() -> new IllegalArgumentException("there is no order " + orderId));
-    if (!order.toPay().isPositive()) {
+    if (!order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED) {
       return Optional.empty();
     }
     var builder = PaymentIntentCreateParams.builder();

@@ -179,6 +179,17 @@ final class WebhookTest extends StripeFixture {
   }
 
   @Test
+  void cancelledOrderGetsNoPaymentIntentEvenAfterDispute() throws Exception {
+    String payment = pay();
+    engine.orders().cancel(order).orElseThrow();
+    assertThat(shop.runMaintenance().sentRefunds()).isEqualTo(1);
+    dispute(payment, "lost", List.of(move(-1_000, "usd")));
+    deliver("charge.dispute.closed", payment);
+    assertThat(due()).isEqualTo(1_000);
+    assertThat(stripe.createPaymentIntent(order)).isEmpty();
+  }
+
+  @Test
   void inquiryMovesNoMoney() throws Exception {
     String payment = pay();
     dispute(payment, "warning_needs_response", List.of());

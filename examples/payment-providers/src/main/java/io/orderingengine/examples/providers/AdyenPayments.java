@@ -28,6 +28,7 @@ import java.lang.System.Logger.Level;
 import java.math.BigDecimal;
 import java.security.SignatureException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
@@ -180,13 +181,45 @@ public final class AdyenPayments implements RefundHandler {
     if (isLive != (api.getClient().getConfig().getEnvironment() == Environment.LIVE)) {
       throw new IllegalArgumentException("it is from the other environment");
     }
-    for (PaymentEvent event : events(kind, item, history(order.get()))) {
-      boolean hasKey = isOurs && (kind == Kind.REFUND || kind == Kind.FAILED_REFUND);
-      engine
-          .payments()
-          .record(order.get(), hasKey ? event.withRefundKey(reference.group(2)) : event)
-          .orElseThrow(rejection -> new IllegalArgumentException(rejection.toString()));
+    List<PaymentEvent> history = history(order.get());
+    String payment =
+        kind == Kind.AUTHORISATION ? text(item.getPspReference()) : paymentOf(item, history);
+    boolean hasKey = isOurs && (kind == Kind.REFUND || kind == Kind.FAILED_REFUND);
+    for (PaymentEvent event : events(kind, payment, item, history)) {
+      record(order.get(), hasKey ? event.withRefundKey(reference.group(2)) : event);
     }
+    overlaps(payment, history(order.get())).forEach(event -> record(order.get(), event));
+  }
+
+  private void record(OrderId order, PaymentEvent event) {
+    engine
+        .payments()
+        .record(order, event)
+        .orElseThrow(rejection -> new IllegalArgumentException(rejection.toString()));
+  }
+
+  /**
+   * Corrects events for the whole authorised amount that were recorded before its partial capture
+   * was reported. An expiry then concerned only the remainder, and a reversal only the rest.
+   */
+  private static List<PaymentEvent> overlaps(String payment, List<PaymentEvent> history) {
+    Money total = find(history, payment, PaymentEvent.Type.RECEIVED, payment);
+    Money released = find(history, payment, PaymentEvent.Type.REVERSED, UNCAPTURED);
+    List<PaymentEvent> corrections = new ArrayList<>();
+    for (PaymentEvent event : released.isPositive() ? history : List.<PaymentEvent>of()) {
+      if (event.paymentId().equals(payment) && event.amount().equals(total)) {
+        String id = UNCAPTURED + "-" + event.id();
+        if (event.id().equals(VOID)) {
+          corrections.add(PaymentEvent.reinstated(payment, id, total));
+        } else if (event.type() == PaymentEvent.Type.REFUNDED) {
+          corrections.add(PaymentEvent.reinstated(payment, id, released));
+        } else if (event.type() == PaymentEvent.Type.REFUND_FAILED
+            && find(history, payment, PaymentEvent.Type.REFUNDED, event.id()).isPositive()) {
+          corrections.add(PaymentEvent.reversed(payment, id, released));
+        }
+      }
+    }
+    return corrections;
   }
 
   /** The events that move money. */
@@ -224,24 +257,32 @@ public final class AdyenPayments implements RefundHandler {
   }
 
   private List<PaymentEvent> events(
-      Kind kind, NotificationRequestItem item, List<PaymentEvent> history) {
+      Kind kind, String payment, NotificationRequestItem item, List<PaymentEvent> history) {
     String id = text(item.getPspReference());
-    String payment = kind == Kind.AUTHORISATION ? id : paymentOf(item, history);
     Money amount = money(item);
     Money known = find(history, payment, PaymentEvent.Type.RECEIVED, payment);
+    // A reversal is recorded with the authorised amount, but reported with the captured one.
+    boolean isReversal =
+        known.isPositive() && find(history, payment, PaymentEvent.Type.REFUNDED, id).equals(known);
+    Money refunded = isReversal ? known : amount;
     return switch (kind) {
       // A partial capture may be reported before or after its authorisation.
       case AUTHORISATION -> received(payment, amount, known.isPositive() ? known : amount, amount);
       case CAPTURE -> received(payment, known, amount, amount);
       case RECAPTURE -> List.of(PaymentEvent.reinstated(payment, VOID, amount));
-      case FAILED_CAPTURE -> List.of(PaymentEvent.reversed(payment, VOID, amount));
+      case FAILED_CAPTURE -> {
+        // The expiry of a partial capture's remainder may have taken the usual id.
+        boolean isTaken =
+            find(history, payment, PaymentEvent.Type.REVERSED, VOID).compareTo(amount) > 0;
+        yield List.of(PaymentEvent.reversed(payment, isTaken ? "capture" : VOID, amount));
+      }
       // EXPIRE has the authorised amount, even if only the remainder of a capture has expired.
       case CANCELLATION ->
           find(history, payment, PaymentEvent.Type.REVERSED, UNCAPTURED).isPositive()
               ? List.of()
               : List.of(PaymentEvent.reversed(payment, VOID, amount));
-      case REFUND -> List.of(PaymentEvent.refunded(payment, id, amount));
-      case FAILED_REFUND -> List.of(PaymentEvent.refundFailed(payment, id, amount));
+      case REFUND -> List.of(PaymentEvent.refunded(payment, id, refunded));
+      case FAILED_REFUND -> List.of(PaymentEvent.refundFailed(payment, id, refunded));
       case CHARGEBACK -> List.of(PaymentEvent.reversed(payment, id, amount));
       // All events of a dispute have the same pspReference.
       case SECOND_CHARGEBACK -> List.of(PaymentEvent.reversed(payment, id + "-second", amount));

@@ -277,6 +277,31 @@ final class AdyenPaymentsTest {
   }
 
   @Test
+  void expiryOfRemainderBeforePartialCaptureLeavesCapturedMoney() throws IOException {
+    pay();
+    mock.book("EXPIRE", PAYMENT, "", 1_000, 0);
+    mock.book("CAPTURE", "C1", PAYMENT, 600, -400);
+    deliver();
+    shop.assertSettled(mock.held, 600);
+    mock.book("CAPTURE_FAILED", "C1", PAYMENT, 600, -600);
+    deliver();
+    shop.assertSettled(mock.held, 0);
+  }
+
+  @Test
+  void reversalBeforeWebhookOfPartialCaptureReturnsOnlyCapturedMoney() throws IOException {
+    pay();
+    mock.book("CANCEL_OR_REFUND", "R1", PAYMENT, 1_000, -600);
+    mock.book("CAPTURE", "C1", PAYMENT, 600, -400);
+    deliver();
+    shop.assertSettled(mock.held, 0);
+    assertThat(shop.order().toPay()).isEqualTo(Money.of(1_000));
+    mock.book("REFUND_FAILED", "R1", PAYMENT, 600, 600);
+    deliver();
+    shop.assertSettled(mock.held, 600);
+  }
+
+  @Test
   void secondChargebackWithoutOriginalReferenceFindsItsDispute() throws IOException {
     pay();
     mock.book("CHARGEBACK", "D1", PAYMENT, 1_000, -1_000);
