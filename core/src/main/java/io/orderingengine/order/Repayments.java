@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /**
  * Money that the application must return outside the engine, such as to a card. Each repayment is
@@ -40,6 +41,19 @@ public interface Repayments {
    * @return false if it is not due, or somebody has claimed it
    */
   boolean claim(long repaymentId, Duration time);
+
+  /**
+   * Calls the provider for a repayment that is still due. Until the call ends, all processes reject
+   * a manual refund with {@code RefundInProgress}. It excludes no other sender: use {@link #claim}
+   * for that. Call it outside of your transactions.
+   *
+   * @param time how long manual refunds stay blocked if the process dies
+   * @param send sends the refund, and records it with {@link #done}
+   * @throws Exception whatever {@code send} throws
+   */
+  default void whileSending(long repaymentId, Duration time, Callable<?> send) throws Exception {
+    send.call();
+  }
 
   /**
    * Records that the money was returned, also if the repayment was withdrawn while you were sending

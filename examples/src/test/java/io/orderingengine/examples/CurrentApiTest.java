@@ -18,12 +18,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Examples, documents, benchmarks and the starter use no deprecated API. Tests may, except in the
+ * Examples, documents, benchmarks and integrations use no deprecated API. Tests may, except in the
  * parts that a document shows.
  */
 final class CurrentApiTest {
   private static final Path ROOT = Path.of("..");
   private static final String STARTER = "integrations/spring-boot-starter/src";
+
+  private static final String CONSOLE = "integrations/console/src";
 
   /** The folders whose main code and projects in {@code src/it} are checked. */
   private static final List<String> PROGRAMS =
@@ -34,14 +36,20 @@ final class CurrentApiTest {
           "benchmarks/src",
           "benchmarks/soak/src",
           "integrations/stripe/src",
+          CONSOLE,
           STARTER);
 
   /** The folders whose tests contain the snippets of the documents. */
   private static final List<String> SNIPPETS =
       List.of("examples/src/test", "in-memory-store/src/test", "integrations/stripe/src");
 
-  /** The compatibility adapters, which keep the starter's deprecated API working. */
-  private static final Set<String> ADAPTERS = inStarter("RepaymentHandler", "RepaymentJob");
+  /** The compatibility adapters, which keep shops on the deprecated API working. */
+  private static final Set<String> ADAPTERS =
+      Stream.concat(
+              inStarter("RepaymentHandler", "RepaymentJob").stream(),
+              Stream.of(
+                  CONSOLE + "/main/java/io/orderingengine/spring/console/RefundTracking.java"))
+          .collect(toSet());
 
   /** The classes that connect the adapters, and may use only {@link #WIRING_NAMES} to do so. */
   private static final Set<String> WIRING =

@@ -5,6 +5,7 @@ import io.orderingengine.internal.CommandGateway;
 import io.orderingengine.internal.OrderCalls;
 import io.orderingengine.internal.command.ledger.LedgerEntry;
 import io.orderingengine.internal.command.ledger.LedgerEntry.Kind;
+import io.orderingengine.internal.command.ledger.LedgerEntry.Sending;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.internal.command.ledger.ProviderEvents;
 import io.orderingengine.internal.command.order.OrderAggregate;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -65,6 +67,34 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
               return isFree;
             })
         .fold(isFree -> isFree, notFound -> false);
+  }
+
+  @Override
+  public void whileSending(long repaymentId, Duration time, Callable<?> send) throws Exception {
+    Require.positive("repaymentId", repaymentId);
+    Require.positive("time", time);
+    Require.present("send", send);
+    Optional<Sending> sending =
+        onEntry(
+                "send repayment",
+                repaymentId,
+                (order, entry) -> entry.beginSending(order.now(), time))
+            .fold(begun -> begun, notFound -> Optional.empty());
+    if (sending.isEmpty()) {
+      return;
+    }
+    try {
+      send.call();
+    } catch (Exception | Error failure) {
+      try {
+        var unused =
+            onEntry(
+                "repayment failed", repaymentId, (order, entry) -> entry.endSending(sending.get()));
+      } catch (RuntimeException second) {
+        failure.addSuppressed(second);
+      }
+      throw failure;
+    }
   }
 
   @Override

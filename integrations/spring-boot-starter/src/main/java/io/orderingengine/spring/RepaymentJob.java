@@ -165,8 +165,13 @@ final class RepaymentJob {
   private void send(Repayment due) throws Exception {
     handler.reconcile(due.reference(), repayments);
     if (isNext(due)) {
-      handler.handle(due);
-      repayments.done(due.id()).orElseThrow();
+      repayments.whileSending(
+          due.id(),
+          CLAIM,
+          () -> {
+            handler.handle(due);
+            return repayments.done(due.id()).orElseThrow();
+          });
     }
   }
 

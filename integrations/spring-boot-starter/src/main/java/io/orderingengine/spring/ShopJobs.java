@@ -31,7 +31,7 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
   private final ObjectProvider<RepaymentHandler> repayments;
   private final Clock clock;
   private volatile @Nullable RunningMaintenance running;
-  private volatile boolean sendsRefunds;
+
   private volatile @Nullable RepaymentJob returning;
 
   ShopJobs(
@@ -75,7 +75,6 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
     RefundHandler sender = only(refunds, properties.repayments(), "refunds are sent by");
     if (sender != null) {
       MaintenanceSettings.of(maintenance).refundHandler(sender);
-      sendsRefunds = true;
     }
     Duration age = properties.forgetKeysAfter();
     if (age != null) {
@@ -110,11 +109,6 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
 
   @Override
   public boolean retry(long repaymentId) {
-    if (sendsRefunds && isRunning()) {
-      // A rejection means that the refund is being sent, or is no longer owed.
-      var unused = engine.payments().retryRefund(repaymentId);
-      return true;
-    }
     RepaymentJob job = returning;
     return job != null && job.retry(repaymentId);
   }

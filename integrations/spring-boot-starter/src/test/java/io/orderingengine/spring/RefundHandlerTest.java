@@ -167,7 +167,7 @@ final class RefundHandlerTest {
               };
           engine.payments().sendRefunds(down, 1);
           jobs.start();
-          assertThat(jobs.retry(pending(engine).get(0).id())).isTrue();
+          engine.payments().retryRefund(pending(engine).get(0).id()).orElseThrow();
           assertThat(sent.poll(30, TimeUnit.SECONDS)).isNotNull();
         });
   }

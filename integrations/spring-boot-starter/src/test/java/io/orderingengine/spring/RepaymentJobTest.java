@@ -3,11 +3,15 @@ package io.orderingengine.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Repayment;
 import io.orderingengine.order.Repayments;
+import io.orderingengine.payment.Payments;
+import io.orderingengine.payment.RefundInProgress;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +19,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each repayment is sent once, and after a failure again, more and more seldom. */
 class RepaymentJobTest {
@@ -66,6 +72,31 @@ class RepaymentJobTest {
     sentWithin(Duration.ofDays(2));
     assertThat(sentWithin(Duration.ofDays(10))).isEqualTo(10);
     assertThat(sent).containsOnly(sent.get(0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void manualRefundIsRejectedDuringTheProviderCallButNotAfterItsFailure(boolean hasKeys) {
+    Payments payments = shop.engine().payments();
+    List<Outcome<Order>> duringTheCall = new ArrayList<>();
+    RepaymentHandler provider =
+        new RepaymentHandler() {
+          @Override
+          public void handle(Repayment due) throws IOException {
+            duringTheCall.add(payments.recordManualRefund(due.id()));
+            throw new IOException("closed card");
+          }
+
+          @Override
+          public boolean isIdempotent() {
+            return hasKeys;
+          }
+        };
+    new RepaymentJob(repayments, provider, shop.clock()).run();
+
+    assertThat(duringTheCall.get(0).rejection()).containsInstanceOf(RefundInProgress.class);
+    assertThat(payments.recordManualRefund(repayments.next("card").orElseThrow().id()).isAccepted())
+        .isTrue();
   }
 
   @Test

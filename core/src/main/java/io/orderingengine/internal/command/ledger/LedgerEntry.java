@@ -2,8 +2,11 @@ package io.orderingengine.internal.command.ledger;
 
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.spi.RepaymentRow;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,6 +171,35 @@ public final class LedgerEntry {
   public void claimUntil(Instant end) {
     leasedUntil = end;
     retryAt = end;
+  }
+
+  /**
+   * A provider call that the application makes itself.
+   *
+   * @param claimedUntil the end of the claim that applies again if the call fails, or null
+   */
+  public record Sending(Instant until, @Nullable Instant claimedUntil) {}
+
+  /** Marks an open entry as a running attempt, which blocks operators. */
+  public Optional<Sending> beginSending(Instant now, Duration time) {
+    if (!isOpen()) {
+      return Optional.empty();
+    }
+    Instant claim = isLeased(now) ? leasedUntil : null;
+    Instant end = now.plus(time).truncatedTo(ChronoUnit.MICROS);
+    leasedUntil = claim != null && claim.isAfter(end) ? claim : end;
+    retryAt = null;
+    return Optional.of(new Sending(leasedUntil, claim));
+  }
+
+  /** Ends a failed call, unless another has begun since, and returns whether it did. */
+  public boolean endSending(Sending sending) {
+    boolean isCurrent = sending.until().equals(leasedUntil);
+    if (isCurrent) {
+      leasedUntil = sending.claimedUntil();
+      retryAt = leasedUntil;
+    }
+    return isCurrent;
   }
 
   /** Records that the money went back, under the provider's id if there is one. */

@@ -12,10 +12,10 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.openqa.selenium.By;
-import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
 
 /**
@@ -57,47 +57,43 @@ final class ConsoleInBrowserTest {
     return orders.cancel(order.id()).orElseThrow();
   }
 
-  private static void assertFits(ShopVisit visit) {
-    assertThat(
-            visit.browser.executeScript(
-                "return document.documentElement.scrollWidth <= innerWidth"))
-        .as("everything fits")
-        .isEqualTo(true);
+  private static void assertFits(ShopVisit visit, int width) {
+    assertThat(visit.holds("document.documentElement.scrollWidth <= " + width))
+        .as("%s fits", visit.browser.getCurrentUrl())
+        .isTrue();
   }
 
   @Test
-  void anOperatorReturnsMoney() throws IOException {
+  void everyPageFitsDesktopAndPhoneInBothLanguages() throws IOException {
     try (var visit = new ShopVisit("/ordering-engine")) {
-      Order order = cancelled(visit);
-      visit.find("[type=search]").sendKeys("" + order.id(), Keys.ENTER);
-      visit.until("the order is found", () -> visit.find("main").getText().contains("not all"));
-      assertFits(visit);
-      visit.photograph("console-cancelled");
-      visit.find("nav a:nth-child(4)").sendKeys(Keys.ENTER);
-      visit.until("the list is there", () -> visit.find("main .act").isDisplayed());
-      assertFits(visit);
-      visit.photograph("console-repayments");
-      visit.browser.manage().window().setSize(new Dimension(500, 900));
-      assertFits(visit);
-      visit.photograph("console-repayments-phone");
-      for (int left = 1; left >= 0; left--) {
-        int rows = left;
-        visit.find("main summary.act").sendKeys(Keys.ENTER);
-        visit.until("it asks once", () -> visit.find("main button").isDisplayed());
-        assertFits(visit);
-        visit.photograph("console-question-phone");
-        visit.find("main button").sendKeys(Keys.ENTER);
-        visit.until("it is done", () -> visit.find("main").getText().startsWith("Actions"));
-        visit.find("nav a:nth-child(4)").sendKeys(Keys.ENTER);
-        visit.until(
-            "it counts as returned",
-            () -> visit.browser.findElements(By.cssSelector("main td:last-child")).size() == rows);
+      Order paid = visit.engine().orders().checkout(cart(visit)).orElseThrow();
+      visit.engine().orders().refund(paid.id(), Money.of(100)).orElseThrow();
+      ProductOptionId option = paid.items().get(0).optionId();
+      Map<String, String> pages =
+          Map.of(
+              "overview", "",
+              "orders", "orders?option=" + option,
+              "order", "find?of=order&q=" + cancelled(visit).id(),
+              "customer", "find?of=customer&q=" + paid.userId(),
+              "option", "find?of=option&q=" + option,
+              "refunds", "repayments",
+              "refund", "act?do=refund&id=" + paid.id(),
+              "bulk", "act?do=cancel-orders&option=" + option,
+              "price", "act?do=price&price=1200&id=" + option,
+              "audit", "audit");
+      visit.browser.executeCdpCommand("Network.enable", Map.of());
+      for (String variant : List.of("en-1280", "en-390", "ko-390")) {
+        int width = Integer.parseInt(variant.substring(3));
+        visit.browser.executeCdpCommand(
+            "Network.setExtraHTTPHeaders",
+            Map.of("headers", Map.of("Accept-Language", variant.substring(0, 2))));
+        visit.show(width, "light");
+        for (Map.Entry<String, String> page : pages.entrySet()) {
+          visit.open("/ordering-engine/" + page.getValue());
+          assertFits(visit, width);
+          visit.photograph("console-" + page.getKey() + "-" + variant);
+        }
       }
-      visit.find("[type=search]").sendKeys("" + order.id(), Keys.ENTER);
-      visit.until("the order is found", () -> visit.find("main").getText().contains("REFUNDED"));
-      assertThat(visit.find("main").getText()).doesNotContain("not all");
-      assertFits(visit);
-      visit.photograph("console-cancelled-phone");
     }
   }
 
@@ -106,22 +102,30 @@ final class ConsoleInBrowserTest {
     try (var visit = new ShopVisit("/ordering-engine")) {
       Order order = visit.engine().orders().checkout(cart(visit)).orElseThrow();
       visit.letIn(100);
+      visit.browser.executeScript(
+          "const link = document.querySelector('main a'); link.focus(); link.isOld = true");
       visit.until("the page shows the orders", () -> !visit.find("figure b").getText().equals("0"));
+      assertThat(
+              visit.holds(
+                  "document.activeElement.matches('main a[href=audit]') && !document.activeElement.isOld"))
+          .as("the focus survives a refresh")
+          .isTrue();
       visit.photograph("console-now");
 
       visit.find("[type=search]").sendKeys("" + order.id(), Keys.ENTER);
-      visit.until("the order is found", () -> visit.find("main").getText().contains("PAID"));
-      visit.photograph("console-order");
+      visit.shows("To ship");
       visit.find("dd a").sendKeys(Keys.ENTER);
-      visit.until("the customer is found", () -> visit.find("main").getText().contains(NAME));
-      visit.browser.manage().window().setSize(new Dimension(500, 900));
-      assertFits(visit);
-      visit.photograph("console-customer");
+      visit.shows("Balance history");
+      assertThat(visit.text()).contains(NAME);
 
-      visit.find("nav a:nth-child(5)").sendKeys(Keys.ENTER);
-      visit.until("the audit can begin", () -> visit.find("main button").isDisplayed());
-      visit.find("main button").sendKeys(Keys.ENTER);
-      visit.until("the rows add up", () -> visit.find("main").getText().contains("add up"));
+      visit.navigate(() -> visit.find("nav [href$=audit]").sendKeys(Keys.ENTER));
+      visit.browser.executeScript(
+          "const button = document.querySelector('main button'); button.focus(); button.isOld = true");
+      visit.until(
+          "the page has refreshed",
+          () -> visit.holds("!document.querySelector('main button').isOld"));
+      visit.browser.switchTo().activeElement().sendKeys(Keys.ENTER);
+      visit.shows("rows are consistent");
       assertThat(visit.browser.manage().logs().get("browser").getAll()).isEmpty();
     }
   }

@@ -33,16 +33,15 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.openqa.selenium.By;
-import org.openqa.selenium.WebElement;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
 /**
  * Nine incidents of a night, one after the other. An operator hears of each from the console alone,
- * and ends it there. Prints the seconds until it is named, and the clicks and seconds after that.
+ * and ends it there. Prints the clicks that each takes.
  */
 @Tag("everything")
 final class NightOnDutyTest {
@@ -119,8 +118,6 @@ final class NightOnDutyTest {
   private OrderingEngine engine;
   private Product product;
   private int clicks;
-  private long begun;
-  private long named;
 
   private UserId customer() {
     NewUser rich = NewUser.named("Ada").openingBalance(Money.of(1_000_000));
@@ -141,30 +138,21 @@ final class NightOnDutyTest {
     return engine.payments().record(order.id(), received).orElseThrow();
   }
 
-  private String text() {
-    return visit.find("main").getText();
-  }
-
-  /** Presses a link or a button with this text. */
   private void click(String text) {
     clicks++;
-    By control =
-        By.xpath(
-            "//main//*[self::a or self::button or self::summary][contains(., \"" + text + "\")]");
-    visit.until("there is " + text, () -> !visit.browser.findElements(control).isEmpty());
-    visit.browser.findElements(control).get(0).click();
+    visit.follow(text);
   }
 
-  private void confirm() {
-    click("Yes, do it");
-    visit.until(
-        "it is done", () -> text().startsWith("Actions") && !text().contains("Not finished"));
+  private void confirm(String button) {
+    click(button);
+    visit.shows("The change was saved.");
   }
 
-  private void fill(String field, String value) {
-    WebElement input = visit.find("main [name=" + field + "]");
-    input.clear();
-    input.sendKeys(value);
+  private void cancelAll() {
+    click("Cancel orders");
+    clicks++;
+    visit.press("Cancel 40 orders");
+    visit.shows("Finished.");
   }
 
   private static String dollars(Money cents) {
@@ -174,47 +162,33 @@ final class NightOnDutyTest {
   private void find(String wanted) {
     clicks++;
     visit.find("[type=search]").clear();
-    visit.find("[type=search]").sendKeys(wanted + "\n");
+    visit.navigate(() -> visit.find("[type=search]").sendKeys(wanted + "\n"));
   }
 
   private void incident() {
-    visit.browser.get(
-        visit.browser.getCurrentUrl().replaceFirst("/ordering-engine.*", "/ordering-engine"));
-    allIsWell();
+    visit.open("/ordering-engine");
+    isNamed("No warnings");
     clicks = 0;
-    begun = System.nanoTime();
   }
 
-  private void allIsWell() {
+  private void isNamed(String words) {
     visit.until(
-        "all is well",
+        "the console shows " + words,
         () -> {
           visit.browser.navigate().refresh();
-          return text().contains("All is well");
+          return visit.text().contains(words);
         });
   }
 
-  /** Waits until the first page says it. */
-  private void isNamed(String words) {
-    visit.until("the console says " + words, () -> text().contains(words));
-    named = System.nanoTime();
-  }
-
   private void ended(String incident) throws IOException {
-    long now = System.nanoTime();
-    report.add(
-        "%-45s named after %2d s, ended with %d clicks in %2d s"
-            .formatted(
-                incident,
-                Duration.ofNanos(named - begun).toSeconds(),
-                clicks,
-                Duration.ofNanos(now - named).toSeconds()));
+    report.add("%-50s ended with %d clicks".formatted(incident, clicks));
     visit.photograph("night-" + report.size());
   }
 
   @Test
   void eachIncidentIsEndedWithThePagesAlone() throws Exception {
-    try (var open = new ShopVisit("/ordering-engine", ShopApplication.class, Night.class)) {
+    try (var open =
+        new ShopVisit("/ordering-engine", List.of(), ShopApplication.class, Night.class)) {
       visit = open;
       engine = visit.engine();
       product = engine.catalog().page(PageRequest.oldestFirst(1)).items().get(0);
@@ -236,16 +210,17 @@ final class NightOnDutyTest {
     isNamed("the warehouse is closed");
     Night.warehouseFails = false;
     click("Undelivered events");
-    click("Retry all now");
-    confirm();
+    click("Retry all");
+    confirm("Retry all");
     ended("the warehouse refuses everything");
 
     incident();
     Night.hanging = new CountDownLatch(1);
     buy(product.options().get(0));
+    Night.passed = Night.passed.plusSeconds(11);
     isNamed("Undelivered events");
     Night.hanging.countDown();
-    allIsWell();
+    isNamed("No warnings");
     ended("the warehouse hangs");
   }
 
@@ -254,12 +229,12 @@ final class NightOnDutyTest {
     Night.refundsFail = true;
     Order order = payByCard(place(), "ch_1");
     engine.orders().cancel(order.id()).orElseThrow();
-    isNamed("was refused: the card has expired");
+    isNamed("failed: the card has expired");
     Night.refundsFail = false;
     Night.passed = Night.passed.plus(Night.LEASE); // the backoff is longer
-    click("was refused");
-    click("Try again now");
-    confirm();
+    click("A refund of");
+    click("Retry refund");
+    confirm("Retry refund");
     visit.until(
         "the money is back",
         () -> engine.payments().pendingRefunds(PageRequest.oldestFirst(1)).items().isEmpty());
@@ -274,7 +249,7 @@ final class NightOnDutyTest {
       isNamed("has not responded");
       statement.execute("SET EXCLUSIVE FALSE");
     }
-    allIsWell();
+    isNamed("No warnings");
     ended("the database does not respond");
   }
 
@@ -283,25 +258,24 @@ final class NightOnDutyTest {
     Order twice = payByCard(place(), "ch_2");
     payByCard(twice, "ch_3");
     find("#" + twice.id());
-    isNamed("Paid a second time");
+    isNamed("Additional payment received");
     ended("an order is paid twice (goes back by itself)");
 
     incident();
     Order late = place();
-    engine.orders().cancelUnpaid(late.id()).orElseThrow();
+    engine.orders().cancel(late.id()).orElseThrow();
     payByCard(late, "ch_4");
     find("ch_4");
-    isNamed("Paid too late");
+    isNamed("Late payment received");
     ended("an order is paid too late (goes back by itself)");
 
     incident();
     Order unheard = place();
     find("#" + unheard.id());
-    isNamed("Waits for its payment");
-    click("Confirm a payment");
-    visit.until("there is a form", () -> text().contains("Reference"));
-    fill("reference", "ch_5");
-    confirm();
+    isNamed("Awaiting payment");
+    click("Record payment");
+    visit.fill("reference", "ch_5");
+    confirm("Record payment");
     assertThat(engine.orders().find(unheard.id()).orElseThrow().status())
         .isEqualTo(OrderStatus.PAID);
     ended("a payment that the shop never heard of");
@@ -328,19 +302,19 @@ final class NightOnDutyTest {
       buy(option);
     }
     isNamed("Is its price right?");
-    click("Is its price right?");
-    click("Correct the price");
-    visit.until("there is a form", () -> text().contains("Yes, do it"));
-    fill("price", dollars(option.price()));
-    confirm();
-    find("" + option.id());
+    click(
+        Stream.of(product.brand(), product.name())
+            .filter(part -> !part.isEmpty())
+            .findFirst()
+            .orElseThrow());
+    click("Change price");
+    visit.fill("price", dollars(option.price()));
+    click("Change price");
+    confirm("Change price");
     click("Orders");
-    visit.until("there is a form", () -> text().contains("At most"));
-    fill("most", dollars(Money.of(option.price().amount() / 10)));
-    click("Show");
-    click("Cancel all these orders");
-    confirm();
-    assertThat(text()).contains("Done: 40, refused: 0");
+    visit.fill("most", dollars(Money.of(option.price().amount() / 10)));
+    click("Apply filters");
+    cancelAll();
     assertThat(engine.catalog().findOption(option.id()).orElseThrow().price())
         .isEqualTo(option.price());
     ended("a price is a tenth of what it should be");
@@ -364,13 +338,10 @@ final class NightOnDutyTest {
     }
     isNamed("Coupon Staff");
     click("Coupon Staff");
-    click("Stop the coupon");
-    confirm();
-    find("Staff");
+    click("Stop coupon");
+    confirm("Stop coupon");
     click("Orders");
-    click("Cancel all these orders");
-    confirm();
-    assertThat(text()).contains("Done: 40, refused: 0");
+    cancelAll();
     ended("a coupon has leaked");
   }
 }

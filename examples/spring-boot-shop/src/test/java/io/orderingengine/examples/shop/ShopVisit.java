@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
-import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -33,30 +33,44 @@ final class ShopVisit implements AutoCloseable {
   final ChromeDriver browser;
 
   ShopVisit(String path) {
-    this(path, ShopApplication.class);
+    this(path, List.of(), ShopApplication.class);
   }
 
   /**
+   * @param settings arguments such as {@code --spring.datasource.url=...}
    * @param sources the application, and beans to add
    */
-  ShopVisit(String path, Class<?>... sources) {
+  ShopVisit(String path, List<String> settings, Class<?>... sources) {
     Optional<File> chromium = program("chromium");
     Optional<File> driver = program("chromedriver");
     assumeTrue(chromium.isPresent() && driver.isPresent(), "no chromium and chromedriver on PATH");
-    shop = new SpringApplication(sources).run("--server.port=0");
+    shop =
+        new SpringApplication(sources)
+            .run(
+                Stream.concat(Stream.of("--server.port=0"), settings.stream())
+                    .toArray(String[]::new));
     var service = new ChromeDriverService.Builder().usingDriverExecutable(driver.get()).build();
     var options = new ChromeOptions().setBinary(chromium.get());
     options.addArguments(
         "--headless=new",
         "--window-size=1280,900",
         "--disable-background-networking",
-        "--disable-component-update");
+        "--disable-component-update",
+        "--no-proxy-server",
+        "--host-resolver-rules=MAP *.shop.test 127.0.0.1");
     if (System.getProperty("user.name").equals("root")) {
       options.addArguments("--no-sandbox");
     }
     browser = new ChromeDriver(service, options);
-    browser.get(
-        "http://localhost:" + shop.getEnvironment().getProperty("local.server.port") + path);
+    open(path);
+  }
+
+  int port() {
+    return shop.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
+  }
+
+  void open(String path) {
+    browser.get("http://localhost:" + port() + path);
   }
 
   private static Optional<File> program(String name) {
@@ -83,11 +97,58 @@ final class ShopVisit implements AutoCloseable {
     find(selector).click();
   }
 
+  /** Waits for a condition. While a page is being replaced, the driver fails in many ways. */
   void until(String what, BooleanSupplier condition) {
-    new WebDriverWait(browser, PATIENCE)
-        .ignoring(StaleElementReferenceException.class)
-        .withMessage(what)
+    new WebDriverWait(browser, PATIENCE, Duration.ofMillis(100))
+        .ignoring(WebDriverException.class)
+        .withMessage(() -> what + ", on this page: " + text())
         .until(page -> condition.getAsBoolean());
+  }
+
+  /** Returns the text of the main part in one step, because the page may refresh at any time. */
+  String text() {
+    return String.valueOf(
+        browser.executeScript("return document.querySelector('main')?.innerText"));
+  }
+
+  void shows(String text) {
+    until("the page shows " + text, () -> text().contains(text));
+  }
+
+  /** Clicks the first link or button of the main part that starts with this text. */
+  void press(String text) {
+    By control = By.xpath("//main//*[self::a or self::button][starts-with(., \"" + text + "\")]");
+    until(
+        text + " is pressed",
+        () -> {
+          browser.findElement(control).click();
+          return true;
+        });
+  }
+
+  /** Presses a link or button, and waits for the next page. */
+  void follow(String text) {
+    navigate(() -> press(text));
+  }
+
+  void navigate(Runnable step) {
+    browser.executeScript(
+        "document.left = true; addEventListener('pagehide', () => document.left = false)");
+    step.run();
+    until(
+        "the next page has loaded",
+        () -> holds("!document.left && document.readyState === 'complete'"));
+  }
+
+  boolean holds(String condition) {
+    return Boolean.TRUE.equals(browser.executeScript("return " + condition));
+  }
+
+  WebElement fill(String field, String value) {
+    WebElement input = find("main [name=" + field + "]");
+    input.clear();
+    input.sendKeys(value);
+    return input;
   }
 
   /** Shows the page in a window of this width, and in light or dark colors. */

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.servlet.function.ServerRequest;
 
@@ -83,9 +84,25 @@ record Access(
     return inner instanceof HttpServletRequest received ? received : request;
   }
 
-  /** Whether a form was submitted from a page of this application, according to the browser. */
+  /**
+   * Returns whether a form comes from a page of this application. Browsers send {@code
+   * Sec-Fetch-Site} only to HTTPS and to localhost; elsewhere the {@code Origin} must name this
+   * host. A request with neither header is not from a browser.
+   */
   static boolean isOwnForm(ServerRequest request) {
     String site = request.headers().firstHeader("Sec-Fetch-Site");
-    return site == null || site.equals("same-origin");
+    String origin = request.headers().firstHeader("Origin");
+    if (site != null || origin == null) {
+      return site == null || site.equals("same-origin");
+    }
+    HttpServletRequest servlet = request.servletRequest();
+    String authority = origin.replaceFirst("^https?://", "");
+    // A proxy may replace the host. A foreign page cannot make a browser send the forwarding
+    // header.
+    return Stream.of(
+            servlet.getHeader("Host"),
+            received(servlet).getHeader("X-Forwarded-Host"),
+            servlet.getServerName() + ":" + servlet.getServerPort())
+        .anyMatch(authority::equalsIgnoreCase);
   }
 }

@@ -1,68 +1,70 @@
 package io.orderingengine.spring.console;
 
-import static io.orderingengine.spring.console.Html.tag;
-
-import java.util.List;
+import io.orderingengine.OrderingEngine;
+import java.time.Clock;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.UUID;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** Asks an operator to confirm an action, runs it, and redirects to the result. */
+/** Routes a request to the action that its parameter {@code do} names. */
 final class ActPage implements FormPage {
-  private final List<Action> actions;
-  private final Journal journal;
   private final BoundedReads reads;
+  private final Journal journal;
+  private final Map<String, FormPage> actions = new HashMap<>();
 
-  ActPage(List<Action> actions, Journal journal, BoundedReads reads) {
-    this.actions = actions;
-    this.journal = journal;
+  ActPage(
+      OrderingEngine engine,
+      BoundedReads reads,
+      Journal journal,
+      @Nullable RepaymentAttempts attempts,
+      Clock clock) {
     this.reads = reads;
+    this.journal = journal;
+    var catalog = new CatalogActions(engine);
+    add("stop-coupon", Message.STOP_COUPON, catalog::stopCoupon);
+    add("sale", Message.TAKE_OFF_SALE, catalog::changeSale);
+    add("on-sale", Message.PUT_ON_SALE, catalog::changeSale);
+    add("price", Message.CHANGE_PRICE, catalog::changePrice);
+    add("stock", Message.CHANGE_STOCK, catalog::changeStock);
+    var orders = new OrderActions(engine);
+    add("cancel", Message.CANCEL_ORDER, orders::cancel);
+    add("take-back", Message.RETURN_UNPAID, orders::returnUnpaid);
+    add("accept", Message.ACCEPT_UNPAID, orders::acceptUnpaid);
+    add("refund", Message.REFUND_ORDER, orders::refund);
+    var payments = new PaymentActions(engine, attempts);
+    add("confirm", Message.RECORD_PAYMENT, payments::recordPayment);
+    add("returned", Message.MARK_REFUNDED, payments::markRefunded);
+    add("try-again", Message.RETRY_REFUND, payments::retryRefund);
+    var events = new EventActions(engine);
+    add("retry-event", Message.RETRY_ONE, events::retry);
+    add("retry-events", Message.RETRY_ALL, events::retryAll);
+    for (BulkCommand command : BulkCommand.values()) {
+      actions.put(command.code, new BulkAction(command, engine, reads, journal, clock));
+    }
   }
 
-  private Action wanted(PageContext context) {
-    return actions.stream()
-        .filter(action -> action.code().equals(context.parameter("do")))
-        .findFirst()
-        .orElse(new Action("", Message.NOTHING_FOUND, any -> Html.NOTHING, any -> Html.NOTHING));
+  private void add(String code, Message title, Function<PageContext, Confirmation> prepare) {
+    actions.put(code, new SingleAction(title, prepare, reads, journal));
+  }
+
+  private FormPage action(PageContext context) {
+    String code = context.parameter("do");
+    return context.found(
+        Optional.ofNullable(
+            actions.get(code.equals("sale") && CatalogActions.isOn(context) ? "on-sale" : code)));
   }
 
   @Override
   public Html content(PageContext context) {
-    Action action = wanted(context);
-    if (!context.mayAct()) {
-      return Html.note("problem", context.say(Message.MAY_NOT_ACT));
-    }
-    return reads.read(() -> form(action, context), context);
-  }
-
-  /** Builds the confirmation form. Parameters become hidden fields unless it already has them. */
-  private static Html form(Action action, PageContext context) {
-    Html question = action.question().apply(context);
-    return tag(
-        "section",
-        tag("h2", context.say(action.title())),
-        tag(
-            "form",
-            Map.of("method", "post", "action", "act", "class", "question"),
-            context.token(),
-            Html.hidden("key", "console-" + UUID.randomUUID()), // a second click changes nothing
-            context.parameters().entrySet().stream()
-                .filter(each -> !each.getKey().equals("key"))
-                .filter(each -> !question.code().contains("name=\"" + each.getKey() + "\""))
-                .map(each -> Html.hidden(each.getKey(), each.getValue()))
-                .toList(),
-            question,
-            action.code().isEmpty() ? null : tag("button", context.say(Message.DO_IT))));
+    return context.mayAct()
+        ? action(context).content(context)
+        : Html.note("problem", context.say(Message.MAY_NOT_ACT));
   }
 
   @Override
-  public Html submit(PageContext context) {
-    Action action = wanted(context);
-    journal.run(context, action.title(), () -> action.run().apply(context));
-    return Html.NOTHING;
-  }
-
-  @Override
-  public String next() {
-    return "actions";
+  public Reply submit(PageContext context) {
+    return action(context).submit(context);
   }
 }

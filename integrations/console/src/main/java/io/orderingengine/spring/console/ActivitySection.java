@@ -45,7 +45,10 @@ record ActivitySection(RecentActivity recent, PageContext context) {
   }
 
   private List<Object> row(Refusal refusal) {
-    return List.of(refusal.reason(), refusal.times(), entities(refusal));
+    return List.of(
+        Message.label("Result", refusal.reason(), context.language()),
+        refusal.times(),
+        entities(refusal));
   }
 
   private Object entities(Refusal refusal) {

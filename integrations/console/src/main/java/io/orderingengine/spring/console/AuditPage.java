@@ -11,7 +11,7 @@ import io.orderingengine.user.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 
 /** Starts audits, and shows the last report and when the next one is due. */
 final class AuditPage implements FormPage {
@@ -37,9 +37,9 @@ final class AuditPage implements FormPage {
 
   /** Starts an audit, unless one is running. */
   @Override
-  public Html submit(PageContext context) {
+  public Reply submit(PageContext context) {
     audits.start();
-    return Html.NOTHING;
+    return Reply.redirect("audit");
   }
 
   @Override
@@ -48,14 +48,22 @@ final class AuditPage implements FormPage {
     boolean isRunning = audits.isRunning();
     Ended last = audits.report();
     Failed failure = audits.failure();
-    return tag(
-        "div",
-        reads.read(this::touch, context),
-        Html.note("hint", context.say(Message.AUDIT_HINT)),
-        next(context),
-        isRunning ? progress(context) : new LocalizedHtml(context).button("audit", Message.START),
-        failure == null ? null : failed(context, failure),
-        last == null ? null : result(context, last));
+    return new LocalizedHtml(context)
+        .section(
+            Message.AUDIT,
+            reads.read(this::touch, context),
+            Html.note("hint", context.say(Message.AUDIT_HINT)),
+            next(context),
+            isRunning ? progress(context) : start(context),
+            failure == null ? null : failed(context, failure),
+            last == null ? tag("p", context.say(Message.NO_AUDIT_YET)) : result(context, last));
+  }
+
+  private static @Nullable Html start(PageContext context) {
+    return context.mayAct()
+        ? new LocalizedHtml(context)
+            .form("audit", Map.of(), tag("button", context.say(Message.START)))
+        : null;
   }
 
   /** Reads one row to check that the database responds. An audit would reveal that much later. */
@@ -84,7 +92,7 @@ final class AuditPage implements FormPage {
     return tag(
         "div",
         tag("p", context.say(Message.AUDIT_FAILED), " ", LocalizedHtml.time(failure.at())),
-        BoundedReads.problem(context, new CompletionException(failure.reason())));
+        Html.note("problem", context.say(failure.reason())));
   }
 
   private static Html result(PageContext context, Ended last) {

@@ -3,6 +3,7 @@ package io.orderingengine.spring.console;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * shows the reason.
  */
 final class BoundedReads {
-  /** The read timeout. Every page responds within 2 seconds, with its content or an error. */
+  /** The usual timeout: a page responds within 2 seconds, with its content or an error. */
   static final Duration LONGEST = Duration.ofMillis(1_700);
 
   static final int MOST = 4;
@@ -35,7 +36,7 @@ final class BoundedReads {
 
   /** Returns the content, or a message that says why it could not be read. */
   Html read(Supplier<Html> read, PageContext context) {
-    return read(read, UnaryOperator.identity(), context);
+    return read(read, UnaryOperator.identity(), LONGEST, context);
   }
 
   /**
@@ -43,7 +44,8 @@ final class BoundedReads {
    *
    * @param unread builds the fallback from the error message
    */
-  Html read(Supplier<Html> read, UnaryOperator<Html> unread, PageContext context) {
+  Html read(
+      Supplier<Html> read, UnaryOperator<Html> unread, Duration timeout, PageContext context) {
     Long begun = begin();
     if (begun == null) {
       return unread.apply(
@@ -53,12 +55,13 @@ final class BoundedReads {
     }
     try {
       return new BackgroundRead<>("ordering-engine-console", () -> readAndEnd(read, begun))
-          .get(LONGEST);
+          .get(timeout);
     } catch (CompletionException failure) {
       return unread.apply(
           failure.getCause() instanceof TimeoutException
               ? tooSlow(context)
-              : problem(context, failure));
+              : Html.note(
+                  "problem", context.say(Objects.requireNonNullElse(failure.getCause(), failure))));
     }
   }
 
@@ -95,13 +98,5 @@ final class BoundedReads {
   private Html tooSlow(PageContext context) {
     long millis = Math.max(age().toMillis(), LONGEST.toMillis());
     return Html.note("problem", context.say(Message.TOO_SLOW, Math.round(millis / 1_000.0)));
-  }
-
-  /** Shows the message of the cause. */
-  static Html problem(PageContext context, CompletionException failure) {
-    Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-    String message = cause.getMessage();
-    return Html.note(
-        "problem", context.say(Message.NO_RESPONSE, message == null ? cause.toString() : message));
   }
 }

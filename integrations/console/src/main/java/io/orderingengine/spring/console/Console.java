@@ -1,14 +1,16 @@
 package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.exception.OutcomeUnknownException;
+import io.orderingengine.exception.StoreException;
 import java.net.URI;
 import java.time.Clock;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.core.io.ClassPathResource;
@@ -51,15 +53,6 @@ final class Console {
     this.money = money;
     var reads = new BoundedReads();
     var journal = new Journal(clock);
-    var bulk = new BulkActions(engine, clock);
-    List<Action> actions =
-        Stream.of(
-                new CatalogActions(engine).all(),
-                new OrderActions(engine, attempts).all(),
-                new EventActions(engine).all(),
-                bulk.all())
-            .flatMap(List::stream)
-            .toList();
     var warnings = new Warnings(engine, nightly.audits(), attempts, clock);
     pages =
         Map.of(
@@ -67,10 +60,10 @@ final class Console {
             "/find", new FindPage(engine, reads),
             "/orders", new OrdersPage(engine, reads, clock),
             "/events", new EventsPage(engine, reads, journal),
-            "/repayments", new RepaymentsPage(engine, reads, attempts, journal),
+            "/repayments", new RefundsPage(engine, reads, attempts, journal),
             "/audit", new AuditPage(engine, reads, nightly),
-            "/act", new ActPage(actions, journal, reads),
-            "/actions", new ActionsPage(journal, bulk));
+            "/act", new ActPage(engine, reads, journal, attempts, clock),
+            "/actions", journal);
   }
 
   RouterFunction<ServerResponse> routes() {
@@ -102,33 +95,52 @@ final class Console {
     return request -> {
       PageContext context = context(request);
       return access.isAllowed(request)
-          ? page(HttpStatus.OK, request, context, page.refreshSeconds(), page.content(context))
-          : forbidden(request, context);
+          ? respond(
+              request,
+              context,
+              page.refreshSeconds(),
+              () -> new Reply(HttpStatus.OK, page.content(context), null))
+          : forbidden(request, context, context.say(Message.FORBIDDEN, access.role()));
     };
   }
 
-  /** Handles a submitted form, and redirects to the page that follows it. */
   private HandlerFunction<ServerResponse> submit(FormPage page) {
     return request -> {
       PageContext context = context(request);
-      if (!context.mayAct() || !Access.isOwnForm(request)) {
-        return forbidden(request, context);
+      if (!context.mayAct()) {
+        return forbidden(
+            request,
+            context,
+            access.isAllowed(request)
+                ? context.say(Message.MAY_NOT_ACT)
+                : context.say(Message.FORBIDDEN, access.role()));
       }
-      Html problem = page.submit(context);
-      return problem.equals(Html.NOTHING)
-          ? ServerResponse.seeOther(next(request, page)).build()
-          : page(HttpStatus.SERVICE_UNAVAILABLE, request, context, 0, problem);
+      return Access.isOwnForm(request)
+          ? respond(request, context, 0, () -> page.submit(context))
+          : forbidden(request, context, context.say(Message.FOREIGN_FORM));
     };
   }
 
-  private static URI next(ServerRequest request, FormPage page) {
-    URI here = URI.create(request.uri().getRawPath());
-    return page.next().isEmpty() ? here : here.resolve(page.next());
+  private static ServerResponse respond(
+      ServerRequest request, PageContext context, int refreshSeconds, Supplier<Reply> handler) {
+    Reply reply;
+    try {
+      reply = handler.get();
+    } catch (InvalidInput | InvalidArgumentException invalid) {
+      reply = Reply.page(HttpStatus.BAD_REQUEST, Html.alert("problem", context.say(invalid)));
+    } catch (StoreException | OutcomeUnknownException failure) {
+      reply =
+          Reply.page(HttpStatus.SERVICE_UNAVAILABLE, Html.alert("problem", context.say(failure)));
+    }
+    return reply.location() == null
+        ? page(reply.status(), request, context, refreshSeconds, reply.content())
+        : ServerResponse.seeOther(URI.create(request.uri().getRawPath()).resolve(reply.location()))
+            .build();
   }
 
-  private ServerResponse forbidden(ServerRequest request, PageContext context) {
-    Html reason = Html.note("problem", context.say(Message.FORBIDDEN, access.role()));
-    return page(HttpStatus.FORBIDDEN, request, context, 0, reason);
+  private static ServerResponse forbidden(
+      ServerRequest request, PageContext context, String reason) {
+    return page(HttpStatus.FORBIDDEN, request, context, 0, Html.note("problem", reason));
   }
 
   private PageContext context(ServerRequest request) {
@@ -152,7 +164,7 @@ final class Console {
 
   /** Renders Spring Security's CSRF token, by reflection because that library is optional. */
   private static Html hidden(Object token) {
-    return Html.hidden(property(token, "parameterName"), property(token, "token"));
+    return Html.hidden(Map.of(property(token, "parameterName"), property(token, "token"))).get(0);
   }
 
   private static String property(Object token, String name) {

@@ -6,7 +6,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.Repayment;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
@@ -16,13 +16,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A customer with orders, balance and coupons. */
-@SuppressWarnings("deprecation") // also serves shops that use the deprecated payment calls
 record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
   /** A small page size, so that the balance history below is easy to reach on a phone. */
   private static final PageRequest NEWEST = PageRequest.newestFirst(8);
 
   Html of(User user) {
-    String here = "find?of=" + EntityType.CUSTOMER.code + "&q=" + user.id();
+    String here = EntityType.CUSTOMER.address(user.id().value());
     return tag(
         "div",
         html.section(
@@ -44,7 +43,8 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
   }
 
   private Html orders(User user, String more) {
-    Page<Order> orders = engine.orders().forUser(user.id()).page(html.request("orders", NEWEST));
+    Page<Order> orders =
+        engine.orders().page(OrderQuery.all().ofUser(user.id()), html.request("orders", NEWEST));
     return html.section(
         Message.ORDERS,
         html.table(
@@ -53,21 +53,22 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
                 Message.STATUS,
                 Message.TOTAL,
                 Message.REFUNDED,
-                Message.STILL_OWED,
+                Message.REFUND_PENDING,
                 Message.CREATED),
             orders.items().stream()
-                .map(order -> row(order, OrderDetails.repayments(engine, order)))
+                .map(order -> row(OrderDetails.of(engine, html, order)))
                 .toList()),
         html.more(more, orders));
   }
 
-  private static List<@Nullable Object> row(Order order, List<Repayment> repayments) {
+  private static List<@Nullable Object> row(OrderDetails details) {
+    Order order = details.order();
     return Arrays.asList(
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
-        OrderDetails.status(order),
+        order.state(),
         order.paymentAmount(),
-        OrderDetails.ifAny(OrderDetails.back(order, repayments)),
-        OrderDetails.ifAny(OrderDetails.owed(repayments)),
+        OrderDetails.ifAny(details.refunded()),
+        OrderDetails.ifAny(details.owed()),
         order.createdAt());
   }
 

@@ -45,11 +45,11 @@ record DelayCause(List<DelayedEvents> events) {
   }
 
   /** The types of the events that failed. */
-  String types() {
+  String types(PageContext context) {
     return events.stream()
         .map(DelayedEvents::type)
         .filter(Objects::nonNull)
-        .map(EventType::toString)
+        .map(context::label)
         .distinct()
         .sorted()
         .collect(Collectors.joining(", "));

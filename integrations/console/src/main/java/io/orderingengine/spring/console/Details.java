@@ -60,7 +60,7 @@ final class Details {
   }
 
   Html of(Order order) {
-    return new OrderDetails(engine, html).of(order);
+    return OrderDetails.of(engine, html, order).page();
   }
 
   Html of(User user) {
@@ -102,8 +102,7 @@ final class Details {
             html.table(
                 List.of(Message.CREATED, Message.QUANTITY, Message.REASON),
                 history.items().stream().map(Details::row).toList()),
-            html.more(
-                "find?of=" + EntityType.OPTION.code + "&q=" + option.id() + "&history=", history)));
+            html.more(EntityType.OPTION.address(option.id().value()) + "&history=", history)));
   }
 
   private static List<@Nullable Object> row(StockEntry entry) {
@@ -170,7 +169,7 @@ final class Details {
             Message.NAME, coupon.name(),
             Message.EXTERNAL_ID, coupon.externalId(),
             Message.DISCOUNT, terms.percent() > 0 ? terms.percent() + " %" : terms.amount(),
-            Message.AT_MOST, terms.atMost(),
+            Message.MAX_DISCOUNT, terms.atMost(),
             Message.MINIMUM_ORDER, terms.minimumOrder(),
             Message.LEFT, left(coupon),
             Message.ISSUED, coupon.openingQuantity() - coupon.remaining(),

@@ -14,4 +14,9 @@ enum EntityType {
   EntityType(String code) {
     this.code = code;
   }
+
+  /** Returns the address of an entity's page. */
+  String address(long id) {
+    return "find?of=" + code + "&q=" + id;
+  }
 }

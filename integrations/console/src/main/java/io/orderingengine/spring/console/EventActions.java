@@ -2,35 +2,44 @@ package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.event.DelayedEvents;
+import io.orderingengine.spring.console.Confirmation.Done;
+import io.orderingengine.value.Outcome;
 import java.time.Instant;
-import java.util.List;
+import java.util.function.IntSupplier;
 
-/** Actions that retry the delivery of events that other systems have refused. */
+/**
+ * Prepares retries of failed event deliveries. A retry changes no data and can be repeated, so it
+ * is never stale.
+ */
 record EventActions(OrderingEngine engine) {
-  List<Action> all() {
-    return List.of(
-        new Action(
-            "retry-event",
-            Message.RETRY_ONE,
-            context -> Html.note("hint", LocalizedHtml.link(context.number("subject"))),
-            context -> {
-              boolean isLate = engine.events().retry(chosen(context));
-              return Html.tag(
-                  "span",
-                  LocalizedHtml.link(context.number("subject")),
-                  " ",
-                  context.say(isLate ? Message.RETRIED : Message.EVENTS_DELIVERED));
-            }),
-        new Action(
-            "retry-events",
-            Message.RETRY_ALL,
-            context -> Html.note("hint", context.say(Message.RETRY_ALL_HINT)),
-            context ->
-                Html.tag("span", engine.events().retryAll() + " ", context.say(Message.RETRIED))));
+  Confirmation retry(PageContext context) {
+    long subject = context.number("subject");
+    var chosen =
+        new DelayedEvents(subject, context.number("event"), 0, null, null, Instant.EPOCH, null);
+    return of(
+        "" + subject,
+        new LocalizedHtml(context).facts(Message.SUBJECT, LocalizedHtml.link(subject)),
+        context,
+        () -> engine.events().retry(chosen) ? 1 : 0);
   }
 
-  static DelayedEvents chosen(PageContext context) {
-    return new DelayedEvents(
-        context.number("subject"), context.number("event"), 0, null, null, Instant.EPOCH, null);
+  Confirmation retryAll(PageContext context) {
+    return of(
+        context.say(Message.FAILED_DELIVERIES),
+        new LocalizedHtml(context).hint(Message.RETRY_ALL_HINT),
+        context,
+        () -> engine.events().retryAll());
+  }
+
+  private static Confirmation of(
+      String name, Html content, PageContext context, IntSupplier retry) {
+    return new Confirmation(
+        "events",
+        name,
+        "",
+        content,
+        true,
+        "",
+        () -> Outcome.accepted(Done.of(context.say(Message.RETRIED, retry.getAsInt()))));
   }
 }

@@ -16,20 +16,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the events that have not been delivered yet, and why. */
-final class EventsPage implements FormPage {
+record EventsPage(OrderingEngine engine, BoundedReads reads, Journal journal) implements FormPage {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(PageRequest.MAX_SIZE);
   private static final int MOST = 2_000;
   private static final int EXAMPLES = 3;
-
-  private final OrderingEngine engine;
-  private final BoundedReads reads;
-  private final Journal journal;
-
-  EventsPage(OrderingEngine engine, BoundedReads reads, Journal journal) {
-    this.journal = journal;
-    this.engine = engine;
-    this.reads = reads;
-  }
 
   /** Refreshes often, so that the operator sees events disappear after a retry. */
   @Override
@@ -58,7 +48,12 @@ final class EventsPage implements FormPage {
         html.section(
             Message.EVENTS,
             html.facts(Message.WAITING, waiting.count() + more, Message.OLDEST, waiting.since())),
-        html.section(Message.HELD_BACK, causes(html, delayed), retry(html, delayed)));
+        html.section(
+            Message.FAILED_DELIVERIES,
+            causes(html, delayed),
+            delayed.isEmpty()
+                ? null
+                : tag("p", html.act("retry-events", Message.RETRY_ALL, Map.of()))));
   }
 
   private static Html causes(LocalizedHtml html, List<DelayedEvents> delayed) {
@@ -77,7 +72,7 @@ final class EventsPage implements FormPage {
   private static List<@Nullable Object> row(LocalizedHtml html, DelayCause cause, String more) {
     return Arrays.asList(
         cause.reason(),
-        cause.types(),
+        cause.types(html.context()),
         cause.events().size() + more,
         html.context().say(Duration.between(cause.since(), Instant.now())),
         next(cause.retryAt()),
@@ -100,33 +95,22 @@ final class EventsPage implements FormPage {
 
   private static Object next(@Nullable Instant retryAt) {
     if (retryAt == null) {
-      return Message.SET_ASIDE;
+      return Message.DEAD_LETTER;
     }
     return retryAt.isAfter(Instant.now()) ? retryAt : Message.NOW;
   }
 
-  private static @Nullable Html retry(LocalizedHtml html, List<DelayedEvents> delayed) {
-    String question = html.context().say(Message.RETRY_ALL_HINT);
-    return delayed.isEmpty()
-        ? null
-        : html.ask("retry-events", Message.RETRY_ALL, question, Map.of());
-  }
-
   /** Handles the retry form of older versions, which programs may still post. */
   @Override
-  public Html submit(PageContext context) {
+  public Reply submit(PageContext context) {
     boolean isAll = !context.parameter("all").isEmpty();
-    journal.run(
+    var actions = new EventActions(engine);
+    Confirmation retry = isAll ? actions.retryAll(context) : actions.retry(context);
+    journal.add(
         context,
         isAll ? Message.RETRY_ALL : Message.RETRY_ONE,
-        () -> {
-          int count = isAll ? engine.events().retryAll() : retryOne(context);
-          return tag("span", count + " ", context.say(Message.RETRIED));
-        });
-    return Html.NOTHING;
-  }
-
-  private int retryOne(PageContext context) {
-    return engine.events().retry(EventActions.chosen(context)) ? 1 : 0;
+        retry.link(),
+        retry.command().get().orElseThrow().detail());
+    return Reply.redirect("events");
   }
 }

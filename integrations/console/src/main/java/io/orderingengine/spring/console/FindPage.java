@@ -9,7 +9,6 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
-import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
@@ -199,7 +198,7 @@ final class FindPage implements ConsolePage {
               .orders()
               .findByExternalId(id)
               .or(() -> engine.orders().findByPaymentReference(id))
-              .or(() -> byUnusablePayment(id))
+              .or(() -> RefundTracking.byRejectedPayment(engine, id))
               .map(details::of);
       case CUSTOMER -> engine.users().findByExternalId(id).map(details::of);
       case PRODUCT -> engine.catalog().findByExternalId(id).map(details::of);
@@ -207,14 +206,5 @@ final class FindPage implements ConsolePage {
       case COUPON -> engine.coupons().findByExternalId(id).map(details::of);
       case ISSUED_COUPON -> Optional.empty();
     };
-  }
-
-  /** Finds the order of an unusable payment, such as a late or duplicate one. */
-  @SuppressWarnings("deprecation")
-  private Optional<Order> byUnusablePayment(String reference) {
-    return OrderDetails.repayments(engine).stream()
-        .flatMap(repayments -> repayments.findByReference(reference).stream())
-        .findFirst()
-        .flatMap(repayment -> engine.orders().find(repayment.orderId()));
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.spring.console;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -36,15 +37,26 @@ record Html(String code) {
   /**
    * Writes a paragraph with a CSS class.
    *
-   * @param kind {@code hint}, {@code good} or {@code problem}
+   * @param kind {@code hint}, {@code review}, {@code notice}, {@code good} or {@code problem}
    */
   static Html note(String kind, Object content) {
     return tag("p", Map.of("class", kind), content);
   }
 
-  /** Writes a hidden field of a form. */
-  static Html hidden(String name, Object value) {
-    return tag("input", Map.of("type", "hidden", "name", name, "value", value));
+  /** Writes a {@link #note} about the result of a request, which screen readers announce. */
+  static Html alert(String kind, String text) {
+    return tag("p", Map.of("class", "banner " + kind, "role", "alert"), text);
+  }
+
+  /** Writes the hidden fields of a form. */
+  static List<Html> hidden(Map<String, ?> fields) {
+    return fields.entrySet().stream()
+        .map(
+            field ->
+                tag(
+                    "input",
+                    Map.of("type", "hidden", "name", field.getKey(), "value", field.getValue())))
+        .toList();
   }
 
   private static void add(@Nullable Object part, StringBuilder content) {

@@ -1,71 +1,59 @@
 package io.orderingengine.spring.console;
 
 import java.time.Clock;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.springframework.web.util.HtmlUtils;
 
 /**
- * Records each action and the operator who ran it. All entries go to the application's log, and
- * this process keeps the last thousand in memory. Thread-safe.
+ * Logs each action with its operator, and lists the last thousand of this process. No action
+ * depends on the list. Thread-safe.
  */
-final class Journal {
+final class Journal implements ConsolePage {
   private static final System.Logger LOGGER = System.getLogger("io.orderingengine.console");
   private static final int KEPT = 1_000;
 
-  /** How long a request waits for an action's result before it responds without it. */
-  private static final int PATIENCE_MILLIS = 1_000;
+  /** The table rows, newest first. Guarded by itself. */
+  private final Deque<List<Object>> rows = new ArrayDeque<>();
 
-  private final Deque<Entry> entries = new ArrayDeque<>();
   private final Clock clock;
-
-  /**
-   * One action.
-   *
-   * @param result the action's result, once it has finished
-   */
-  record Entry(Instant at, String operator, Message action, CompletableFuture<Html> result) {}
 
   Journal(Clock clock) {
     this.clock = clock;
   }
 
-  /** Runs an action for an operator. Returns when it has finished, or after a second at most. */
-  void run(PageContext context, Message action, Supplier<Html> work) {
+  void add(PageContext context, Message action, Html subject, String result) {
     String operator = Objects.requireNonNull(context.operator());
-    var result = new BackgroundRead<>("ordering-engine-console-action", work).start();
-    synchronized (entries) {
-      entries.addFirst(new Entry(clock.instant(), operator, action, result));
-      if (entries.size() > KEPT) {
-        entries.removeLast();
+    synchronized (rows) {
+      rows.addFirst(List.of(clock.instant(), operator, action, subject, result));
+      if (rows.size() > KEPT) {
+        rows.removeLast();
       }
     }
-    CompletableFuture<Void> logged =
-        result
-            .handle((done, failure) -> failure == null ? text(done) : failure.toString())
-            .thenAccept(text -> log(operator + ", " + action + ": " + text));
-    logged.copy().completeOnTimeout(null, PATIENCE_MILLIS, TimeUnit.MILLISECONDS).join();
-  }
-
-  private static String text(Html html) {
-    return HtmlUtils.htmlUnescape(html.code().replaceAll("(<[^>]*>)+", " "));
+    log(
+        context,
+        action,
+        HtmlUtils.htmlUnescape(subject.code().replaceAll("<[^>]*>", "")) + " " + result);
   }
 
   /** Logs a single line, even if names or messages contain line breaks. */
-  private static void log(String line) {
+  static void log(PageContext context, Message action, String text) {
+    String line = context.operator() + ", " + action + ": " + text;
     LOGGER.log(System.Logger.Level.INFO, line.replaceAll("\\p{Cntrl}", " ").strip());
   }
 
-  /** Returns the entries, newest first. */
-  List<Entry> entries() {
-    synchronized (entries) {
-      return List.copyOf(entries);
+  @Override
+  public Html content(PageContext context) {
+    var html = new LocalizedHtml(context);
+    synchronized (rows) {
+      return html.section(
+          Message.ACTIONS,
+          html.hint(Message.ACTIONS_HINT),
+          html.table(
+              List.of(Message.WHEN, Message.WHO, Message.WHAT, Message.SUBJECT, Message.DETAILS),
+              List.copyOf(rows)));
     }
   }
 }

@@ -4,12 +4,11 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.value.PageRequest;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,11 +77,7 @@ final class LatestOrders {
 
   State read() {
     Instant now = clock.instant();
-    List<Order> all = new ArrayList<>();
-    var newest = NewestOrders.in(EnumSet.allOf(OrderStatus.class), engine, null);
-    while (newest.hasNext() && all.size() < READ) {
-      all.add(newest.next());
-    }
+    List<Order> all = engine.orders().page(OrderQuery.all(), PageRequest.newestFirst(READ)).items();
     Duration span =
         all.isEmpty() ? LONGEST : Duration.between(all.get(all.size() - 1).createdAt(), now);
     // In a rush, all orders that were read may be younger than the shortest time.

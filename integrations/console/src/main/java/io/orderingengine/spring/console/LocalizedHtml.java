@@ -6,7 +6,6 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Instant;
@@ -17,17 +16,30 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /** Facts, tables and links, in the language of the request. */
 record LocalizedHtml(PageContext context) {
+  /** The actions that take away money, orders or sales. */
+  private static final Set<Message> DESTRUCTIVE =
+      Set.of(
+          Message.CANCEL_ORDER,
+          Message.CANCEL_ORDERS,
+          Message.REFUND_ORDER,
+          Message.REFUND_ORDERS,
+          Message.RETURN_UNPAID,
+          Message.MARK_REFUNDED,
+          Message.STOP_COUPON,
+          Message.TAKE_OFF_SALE);
+
   /** Formats a table cell or the value of a fact. Returns null if there is nothing to show. */
   private @Nullable Object shown(@Nullable Object value) {
-    if (value instanceof Message message) {
-      return context.say(message);
+    if (value instanceof Enum<?> constant) {
+      return context.label(constant);
     } else if (value instanceof Boolean is) {
       return context.say(is ? Message.YES : Message.NO);
     } else if (value instanceof Instant time) {
@@ -106,55 +118,58 @@ record LocalizedHtml(PageContext context) {
         tag("input", Map.of("name", name, "value", value, "size", 12)));
   }
 
-  /** A field of a form with a few values to choose from. */
-  Html choice(String name, Message label, List<String> values, List<Message> texts) {
-    String chosen = context.parameter(name);
+  /** Renders a menu from its values and their labels. */
+  Html choice(String name, Message label, Map<String, Enum<?>> options, String chosen) {
     return tag(
         "label",
         context.say(label),
         tag(
             "select",
             Map.of("name", name),
-            IntStream.range(0, values.size())
-                .mapToObj(
-                    i ->
+            options.entrySet().stream()
+                .map(
+                    option ->
                         tag(
                             "option",
-                            values.get(i).equals(chosen)
-                                ? Map.of("value", values.get(i), "selected", "")
-                                : Map.of("value", values.get(i)),
-                            context.say(texts.get(i))))
+                            Map.of("value", option.getKey()),
+                            option.getKey().equals(chosen) ? Map.of("selected", "") : null,
+                            shown(option.getValue())))
                 .toList()));
   }
 
-  /** A link to an action's confirmation page, or null if the user may not act. */
+  Html hint(Message text, Object... values) {
+    return Html.note("hint", context.say(text, values));
+  }
+
+  /** Renders a link to an action's confirmation page, or returns null if the user may not act. */
   @Nullable Html act(String code, Message text, Map<String, ?> parameters) {
     return context.mayAct()
         ? tag(
             "a",
-            Map.of("class", "act", "href", address("act", parameters, "do", code)),
+            Map.of("class", "act " + style(text), "href", address("act", parameters, "do", code)),
             context.say(text))
         : null;
   }
 
-  /** Like {@link #act}, but the confirmation expands within the current page. */
-  @Nullable Html ask(String code, Message text, String question, Map<String, ?> parameters) {
-    if (!context.mayAct()) {
-      return null;
-    }
+  private static String style(Message action) {
+    return DESTRUCTIVE.contains(action) ? "destructive" : "";
+  }
+
+  /** Renders a form that posts hidden fields to a page of the console. */
+  Html form(String page, Map<String, ?> fields, Object... content) {
+    Object[] parts = {
+      Map.of("method", "post", "action", page), context.token(), Html.hidden(fields)
+    };
+    return tag("form", Stream.concat(Stream.of(parts), Stream.of(content)).toArray());
+  }
+
+  /** Renders the button of an action, and the link that leaves without a change. */
+  Html buttons(Message action, String text, Html back) {
     return tag(
-        "details",
-        tag("summary", Map.of("class", "act"), context.say(text)),
-        tag(
-            "form",
-            Map.of("method", "post", "action", "act"),
-            context.token(),
-            Html.hidden("do", code),
-            parameters.entrySet().stream()
-                .map(each -> Html.hidden(each.getKey(), each.getValue()))
-                .toList(),
-            Html.note("hint", question),
-            tag("button", context.say(Message.DO_IT))));
+        "p",
+        Map.of("class", "buttons"),
+        tag("button", Map.of("class", "primary " + style(action)), text),
+        back);
   }
 
   /** Builds a URL from the given parameters plus one more. */
@@ -164,27 +179,6 @@ record LocalizedHtml(PageContext context) {
     Map<String, Object> values = new HashMap<>(parameters);
     values.put(name, value);
     return address.encode().buildAndExpand(values).toUriString();
-  }
-
-  /** Renders an action's result, or the reason why it was rejected. */
-  static <T> Html result(PageContext context, Outcome<T> outcome, Function<T, Html> done) {
-    return outcome.fold(
-        done, no -> Html.note("problem", context.say(Message.REFUSED, no.message())));
-  }
-
-  /** Says that a field of a form cannot be read. */
-  static Html unreadable(PageContext context, String field) {
-    return Html.note("problem", context.say(Message.UNREADABLE, field, context.parameter(field)));
-  }
-
-  /** A button that sends a form to a page of the console. */
-  Html button(String page, Message text, Html... fields) {
-    return tag(
-        "form",
-        Map.of("method", "post", "action", page),
-        context.token(),
-        List.of(fields),
-        tag("button", context.say(text)));
   }
 
   Html link(String address, Message text) {
@@ -210,7 +204,7 @@ record LocalizedHtml(PageContext context) {
   }
 
   static Html link(EntityType type, long id, String text) {
-    return tag("a", Map.of("href", "find?of=" + type.code + "&q=" + id), text);
+    return tag("a", Map.of("href", type.address(id)), text);
   }
 
   /** Returns the page request in a parameter, or {@code first} if it is missing or invalid. */

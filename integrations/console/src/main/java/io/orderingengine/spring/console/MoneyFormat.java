@@ -2,10 +2,17 @@ package io.orderingengine.spring.console;
 
 import io.orderingengine.value.Money;
 import java.math.BigDecimal;
+import java.text.Normalizer;
 import java.text.NumberFormat;
 import java.util.Currency;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +21,20 @@ import org.jspecify.annotations.Nullable;
  * @param currency null if the application has not configured one
  */
 record MoneyFormat(@Nullable Currency currency) {
-  private static final String WHOLE = "\\d+|\\d{1,3}(,\\d{3})+";
-  private static final String NUMBER = "(\\d+|\\d{1,3}(,\\d{3})+)(\\.\\d+)?";
+  private static final int MAX_LENGTH = 50;
+
+  /** Digits, optionally in groups with one kind of separator, and a fraction after another. */
+  private static final Pattern NUMBER =
+      Pattern.compile(
+          "(?<whole>\\d*|[1-9]\\d{0,2}(?<group>[,. '’])\\d{3}(?:\\k<group>\\d{3})*)(?:(?!\\k<group>)[.,](?<fraction>\\d+))?");
+
+  /**
+   * A single separator before three digits groups thousands in some locales, and starts a fraction
+   * in others.
+   */
+  private static final Pattern AMBIGUOUS = Pattern.compile("\\d*[.,]\\d{3}");
+
+  private static final Map<String, String> LOCAL_UNITS = Map.of("KRW", "원", "JPY", "円", "CNY", "元");
 
   private int digits() {
     return currency == null ? 0 : Math.max(0, currency.getDefaultFractionDigits());
@@ -33,23 +52,66 @@ record MoneyFormat(@Nullable Currency currency) {
     return format.format(BigDecimal.valueOf(amount.amount(), digits()));
   }
 
-  /** Formats an amount in the form that {@link #read} accepts. */
+  /** Formats an amount in a form that {@link #read} accepts. */
   String plain(Money amount) {
     return BigDecimal.valueOf(amount.amount(), digits()).toPlainString();
   }
 
-  /** Parses an amount such as 38, 38.50 or 1,200.00. A decimal comma is not accepted. */
+  /**
+   * Parses an amount such as {@code 38}, {@code $38.50}, {@code 38,50} or {@code 1.200,00}, also in
+   * full-width characters. Returns nothing if the text is ambiguous, too precise, or in another
+   * currency.
+   */
   Optional<Money> read(String written) {
-    try {
-      return written.matches(currency == null ? WHOLE : NUMBER)
-          ? Optional.of(
-              Money.of(
-                  new BigDecimal(written.replace(",", ""))
-                      .movePointRight(digits())
-                      .longValueExact()))
-          : Optional.empty();
-    } catch (ArithmeticException tooPrecise) {
+    if (written.length() > MAX_LENGTH
+        || written.chars().anyMatch(each -> Character.getType(each) == Character.OTHER_NUMBER)) {
+      return Optional.empty(); // normalization would turn superscripts into digits
+    }
+    String text = withoutCurrency(Normalizer.normalize(written, Normalizer.Form.NFKC).strip());
+    if (AMBIGUOUS.matcher(text).matches()) {
+      // Only the console's own notation is accepted: 1.200 dinars, or 1,200 of any other currency.
+      if (digits() >= 3 ? text.contains(",") : !text.matches("[1-9]\\d{0,2},\\d{3}")) {
+        return Optional.empty();
+      }
+      return exactly(text.replace(",", ""));
+    }
+    Matcher number = NUMBER.matcher(text);
+    if (text.isEmpty() || !number.matches()) {
       return Optional.empty();
     }
+    String fraction = Objects.requireNonNullElse(number.group("fraction"), "");
+    // Without a currency, 38.00 would be 38 cents.
+    return fraction.length() > (currency == null ? 0 : Math.max(2, digits()))
+        ? Optional.empty()
+        : exactly("0" + number.group("whole").replaceAll("\\D", "") + "." + fraction);
+  }
+
+  private Optional<Money> exactly(String decimal) {
+    try {
+      return Optional.of(
+          Money.of(new BigDecimal(decimal).movePointRight(digits()).longValueExact()));
+    } catch (ArithmeticException tooPreciseOrLarge) {
+      return Optional.empty();
+    }
+  }
+
+  /** Removes the code or symbol of the shop's currency from either end. */
+  private String withoutCurrency(String text) {
+    if (currency == null) {
+      return text;
+    }
+    String code = currency.getCurrencyCode();
+    String symbol = currency.getSymbol(Locale.US);
+    String units =
+        Stream.of(
+                code,
+                symbol,
+                currency.getSymbol(Locale.KOREA),
+                symbol.replaceAll("[A-Z]", ""),
+                LOCAL_UNITS.getOrDefault(code, ""))
+            .filter(unit -> !unit.isEmpty())
+            .map(Pattern::quote)
+            .collect(Collectors.joining("|", "(?i:", ")"));
+    return text.replaceFirst("^" + units + " ?| ?" + units + "$", "");
   }
 }

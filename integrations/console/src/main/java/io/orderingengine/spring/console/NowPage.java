@@ -44,6 +44,7 @@ final class NowPage implements ConsolePage {
               new SalesSection(engine, context, orders).html());
         },
         problem -> tag("div", warnings.unread(problem, context), activity),
+        BoundedReads.LONGEST,
         context);
   }
 }

@@ -5,233 +5,144 @@ import static io.orderingengine.spring.console.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.order.Repayment;
-import io.orderingengine.order.RepaymentStatus;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.Refund;
+import io.orderingengine.spring.console.Confirmation.Done;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
-/** Actions that fix a single order's payment or return its money. */
-@SuppressWarnings("deprecation") // also serves shops that do not track refunds
-record OrderActions(OrderingEngine engine, @Nullable RepaymentAttempts attempts) {
-  List<Action> all() {
-    return List.of(
-        new Action(
-            "cancel",
-            Message.CANCEL_ORDER,
-            context -> ofOrder(context, order -> back(context, OrderActions.left(order))),
-            context -> result(context, engine.orders().cancel(id(context)))),
-        new Action(
-            "take-back",
-            Message.PARCEL_BACK,
-            context -> ofOrder(context, order -> back(context, order.balanceAmount())),
-            context -> result(context, engine.orders().returnUnpaid(id(context)))),
-        new Action(
-            "accept",
-            Message.ACCEPT_UNPAID,
-            context ->
-                ofOrder(
-                    context, order -> Html.note("hint", context.say(Message.ACCEPT_UNPAID_HINT))),
-            context -> result(context, engine.orders().acceptUnpaid(id(context)))),
-        new Action(
-            "refund",
-            Message.REFUND_ORDER,
-            context ->
-                ofOrder(
-                    context,
-                    order ->
-                        tag(
-                            "div",
-                            new LocalizedHtml(context)
-                                .field(
-                                    "amount", Message.AMOUNT, context.money().plain(left(order))),
-                            Html.note("hint", context.say(Message.REFUND_HINT)))),
-            this::refund),
-        new Action(
-            "confirm",
-            Message.CONFIRM_PAYMENT,
-            context ->
-                ofOrder(
-                    context,
-                    order ->
-                        tag(
-                            "div",
-                            new LocalizedHtml(context).field("reference", Message.REFERENCE, ""),
-                            new LocalizedHtml(context)
-                                .field(
-                                    "amount",
-                                    Message.AMOUNT,
-                                    order.toPay().isPositive()
-                                        ? context.money().plain(order.toPay())
-                                        : ""))),
-            this::confirm),
-        new Action("returned", Message.IS_BACK, this::askReturned, this::returned),
-        new Action(
-            "try-again",
-            Message.TRY_AGAIN,
-            context -> ofRepayment(context, due -> Html.NOTHING),
-            this::tryAgain));
+/**
+ * Prepares the changes of a single order. Each requires the version that was shown, and stores the
+ * operator.
+ */
+record OrderActions(OrderingEngine engine) {
+  static boolean canCancel(Order order) {
+    return order.status() != OrderStatus.CANCELLED && order.shippedAt() == null;
   }
 
-  private static OrderId id(PageContext context) {
-    return OrderId.of(context.number("id"));
+  static boolean canRefund(Order order) {
+    return order.status() == OrderStatus.PAID && netPaid(order).isPositive();
   }
 
-  /** Returns the amount that the buyer has paid for an order and that has not been refunded. */
-  static Money left(Order order) {
-    return order.status() == OrderStatus.CANCELLED
-        ? Money.ZERO
-        : order.paymentAmount().minus(order.toPay()).minus(order.refundedAmount());
+  static boolean canAccept(Order order) {
+    return order.state() == OrderState.AWAITING_PAYMENT && order.expiresAt() != null;
   }
 
-  /** Tells the operator to return the money by hand if the engine does not record repayments. */
-  static String byHand(OrderingEngine engine, PageContext context, Money toReturn) {
-    return toReturn.isPositive() && OrderDetails.repayments(engine).isEmpty()
-        ? context.say(Message.RETURN_YOURSELF, context.text(toReturn))
-        : "";
+  static boolean canReturn(Order order) {
+    return order.state() == OrderState.SHIPPED_UNPAID;
   }
 
-  private static Html back(PageContext context, Money money) {
-    return Html.note("hint", context.say(Message.GOES_BACK, context.text(money)));
+  /**
+   * Returns what the customer has paid, less refunds and chargebacks. A cancellation refunds it.
+   */
+  static Money netPaid(Order order) {
+    Money net = order.paymentAmount().minus(order.toPay()).minus(order.refundedAmount());
+    return order.status() != OrderStatus.CANCELLED && net.isPositive() ? net : Money.ZERO;
   }
 
-  private Html ofOrder(PageContext context, Function<Order, Html> more) {
-    return engine
-        .orders()
-        .find(id(context))
-        .map(
-            order ->
-                tag(
-                    "div",
-                    new LocalizedHtml(context)
-                        .facts(
-                            Message.ORDER, "" + order.id(),
-                            Message.CUSTOMER, OrderDetails.customer(engine, order),
-                            Message.ITEMS, OrdersPage.items(order),
-                            Message.STATUS, OrderDetails.status(order),
-                            Message.TOTAL, order.paymentAmount()),
-                    more.apply(order)))
-        .orElseGet(() -> Html.note("problem", context.say(Message.NOTHING_FOUND)));
+  Confirmation cancel(PageContext context) {
+    return cancellation(context, OrderActions::canCancel, Orders::cancel);
   }
 
-  private Html result(PageContext context, Outcome<Order> outcome) {
-    return LocalizedHtml.result(
+  Confirmation returnUnpaid(PageContext context) {
+    return cancellation(context, OrderActions::canReturn, Orders::returnUnpaid);
+  }
+
+  private Confirmation cancellation(
+      PageContext context,
+      Predicate<Order> isPossible,
+      BiFunction<Orders, OrderId, Outcome<Order>> command) {
+    Order order = order(context);
+    String refund = context.text(netPaid(order));
+    return of(
         context,
-        outcome,
-        order ->
-            tag(
-                "span",
-                LocalizedHtml.link(EntityType.ORDER, order.id().value()),
-                ", ",
-                OrderDetails.customer(engine, order),
-                ": " + OrderDetails.status(order) + ", ",
-                context.text(order.paymentAmount()),
-                byHand(engine, context, order.toReturn())));
+        order,
+        isPossible.test(order),
+        Html.note("review", context.say(Message.CANCEL_HINT, refund)),
+        () ->
+            command
+                .apply(orders(context, order), order.id())
+                .map(cancelled -> new Done(refund, RefundTracking.untracked(cancelled, engine))));
   }
 
-  private Html refund(PageContext context) {
-    Optional<Money> amount = context.money().read(context.parameter("amount"));
-    return amount.isEmpty()
-        ? LocalizedHtml.unreadable(context, "amount")
-        : LocalizedHtml.result(
-            context,
-            engine.orders().refund(id(context), amount.get(), context.parameter("key")),
-            refund ->
-                tag(
-                    "span",
-                    LocalizedHtml.link(EntityType.ORDER, refund.orderId().value()),
-                    ": ",
-                    context.text(refund.amount()),
-                    byHand(engine, context, refund.toReturn())));
-  }
-
-  /** If repayments are on, reports the payment, so that the engine also records a wrong amount. */
-  private Html confirm(PageContext context) {
-    Optional<Money> amount = context.money().read(context.parameter("amount"));
-    amount = amount.filter(Money::isPositive);
-    String reference = context.parameter("reference");
-    if (amount.isEmpty() || reference.isEmpty()) {
-      return LocalizedHtml.unreadable(context, amount.isEmpty() ? "amount" : "reference");
-    }
-    return result(
+  Confirmation acceptUnpaid(PageContext context) {
+    Order order = order(context);
+    return of(
         context,
-        OrderDetails.repayments(engine).isPresent()
-            ? engine.orders().reportPayment(id(context), reference, amount.get())
-            : engine.orders().confirmPayment(id(context), reference, amount.get()));
+        order,
+        canAccept(order),
+        new LocalizedHtml(context).hint(Message.ACCEPT_UNPAID_HINT),
+        () -> orders(context, order).acceptUnpaid(order.id()).map(accepted -> Done.of("")));
   }
 
-  private Optional<Repayment> repayment(PageContext context) {
-    return OrderDetails.repayments(engine).stream()
-        .flatMap(repayments -> repayments.of(id(context)).stream())
-        .filter(each -> each.id() == context.number("repayment"))
-        .findFirst();
-  }
-
-  private Html ofRepayment(PageContext context, Function<Repayment, Html> more) {
-    return repayment(context)
-        .map(
-            due ->
-                ofOrder(
-                    context,
-                    order ->
-                        tag(
-                            "div",
-                            new LocalizedHtml(context)
-                                .facts(
-                                    Message.AMOUNT, due.amount(),
-                                    Message.REFERENCE, due.reference(),
-                                    Message.BACK_OUTSIDE,
-                                        due.status() == RepaymentStatus.DONE ? due.doneAt() : null),
-                            more.apply(due))))
-        .orElseGet(() -> Html.note("problem", context.say(Message.NOTHING_FOUND)));
-  }
-
-  private Html askReturned(PageContext context) {
-    return ofRepayment(
+  Confirmation refund(PageContext context) {
+    Order order = order(context);
+    var html = new LocalizedHtml(context);
+    Money refundable = order.paymentAmount().minus(order.refundedAmount());
+    return of(
         context,
-        due ->
-            due.status() == RepaymentStatus.DUE
-                ? Html.note("hint", context.say(Message.IS_BACK_HINT, context.text(due.amount())))
-                : notDue(context, due));
+        order,
+        canRefund(order),
+        tag(
+            "div",
+            html.field("amount", Message.AMOUNT, context.money().plain(refundable)),
+            order.toPay().isPositive()
+                ? Html.note(
+                    "review", context.say(Message.REFUND_LOWERS_DUE, context.text(order.toPay())))
+                : null,
+            html.hint(Message.REFUND_HINT)),
+        () ->
+            refund(context, order)
+                .map(
+                    refund ->
+                        new Done(
+                            context.text(refund.amount()),
+                            RefundTracking.untracked(refund, engine))));
   }
 
-  private static Html notDue(PageContext context, Repayment repayment) {
-    boolean isBack = repayment.status() == RepaymentStatus.DONE;
-    return Html.note("problem", context.say(isBack ? Message.ALREADY_BACK : Message.NOT_DUE));
+  /** Only programs send an idempotency key, instead of a version. */
+  private Outcome<Refund> refund(PageContext context, Order order) {
+    Money amount = context.positiveAmount("amount");
+    String key = context.parameter("key");
+    return key.isEmpty()
+        ? orders(context, order).refund(order.id(), amount)
+        : engine.orders().withReason(context.reason()).refund(order.id(), amount, key);
   }
 
-  /** Records a manual refund, unless the refund was settled since the form was shown. */
-  private Html returned(PageContext context) {
-    Repayment due = repayment(context).orElse(null);
-    if (due == null) {
-      return Html.note("problem", context.say(Message.NOTHING_FOUND));
-    }
-    return due.status() == RepaymentStatus.DUE
-        ? LocalizedHtml.result(
-            context, engine.payments().recordManualRefund(due.id()), order -> about(context, due))
-        : notDue(context, due);
+  private Orders orders(PageContext context, Order order) {
+    return engine.orders().ifVersion(order.version()).withReason(context.reason());
   }
 
-  private static Html about(PageContext context, Repayment repayment) {
-    return tag(
-        "span",
-        LocalizedHtml.link(EntityType.ORDER, repayment.orderId().value()),
-        ": ",
-        context.text(repayment.amount()),
-        ", " + repayment.reference());
+  Order order(PageContext context) {
+    return context.found(engine.orders().find(OrderId.of(context.id("id"))));
   }
 
-  private Html tryAgain(PageContext context) {
-    Optional<Repayment> due = repayment(context);
-    if (attempts == null || due.isEmpty()) {
-      return Html.note("problem", context.say(Message.NOTHING_FOUND));
-    }
-    return attempts.retry(due.get().id())
-        ? about(context, due.get())
-        : Html.note("problem", context.say(Message.NO_JOB));
+  /** Shows the order with its history, so that earlier payments and refunds are visible. */
+  Confirmation of(
+      PageContext context,
+      Order order,
+      boolean isPossible,
+      Html more,
+      Supplier<Outcome<Done>> command) {
+    var html = new LocalizedHtml(context);
+    var details = OrderDetails.of(engine, html, order);
+    return new Confirmation(
+        EntityType.ORDER.address(order.id().value()),
+        context.say(Message.ORDER) + " " + order.id(),
+        order.version(),
+        tag(
+            "div",
+            details.facts(),
+            tag("p", OrdersPage.items(order)),
+            details.history(),
+            isPossible ? more : null),
+        isPossible,
+        "",
+        command);
   }
 }

@@ -7,149 +7,99 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.order.PaymentStatus;
-import io.orderingengine.order.Repayment;
 import io.orderingengine.order.RepaymentReason;
-import io.orderingengine.order.RepaymentStatus;
-import io.orderingengine.order.Repayments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** An order with all its amounts, its story and its items. */
-@SuppressWarnings("deprecation") // also serves shops that use the deprecated payment calls
-record OrderDetails(OrderingEngine engine, LocalizedHtml html) {
-  /** The repayments, if the engine records them. */
-  static Optional<Repayments> repayments(OrderingEngine engine) {
-    try {
-      return Optional.of(engine.repayments());
-    } catch (IllegalStateException off) {
-      return Optional.empty();
-    }
+/** Renders an order with its amounts, history and items. */
+record OrderDetails(
+    OrderingEngine engine, LocalizedHtml html, Order order, List<PendingRefund> pending) {
+  static OrderDetails of(OrderingEngine engine, LocalizedHtml html, Order order) {
+    return new OrderDetails(engine, html, order, RefundTracking.pending(engine, order));
   }
 
-  /** Returns an order's repayments, or none if the engine does not record them. */
-  static List<Repayment> repayments(OrderingEngine engine, Order order) {
-    return repayments(engine).map(each -> each.of(order.id())).orElse(List.of());
+  /** Returns the sum of the pending refunds. */
+  Money owed() {
+    return pending.stream().map(PendingRefund::amount).reduce(Money.ZERO, Money::plus);
   }
 
-  /** Returns why the last attempt to send a refund failed, or null. */
-  static @Nullable String lastError(PendingRefund refund, @Nullable RepaymentAttempts attempts) {
-    return refund.lastError() != null || attempts == null
-        ? refund.lastError()
-        : attempts.failure(refund.id());
-  }
-
-  /** Returns the status, followed by SHIPPED or EXPIRED where that applies. */
-  static String status(Order order) {
-    if (order.shippedAt() != null) {
-      return order.status() + ", SHIPPED";
-    }
-    return isExpired(order) ? order.status() + ", EXPIRED" : order.status().toString();
-  }
-
-  /** Whether it was cancelled because it was not paid in time. */
-  static boolean isExpired(Order order) {
-    return order.status() == OrderStatus.CANCELLED
-        && order.payment().paidAt() == null
-        && order.expiresAt() != null
-        && !order.modifiedAt().isBefore(order.expiresAt());
-  }
-
-  /** Returns the amount that still has to be repaid outside the engine. */
-  static Money owed(List<Repayment> repayments) {
-    return repayments.stream()
-        .filter(each -> each.status() == RepaymentStatus.DUE)
-        .map(Repayment::amount)
-        .reduce(Money.ZERO, Money::plus);
-  }
-
-  /** Returns the amount that the buyer has actually got back, excluding repayments still due. */
-  static Money back(Order order, List<Repayment> repayments) {
-    return refunded(order)
-        .minus(
-            owed(
-                repayments.stream()
-                    .filter(each -> each.reason() != RepaymentReason.UNUSABLE_PAYMENT)
-                    .toList()));
-  }
-
-  /** Returns the amount of all refunds and of a cancellation, including repayments still due. */
-  static Money refunded(Order order) {
-    if (order.status() != OrderStatus.CANCELLED) {
-      return order.refundedAmount();
-    }
-    return order.payment().paidAt() == null ? order.balanceAmount() : order.paymentAmount();
+  /** Returns the part of the order's payment that the customer has got back. */
+  Money refunded() {
+    Money granted =
+        order.status() != OrderStatus.CANCELLED
+            ? order.refundedAmount()
+            : order.payment().paidAt() == null ? order.balanceAmount() : order.paymentAmount();
+    Money sent =
+        pending.stream()
+            .filter(refund -> refund.reason() != RepaymentReason.UNUSABLE_PAYMENT)
+            .map(PendingRefund::amount)
+            .reduce(granted, Money::minus);
+    return sent.isPositive() ? sent : Money.ZERO;
   }
 
   static @Nullable Money ifAny(Money money) {
     return money.equals(Money.ZERO) ? null : money;
   }
 
-  Html of(Order order) {
-    List<Repayment> repayments = repayments(engine, order);
+  Html page() {
     return tag(
         "div",
-        html.section(Message.ORDER, facts(order, repayments), actions(order)),
-        new OrderStory(engine, html).of(order, repayments),
-        html.section(Message.ITEMS, amounts(order), items(order)));
+        html.section(Message.ORDER, facts(), actions()),
+        html.section(Message.ORDER_HISTORY, history()),
+        html.section(Message.ITEMS, amounts(), items()));
   }
 
-  private Html facts(Order order, List<Repayment> repayments) {
-    PaymentStatus payment = order.payment().status();
+  Html history() {
+    return new OrderHistory(engine, html, order).table(pending, refunded());
+  }
+
+  Html facts() {
     return html.facts(
         Message.ID, "" + order.id(),
-        Message.STATUS, status(order),
-        Message.CUSTOMER, customer(engine, order),
+        Message.STATUS, order.state(),
+        Message.CUSTOMER, customer(),
         Message.EXTERNAL_ID, order.externalId(),
         Message.COUPON, order.issuedCouponId() == null ? null : coupon(order.issuedCouponId()),
         Message.TOTAL, order.paymentAmount(),
-        Message.REFUNDED, ifAny(back(order, repayments)),
-        Message.STILL_OWED, ifAny(owed(repayments)),
-        Message.PAYMENT,
-            // The order must not look fully refunded while a repayment is still due.
-            owed(repayments).isPositive()
-                ? html.context().say(Message.NOT_ALL_BACK, payment)
-                : payment);
+        Message.AMOUNT_DUE, ifAny(order.toPay()),
+        Message.REFUNDED, ifAny(refunded()),
+        Message.REFUND_PENDING, ifAny(owed()),
+        Message.PAYMENT, pending.isEmpty() ? order.payment().status() : null);
   }
 
   /** Links to the actions that the order's current state allows. */
-  private Html actions(Order order) {
+  private Html actions() {
     Map<String, Object> id = Map.of("id", order.id());
-    boolean isOpen = order.status() != OrderStatus.CANCELLED;
+    boolean expectsPayment = order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED;
     return tag(
         "p",
         Map.of("class", "links"),
-        order.toPay().isPositive() || !isOpen
-            ? html.act("confirm", Message.CONFIRM_PAYMENT, id)
-            : null,
-        order.awaitsPayment() && order.expiresAt() != null
-            ? html.act("accept", Message.ACCEPT_UNPAID, id)
-            : null,
-        isOpen && order.shippedAt() == null ? html.act("cancel", Message.CANCEL_ORDER, id) : null,
-        order.shippedAt() != null && order.awaitsPayment()
-            ? html.act("take-back", Message.PARCEL_BACK, id)
-            : null,
-        order.status() == OrderStatus.PAID && OrderActions.left(order).isPositive()
-            ? html.act("refund", Message.REFUND_ORDER, id)
+        expectsPayment ? html.act("confirm", Message.RECORD_PAYMENT, id) : null,
+        OrderActions.canAccept(order) ? html.act("accept", Message.ACCEPT_UNPAID, id) : null,
+        OrderActions.canCancel(order) ? html.act("cancel", Message.CANCEL_ORDER, id) : null,
+        OrderActions.canReturn(order) ? html.act("take-back", Message.RETURN_UNPAID, id) : null,
+        OrderActions.canRefund(order)
+            ? html.act(
+                "refund",
+                Message.REFUND_ORDER,
+                Map.of("id", order.id(), SingleAction.SEEN, order.version()))
             : null);
   }
 
-  private Html amounts(Order order) {
+  private Html amounts() {
     Money charges = order.items().stream().map(OrderItem::charge).reduce(Money.ZERO, Money::plus);
     return html.facts(
         Message.SUBTOTAL, order.totalAmount().minus(charges).minus(order.feeAmount()),
         Message.DISCOUNT, ifAny(order.discountAmount()),
         Message.CHARGES, ifAny(charges),
         Message.FEE, ifAny(order.feeAmount()),
-        Message.TO_PAY, ifAny(order.toPay()),
         Message.FROM_BALANCE, ifAny(order.balanceAmount()),
-        Message.OUTSIDE,
+        Message.PROVIDER_PART,
             order.payment().reference() == null
                 ? null
                 : ifAny(order.paymentAmount().minus(order.balanceAmount())),
@@ -157,7 +107,7 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html) {
   }
 
   /** Links to the customer. Shows the id if the name has been erased. */
-  static Html customer(OrderingEngine engine, Order order) {
+  private Html customer() {
     String name = engine.users().find(order.userId()).map(User::name).orElse("");
     return LocalizedHtml.link(
         EntityType.CUSTOMER, order.userId().value(), name.isEmpty() ? "" + order.userId() : name);
@@ -172,7 +122,7 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html) {
         .orElse(null);
   }
 
-  private Html items(Order order) {
+  private Html items() {
     return html.table(
         List.of(
             Message.ITEM,

@@ -4,10 +4,11 @@ import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductId;
-import io.orderingengine.catalog.ProductOption;
-import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
@@ -15,185 +16,178 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the orders that an operator wants to view, cancel or refund: by option, product or
- * coupon, and by status, age and total.
+ * Selects the orders that an operator wants to view, cancel or refund. An invalid condition is an
+ * error, because ignoring it would widen the selection.
  */
-@SuppressWarnings("deprecation") // still lists orders by their status
 final class OrderFilter {
-  /** The status filter for orders that await shipping. */
-  private static final String TO_SHIP = "ship";
+  static final String[] FIELDS = {
+    "option", "product", "coupon", "state", "status", "hours", "least", "most"
+  };
 
-  private static final List<String> FIELDS =
-      List.of("option", "product", "coupon", "status", "hours", "least", "most");
+  /** The states in the order of the menu. */
+  private static final List<OrderState> STATES =
+      Stream.concat(Stream.of(OrderState.AWAITING_SHIPMENT), Stream.of(OrderState.values()))
+          .distinct()
+          .toList();
 
-  /** The time limit of a search. After it, the page shows the orders found so far. */
-  static final Duration LONGEST = Duration.ofSeconds(1);
+  /**
+   * No index finds the orders in these states, so a search of the whole shop is limited to {@link
+   * #MONTH} by default.
+   */
+  private static final Set<String> UNINDEXED =
+      Set.of(OrderState.PAYMENT_REVERSED.name(), OrderState.REFUNDED.name());
+
+  private static final long MONTH = 720;
+  private static final long FOREVER = 400_000;
+  private static final Comparator<Order> NEWEST_FIRST =
+      Comparator.comparing(Order::createdAt).thenComparing(order -> order.id().value()).reversed();
 
   private final OrderingEngine engine;
   private final PageContext context;
-  private final Set<Long> options;
-  private final long coupon;
-  private final String status;
-  private final @Nullable Instant since;
-
-  /** The latest creation time to include, in epoch milliseconds, or 0 for no limit. */
-  private final long until;
-
-  private final Optional<Money> least;
-  private final Optional<Money> most;
+  private final Clock clock;
 
   /**
-   * Orders that were found.
+   * The orders that were found.
    *
-   * @param next the position to continue after, or null if there are no more orders
+   * @param next the request that continues the search, or null if it is complete
    */
-  record Found(List<Order> orders, @Nullable Position next) {}
+  record Found(List<Order> orders, @Nullable PageRequest next) {}
 
   OrderFilter(OrderingEngine engine, PageContext context, Clock clock) {
     this.engine = engine;
     this.context = context;
-    long product = context.number("product");
-    long option = context.number("option");
-    options =
-        product > 0
-            ? engine.catalog().find(ProductId.of(product)).stream()
-                .flatMap(each -> each.options().stream())
-                .map(ProductOption::id)
-                .map(id -> id.value())
-                .collect(Collectors.toSet())
-            : option > 0 ? Set.of(option) : Set.of();
-    coupon = context.number("coupon");
-    status = context.parameter("status");
-    long hours = context.number("hours");
-    long oldest = context.number("oldest");
-    since =
-        oldest > 0
-            ? Instant.ofEpochMilli(oldest)
-            : hours > 0
-                ? clock.instant().minus(Duration.ofHours(Math.min(hours, 1_000_000)))
-                : null;
-    until = context.number("until");
-    least = context.money().read(context.parameter("least"));
-    most = context.money().read(context.parameter("most"));
+    this.clock = clock;
   }
 
-  private Set<OrderStatus> statuses() {
-    if (status.equals(TO_SHIP)) {
-      return EnumSet.of(OrderStatus.PAID, OrderStatus.PLACED);
+  private boolean has(String field) {
+    return !context.parameter(field).isEmpty();
+  }
+
+  private boolean hasSubject() {
+    return has("option") || has("product") || has("coupon");
+  }
+
+  /** Returns whether the filter is narrow enough for a bulk action. */
+  boolean isNarrow() {
+    return hasSubject() || state().equals(OrderState.AWAITING_PAYMENT.name());
+  }
+
+  /** Older links name the orders to ship as a status. */
+  private String state() {
+    return context.parameter("status").equals("ship")
+        ? OrderState.AWAITING_SHIPMENT.name()
+        : context.parameter("state");
+  }
+
+  private long hours() {
+    if (has("hours")) {
+      return Math.min(context.id("hours"), FOREVER);
     }
-    return EnumSet.allOf(OrderStatus.class).stream()
-        .filter(each -> status.isEmpty() || each.name().equals(status))
-        .collect(Collectors.toSet());
+    return !hasSubject() && UNINDEXED.contains(state()) ? MONTH : FOREVER;
   }
 
-  private boolean matches(Order order) {
-    return (until == 0 || order.createdAt().toEpochMilli() <= until)
-        && (!status.equals(TO_SHIP) || order.awaitsShipping())
-        && statuses().contains(order.status())
-        && (coupon == 0 || isOfCoupon(order.issuedCouponId()))
-        && least.stream().allMatch(amount -> order.paymentAmount().compareTo(amount) >= 0)
-        && most.stream().allMatch(amount -> order.paymentAmount().compareTo(amount) <= 0);
+  /** Returns one query, or one for each option of a product. */
+  private List<OrderQuery> queries(Set<OrderState> allowed) {
+    Set<OrderState> states = EnumSet.copyOf(allowed);
+    if (!state().isEmpty()) {
+      states.retainAll(
+          Set.of(
+              context.found(
+                  STATES.stream().filter(state -> state.name().equals(state())).findAny())));
+    }
+    if (states.isEmpty()) {
+      return List.of();
+    }
+    CouponId coupon = has("coupon") ? CouponId.of(context.id("coupon")) : null;
+    Instant since = hours() == FOREVER ? null : clock.instant().minus(Duration.ofHours(hours()));
+    var query = new OrderQuery(states, null, null, coupon, since, null);
+    if (has("product")) {
+      return engine.catalog().find(ProductId.of(context.id("product"))).stream()
+          .flatMap(product -> product.options().stream())
+          .map(option -> query.withOption(option.id()))
+          .toList();
+    }
+    return List.of(
+        has("option") ? query.withOption(ProductOptionId.of(context.id("option"))) : query);
   }
 
-  private boolean isOfCoupon(@Nullable IssuedCouponId issued) {
-    return issued != null
-        && engine
-            .coupons()
-            .findIssued(issued)
-            .filter(each -> each.couponId().value() == coupon)
-            .isPresent();
+  /** Returns the conditions that an {@link OrderQuery} lacks. */
+  private Predicate<Order> otherConditions() {
+    Money least = has("least") ? context.amount("least") : Money.ZERO;
+    Money most = has("most") ? context.amount("most") : Money.of(Long.MAX_VALUE);
+    String status = context.parameter("status");
+    return order ->
+        order.paymentAmount().compareTo(least) >= 0
+            && order.paymentAmount().compareTo(most) <= 0
+            && (status.isEmpty() || status.equals("ship") || status.equals(order.status().name()));
   }
 
-  /** Searches from the newest order backward, for at most {@link #LONGEST}. */
-  Found find(int limit) {
-    return find(limit, LONGEST);
-  }
-
-  Found find(int limit, Duration longest) {
-    Position last = new LocalizedHtml(context).request("from", PageRequest.newestFirst(1)).after();
-    long end = System.nanoTime() + longest.toNanos();
+  /** Searches from the newest order backward, until it has enough orders or the time is over. */
+  Found find(Set<OrderState> states, Predicate<Order> isEligible, int limit, Duration time) {
+    long start = System.nanoTime();
+    List<OrderQuery> queries = queries(states);
+    Predicate<Order> matches = otherConditions().and(isEligible);
+    Position from = new LocalizedHtml(context).request("from", PageRequest.newestFirst(1)).after();
+    var request = new PageRequest(Math.min(limit + 1, PageRequest.MAX_SIZE), true, from);
     List<Order> found = new ArrayList<>();
-    NewestOrders orders =
-        options.isEmpty() && context.number("product") <= 0
-            ? NewestOrders.in(statuses(), engine, last)
-            : NewestOrders.of(options, engine, last);
-    while (orders.hasNext()) {
-      Order order = orders.next();
-      if (since != null && order.createdAt().isBefore(since)) {
+    while (true) {
+      List<Order> page = page(queries, request);
+      page.stream().filter(matches).forEach(found::add);
+      if (found.size() > limit) {
+        return new Found(found.subList(0, limit), after(found.get(limit - 1)));
+      }
+      if (page.size() < request.size()) {
         return new Found(found, null);
       }
-      if (matches(order)) {
-        found.add(order);
-      }
-      if (found.size() == limit || System.nanoTime() > end) {
-        return new Found(found, orders.last());
+      request = after(page.get(page.size() - 1));
+      if (System.nanoTime() - start > time.toNanos()) {
+        return new Found(found, request);
       }
     }
-    return new Found(found, null);
   }
 
-  /** Whether the filter names an option, product or coupon, rather than covering the whole shop. */
-  boolean hasSubject() {
-    return coupon > 0 || !options.isEmpty();
+  private List<Order> page(List<OrderQuery> queries, PageRequest request) {
+    Set<Order> merged = new TreeSet<>(NEWEST_FIRST);
+    queries.forEach(query -> merged.addAll(engine.orders().page(query, request).items()));
+    return merged.stream().limit(request.size()).toList();
   }
 
-  /**
-   * Returns an error if an amount limit is invalid, or null. A limit must not be silently ignored.
-   */
-  @Nullable Html problem() {
-    String field = !isRead("least", least) ? "least" : !isRead("most", most) ? "most" : "";
-    return field.isEmpty() ? null : LocalizedHtml.unreadable(context, field);
-  }
-
-  private boolean isRead(String field, Optional<Money> amount) {
-    return amount.isPresent() || context.parameter(field).isEmpty();
-  }
-
-  /** Returns the fields that are filled in, as URL parameters. */
-  Map<String, String> parameters() {
-    Map<String, String> given = new TreeMap<>();
-    FIELDS.stream()
-        .filter(field -> !context.parameter(field).isEmpty())
-        .forEach(field -> given.put(field, context.parameter(field)));
-    return given;
+  private static PageRequest after(Order order) {
+    return PageRequest.newestFirst(PageRequest.MAX_SIZE)
+        .after(new Position(order.createdAt(), order.id().value()));
   }
 
   /** Renders the filter form. */
   Html form(LocalizedHtml html) {
+    Map<String, Enum<?>> states = new LinkedHashMap<>(Map.of("", Message.ALL));
+    STATES.forEach(state -> states.put(state.name(), state));
+    Map<String, Enum<?>> periods =
+        new LinkedHashMap<>(
+            Map.of(UNINDEXED.contains(state()) ? "" + FOREVER : "", Message.ANY_TIME));
+    periods.put("1", Message.LAST_HOUR);
+    periods.put("24", Message.LAST_DAY);
+    periods.put("168", Message.LAST_WEEK);
+    periods.put("" + MONTH, Message.LAST_MONTH);
     return tag(
         "form",
         Map.of("action", "orders", "class", "filter"),
-        List.of("option", "product", "coupon").stream()
-            .filter(field -> context.number(field) > 0)
-            .map(field -> Html.hidden(field, context.number(field)))
-            .toList(),
-        html.choice(
-            "status",
-            Message.STATUS,
-            List.of("", "PLACED", "PAID", TO_SHIP, "CANCELLED"),
-            List.of(
-                Message.ANY,
-                Message.AWAITS_PAYMENT,
-                Message.PAID,
-                Message.AWAITS_SHIPPING,
-                Message.CANCELLED)),
-        html.choice(
-            "hours",
-            Message.SINCE,
-            List.of("", "1", "24", "168"),
-            List.of(Message.ANY, Message.LAST_HOUR, Message.LAST_DAY, Message.LAST_WEEK)),
-        html.field("least", Message.AT_LEAST, context.parameter("least")),
-        html.field("most", Message.AT_MOST, context.parameter("most")),
-        tag("button", context.say(Message.SHOW)));
+        Html.hidden(context.parameters("option", "product", "coupon")),
+        html.choice("state", Message.STATUS, states, state()),
+        html.choice("hours", Message.CREATED, periods, "" + hours()),
+        html.field("least", Message.MIN_TOTAL, ""),
+        html.field("most", Message.MAX_TOTAL, ""),
+        tag("button", context.say(Message.FILTER)));
   }
 }

@@ -5,17 +5,23 @@ import static io.orderingengine.spring.console.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.spring.console.OrderFilter.Found;
-import io.orderingengine.value.PageRequest;
-import io.orderingengine.value.Position;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists orders, newest first, with the bulk actions for them. */
 record OrdersPage(OrderingEngine engine, BoundedReads reads, Clock clock) implements ConsolePage {
   private static final int SHOWN = 50;
+
+  /** After this time, the page shows the orders found so far and a link to continue. */
+  private static final Duration SEARCH = Duration.ofSeconds(1);
 
   @Override
   public Html content(PageContext context) {
@@ -25,31 +31,34 @@ record OrdersPage(OrderingEngine engine, BoundedReads reads, Clock clock) implem
   private Html orders(PageContext context) {
     var html = new LocalizedHtml(context);
     var filter = new OrderFilter(engine, context, clock);
-    Html problem = filter.problem();
-    if (problem != null) {
-      return tag("div", problem, filter.form(html));
+    Found found;
+    try {
+      found = filter.find(EnumSet.allOf(OrderState.class), order -> true, SHOWN, SEARCH);
+    } catch (InvalidInput invalid) {
+      return html.section(
+          Message.ORDERS, Html.alert("problem", context.say(invalid)), filter.form(html));
     }
-    Found found = filter.find(SHOWN);
+    Map<String, String> parameters = context.parameters(OrderFilter.FIELDS);
     return html.section(
         Message.ORDERS,
         about(html),
         filter.form(html),
+        filter.isNarrow()
+            ? tag(
+                "p",
+                Map.of("class", "links"),
+                Stream.of(BulkCommand.values())
+                    .map(command -> html.act(command.code, command.title, parameters))
+                    .toList())
+            : null,
         html.table(
             List.of(Message.ORDER, Message.CREATED, Message.STATUS, Message.ITEMS, Message.TOTAL),
             found.orders().stream().map(OrdersPage::row).toList()),
-        found.next() == null ? null : more(html, filter, found.next()),
-        found.orders().isEmpty() || !filter.hasSubject()
+        found.next() == null
             ? null
-            : tag(
-                "p",
-                html.act("cancel-orders", Message.CANCEL_ORDERS, filter.parameters()),
-                html.act("refund-orders", Message.REFUND_ORDERS, filter.parameters())));
-  }
-
-  private static Html more(LocalizedHtml html, OrderFilter filter, Position last) {
-    String from = PageRequest.newestFirst(1).after(last).token();
-    return html.link(
-        LocalizedHtml.address("orders", filter.parameters(), "from", from), Message.MORE);
+            : html.link(
+                LocalizedHtml.address("orders", parameters, "from", found.next().token()),
+                Message.MORE));
   }
 
   /** Shows the option, product or coupon that the list is filtered by. */
@@ -78,7 +87,7 @@ record OrdersPage(OrderingEngine engine, BoundedReads reads, Clock clock) implem
     return List.of(
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
         order.createdAt(),
-        OrderDetails.status(order),
+        order.state(),
         items(order),
         order.paymentAmount());
   }

@@ -1,9 +1,18 @@
 package io.orderingengine.spring.console;
 
+import io.orderingengine.exception.OutcomeUnknownException;
+import io.orderingengine.exception.StoreException;
+import io.orderingengine.order.TooMuchRefunded;
+import io.orderingengine.order.WrongPaymentAmount;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +28,9 @@ record PageContext(
     Html token,
     MoneyFormat money,
     @Nullable String operator) {
+  private static final Money EXAMPLE = Money.of(120_000);
+  private static final int MAX_NAME = 200;
+
   boolean mayAct() {
     return operator != null;
   }
@@ -39,6 +51,86 @@ record PageContext(
     } catch (NumberFormatException text) {
       return 0;
     }
+  }
+
+  /** Returns those of the named parameters that are given. */
+  Map<String, String> parameters(String... names) {
+    Map<String, String> given = new TreeMap<>();
+    Stream.of(names)
+        .filter(name -> !parameter(name).isEmpty())
+        .forEach(name -> given.put(name, parameter(name)));
+    return given;
+  }
+
+  /** Returns a parameter that must be a positive number. */
+  long id(String name) {
+    return found(Optional.of(number(name)).filter(id -> id > 0));
+  }
+
+  <T> T found(Optional<T> entity) {
+    return entity.orElseThrow(() -> new InvalidInput(say(Message.NOTHING_FOUND)));
+  }
+
+  /** Returns a parameter that must be an amount of money. */
+  Money amount(String name) {
+    return money
+        .read(parameter(name))
+        .orElseThrow(
+            () ->
+                new InvalidInput(
+                    say(Message.INVALID_AMOUNT, parameter(name), money.plain(EXAMPLE))));
+  }
+
+  Money positiveAmount(String name) {
+    Money amount = amount(name);
+    if (!amount.isPositive()) {
+      throw new InvalidInput(say(Message.ZERO_AMOUNT));
+    }
+    return amount;
+  }
+
+  /** Returns a parameter that must be a whole number, zero or more. */
+  long quantity(String name) {
+    return new MoneyFormat(null)
+        .read(parameter(name))
+        .orElseThrow(() -> new InvalidInput(say(Message.INVALID_QUANTITY, parameter(name))))
+        .amount();
+  }
+
+  /** Returns the reason to store with a change: the operator's name, cut to fit. */
+  String reason() {
+    String name = Objects.requireNonNull(operator);
+    return name.substring(0, Math.min(name.length(), MAX_NAME))
+            .replaceAll("[\\p{Cntrl}\\p{Cs}]", " ")
+        + " (console)";
+  }
+
+  /** Returns the label of a message or of one of the engine's constants, such as a state. */
+  String label(Enum<?> constant) {
+    return constant instanceof Message message
+        ? say(message)
+        : Message.label(constant.getDeclaringClass().getSimpleName(), constant.name(), language);
+  }
+
+  /** Describes a rejection. Its own message is English and has amounts in the smallest unit. */
+  String say(Rejection rejection) {
+    if (rejection instanceof TooMuchRefunded refund) {
+      return say(Message.TOO_MUCH_REFUNDED, text(refund.requested()), text(refund.refundable()));
+    } else if (rejection instanceof WrongPaymentAmount payment) {
+      return say(Message.WRONG_AMOUNT, text(payment.paid()), text(payment.due()));
+    }
+    return Message.label("Result", rejection.code(), language) + ".";
+  }
+
+  /** Describes a failure, and blames the database only for its own failures. */
+  String say(Throwable failure) {
+    String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    if (failure instanceof InvalidInput) {
+      return message;
+    } else if (failure instanceof OutcomeUnknownException) {
+      return say(Message.OUTCOME_UNKNOWN, message);
+    }
+    return say(failure instanceof StoreException ? Message.DATABASE_ERROR : Message.ERROR, message);
   }
 
   String say(Message words, Object... values) {

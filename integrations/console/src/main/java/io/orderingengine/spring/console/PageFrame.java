@@ -13,6 +13,9 @@ import org.springframework.web.servlet.function.ServerRequest;
  * @param base the path of the console
  */
 record PageFrame(String path, String base, PageContext context) {
+  /** The parameter with which an action announces its success on the next page. */
+  static final String SAVED = "saved";
+
   static PageFrame of(ServerRequest request, PageContext context) {
     String path = request.uri().getRawPath();
     return new PageFrame(
@@ -46,7 +49,13 @@ record PageFrame(String path, String base, PageContext context) {
                     "signed-out",
                     Message.SIGNED_OUT,
                     tag("a", Map.of("href", path), context.say(Message.SIGN_IN))),
-            tag("main", Map.of("data-refresh", refreshSeconds), content),
+            tag(
+                "main",
+                Map.of("data-refresh", refreshSeconds),
+                context.parameter(SAVED).isEmpty()
+                    ? null
+                    : Html.alert("good", context.say(Message.SAVED)),
+                content),
             context.money().currency() == null
                 ? tag("footer", Map.of("class", "hint"), context.say(Message.SMALLEST_UNIT))
                 : null));
@@ -70,10 +79,10 @@ record PageFrame(String path, String base, PageContext context) {
         tag("h1", context.say(Message.CONSOLE)),
         tag(
             "nav",
-            link(base, Message.NOW),
+            link(base, Message.OVERVIEW),
             link(base + "/orders", Message.ORDERS),
             link(base + "/events", Message.EVENTS),
-            link(base + "/repayments", Message.REPAYMENTS),
+            link(base + "/repayments", Message.REFUNDS),
             link(base + "/audit", Message.AUDIT),
             link(base + "/actions", Message.ACTIONS)),
         tag(

@@ -83,7 +83,8 @@ final class RecentActivity implements EngineListener {
         interval.orders.increment();
         interval.orderNanos.add(command.time().toNanos());
       }
-      case "pay", "confirm" -> interval.payments.increment();
+      case "pay", "confirm", "report payment", "record payment event" ->
+          interval.payments.increment();
       default -> {}
     }
   }

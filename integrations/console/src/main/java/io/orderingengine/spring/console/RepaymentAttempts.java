@@ -3,8 +3,8 @@ package io.orderingengine.spring.console;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application's attempts to pay out repayments. Public because the starter's job makes these
- * attempts. Thread-safe.
+ * The attempts of the starter's job for the deprecated {@code RepaymentHandler}. Public because the
+ * starter implements it. Thread-safe.
  */
 public interface RepaymentAttempts {
   /**

@@ -37,7 +37,7 @@ record Warnings(
   /** The starter tries to return money each minute. */
   private static final Duration LATE_REPAYMENT = Duration.ofMinutes(3);
 
-  /** Returns the warnings, or a note that all is well. */
+  /** Returns the warnings, and the time of the last audit. */
   Html read(PageContext context, LatestOrders.State orders) {
     List<Html> warnings =
         Stream.concat(
@@ -46,9 +46,29 @@ record Warnings(
                 Stream.of(events(context), repayments(context), audit(context))
                     .flatMap(Optional::stream))
             .toList();
-    return warnings.isEmpty()
-        ? Html.note("good", context.say(Message.ALL_WELL))
-        : tag("div", Map.of("class", "warnings"), warnings);
+    return tag(
+        "div",
+        warnings.isEmpty()
+            ? tag("p", context.say(Message.NO_WARNINGS))
+            : tag("div", Map.of("class", "warnings"), warnings),
+        lastAudit(context));
+  }
+
+  /**
+   * Says how recent the audit is, because without one the absence of warnings says nothing about
+   * the stored data.
+   */
+  private Html lastAudit(PageContext context) {
+    Ended last = audits.report();
+    var html = new LocalizedHtml(context);
+    return last == null
+        ? Html.note("notice", html.link("audit", Message.NO_AUDIT_YET))
+        : tag(
+            "p",
+            Map.of("class", "hint"),
+            html.link("audit", Message.LAST_AUDIT),
+            " ",
+            LocalizedHtml.time(last.at()));
   }
 
   /** Returns the read error, plus the warnings that need no database. */
@@ -96,7 +116,7 @@ record Warnings(
         delayed.stream()
             .flatMap(each -> Stream.ofNullable(each.reason()))
             .findFirst()
-            .map(error -> " " + context.say(Message.LAST_ERROR, error))
+            .map(error -> " " + context.say(Message.LAST_ERROR) + ": " + error)
             .orElse("");
     return warning("events", late + reason);
   }
@@ -107,29 +127,30 @@ record Warnings(
 
   private Optional<Html> repayments(PageContext context) {
     List<PendingRefund> due =
-        OrderDetails.repayments(engine).isPresent()
-            ? engine.payments().pendingRefunds(OLDEST).items()
-            : List.of();
+        RefundTracking.isOn(engine) ? engine.payments().pendingRefunds(OLDEST).items() : List.of();
     for (PendingRefund each : due) {
-      String reason = OrderDetails.lastError(each, attempts);
+      String reason = RefundsPage.lastError(each, attempts);
       if (reason != null) {
         String money = context.text(each.amount());
         return warning(
-            "repayments", context.say(Message.REPAYMENT_REFUSED, money, each.orderId(), reason));
+            "repayments", context.say(Message.REFUND_FAILED, money, each.orderId(), reason));
       }
     }
     Duration age = age(due.isEmpty() ? null : due.get(0).createdAt());
     String count = count(due.size(), OLDEST.size());
     return age.compareTo(LATE_REPAYMENT) < 0
         ? Optional.empty()
-        : warning("repayments", context.say(Message.REPAYMENTS_LATE, count, context.say(age)));
+        : warning("repayments", context.say(Message.REFUNDS_LATE, count, context.say(age)));
   }
 
   private Optional<Html> audit(PageContext context) {
     Ended last = audits.report();
-    return last == null || last.report().isClean()
+    if (last != null && !last.report().isClean()) {
+      return warning("audit", context.say(Message.DRIFTS, AuditPage.count(last.report())));
+    }
+    return audits.failure() == null
         ? Optional.empty()
-        : warning("audit", context.say(Message.DRIFTS, AuditPage.count(last.report())));
+        : warning("audit", context.say(Message.AUDIT_FAILED));
   }
 
   private Duration age(@Nullable Instant since) {

@@ -1,20 +1,33 @@
 const main = document.querySelector('main');
 let shownAt = new Date().toISOString();
 
-/** The server tells times in UTC. */
+/** Shows the server's UTC times in the browser's time zone. */
 function localize() {
   for (const time of document.querySelectorAll('time[datetime]')) {
     time.textContent = new Date(time.dateTime).toLocaleString(document.documentElement.lang);
   }
 }
 
+const controls = () => [...main.querySelectorAll('a, button')];
+const identity = control => control.href ?? control.textContent;
+
+/** Replaces the content. The focus stays on the same control, or moves to the one in its place. */
+function replace(content) {
+  const focused = document.activeElement;
+  const index = controls().indexOf(focused);
+  const twins = () => controls().filter(control => identity(control) === identity(focused));
+  const twin = twins().indexOf(focused);
+  main.replaceChildren(...content.childNodes);
+  if (index >= 0) (twins()[twin] ?? controls()[index] ?? controls().at(-1))?.focus({ preventScroll: true });
+  localize();
+}
+
+const contentOf = html => new DOMParser().parseFromString(html, 'text/html').querySelector('main[data-refresh]');
+
 /** Shows the newest state of the page, or says why it is outdated, and since when. */
 function show(html, outdated) {
   if (html) {
-    const focused = main.contains(document.activeElement) && document.activeElement.href;
-    const page = new DOMParser().parseFromString(html, 'text/html');
-    main.replaceChildren(...page.querySelector('main').childNodes);
-    if (focused) [...main.querySelectorAll('a')].find(a => a.href === focused)?.focus();
+    replace(contentOf(html));
     shownAt = new Date().toISOString();
   }
   for (const note of document.querySelectorAll('.outdated')) {
@@ -24,13 +37,10 @@ function show(html, outdated) {
   localize();
 }
 
-/** Whether somebody is about to press a button, has marked a text to copy, or reads details. */
-const isBusy = () =>
-  main.contains(document.activeElement?.closest('form')) ||
-  !document.getSelection().isCollapsed ||
-  main.querySelector('details[open]');
+/** Whether the user has selected text, which a refresh would deselect. */
+const isBusy = () => !document.getSelection().isCollapsed;
 
-/** Asks for the newest state, unless nobody looks or somebody is busy with this one. */
+/** Fetches the newest state, unless the page is hidden or in use. */
 async function refresh() {
   if (document.hidden || isBusy()) return;
   // A redirect leads to a login.
@@ -47,6 +57,35 @@ async function keepFresh() {
   await refresh();
   setTimeout(keepFresh, 1000 * main.dataset.refresh);
 }
+
+/** Submits the batches of a bulk action one after the other. After a failure, the form stays for a retry. */
+async function runBatches(form) {
+  while (form) {
+    const body = new URLSearchParams([...new FormData(form), ['brief', 'true']]);
+    const request = { method: 'POST', body, redirect: 'manual', signal: AbortSignal.timeout(120000) };
+    form.setAttribute('aria-busy', 'true');
+    const response = await fetch(form.action, request).catch(() => null);
+    const content = contentOf(await response?.text().catch(() => '') ?? '');
+    form.removeAttribute('aria-busy');
+    if (!content || !(response.ok || content.querySelector('form'))) {
+      const note = Object.assign(document.createElement('p'), { className: 'banner problem', role: 'alert' });
+      note.textContent = form.dataset.interrupted;
+      main.querySelector('.banner')?.remove();
+      main.prepend(note);
+      return;
+    }
+    replace(content);
+    form = response.ok && main.querySelector('form[data-interrupted]');
+  }
+}
+
+main.addEventListener('submit', event => {
+  const form = event.target;
+  if (form.dataset.interrupted) {
+    event.preventDefault();
+    if (!form.hasAttribute('aria-busy')) runBatches(form);
+  }
+});
 
 localize();
 if (Number(main.dataset.refresh)) {

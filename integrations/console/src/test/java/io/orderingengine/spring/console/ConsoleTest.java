@@ -95,9 +95,9 @@ class ConsoleTest {
         .isFalse();
     nanos.addAndGet(RecentActivity.INTERVAL.toNanos());
     assertThat(page(""))
-        .contains("<figcaption>Orders a minute</figcaption><b>1</b>")
-        .contains("<figcaption>Refused a minute</figcaption><b>1</b>")
-        .contains("OUT_OF_STOCK")
+        .contains("<figcaption>Orders per minute</figcaption><b>1</b>")
+        .contains("<figcaption>Rejections per minute</figcaption><b>1</b>")
+        .contains("Out of stock")
         .contains(">Mug</a>", "2 min");
   }
 
@@ -105,7 +105,7 @@ class ConsoleTest {
   void whatHappenedLongAgoIsForgotten() throws Exception {
     buy();
     nanos.addAndGet(RecentActivity.INTERVAL.toNanos() * (RecentActivity.INTERVALS + 6));
-    assertThat(page("")).contains("<figcaption>Orders a minute</figcaption><b>0</b>");
+    assertThat(page("")).contains("<figcaption>Orders per minute</figcaption><b>0</b>");
     assertThat(recent.minutes())
         .hasSize(RecentActivity.INTERVALS)
         .allMatch(minute -> minute.orders() == 0);
@@ -123,7 +123,7 @@ class ConsoleTest {
       assertThat(page("/find?q=" + wanted)).contains("<h2>Order</h2>", "web/17", "card-1", "Mug");
     }
     for (String wanted : new String[] {"" + user.id(), "customer 7"}) {
-      assertThat(page("/find?q=" + wanted)).contains("<h2>Customer</h2>", "1,000", "PAID");
+      assertThat(page("/find?q=" + wanted)).contains("<h2>Customer</h2>", "1,000", "To ship");
     }
     assertThat(page("/find?q=" + mug.id())).contains("<h2>Product</h2>", "Mug");
     assertThat(page("/find?q=nobody")).contains("Nothing found.");
@@ -150,8 +150,8 @@ class ConsoleTest {
                 })
             .attempts(1);
     engine.events().deliver(failing);
-    assertThat(page("/events")).contains("&lt;closed&gt;", "set aside");
-    assertThat(page("/find?q=" + order.id())).contains(">Held back</a>");
+    assertThat(page("/events")).contains("&lt;closed&gt;", "Dead letter");
+    assertThat(page("/find?q=" + order.id())).contains(">Event delivery failed</a>");
     long event = engine.events().delayed(DELAYED).items().get(0).eventId();
     long subject = engine.events().delayed(DELAYED).items().get(0).subjectId();
     MockHttpServletRequestBuilder retry =
@@ -178,22 +178,24 @@ class ConsoleTest {
         .isFalse();
     engine.orders().confirmPayment(order.id(), "card", order.toPay()).orElseThrow();
     assertThat(page("/find?q=<b>"))
-        .contains("<dd>" + order.id() + "</dd>", "&lt;b&gt;", "UNUSABLE_PAYMENT")
+        .contains("<dd>" + order.id() + "</dd>", "&lt;b&gt;", "Excess or late payment")
         .contains(
             "<dd>2,001</dd>", "<dd>3,002</dd>", "<dd>5,008</dd>", "<dd>7</dd>", "<dd>5,001</dd>");
     engine.orders().cancel(order.id()).orElseThrow();
-    assertThat(page("/find?q=card")).contains("REFUNDED, but not all money is back yet");
-    assertThat(page("/repayments")).contains("&lt;b&gt;", "CANCELLATION", "5,001");
+    assertThat(page("/find?q=card"))
+        .contains("<dt>Refund pending</dt>")
+        .doesNotContain("Fully refunded");
+    assertThat(page("/repayments")).contains("&lt;b&gt;", "Cancellation", "5,001");
     for (Repayment due : engine.repayments().of(order.id())) {
       var returned = post("/ordering-engine/repayments").param("repayment", "" + due.id());
       assertThat(answer(returned).getRedirectedUrl()).isEqualTo("/ordering-engine/repayments");
     }
     assertThat(page("/repayments")).contains("None.");
-    assertThat(page("/find?q=card")).contains("<dd>REFUNDED</dd>");
+    assertThat(page("/find?q=card")).contains("<dd>Fully refunded</dd>");
   }
 
   private String audit() throws Exception {
-    assertThat(page("/audit")).contains(">Start</button>");
+    assertThat(page("/audit")).contains(">Start audit</button>");
     answer(post("/ordering-engine/audit"));
     String page = page("/audit");
     while (page.contains("<progress")) {
@@ -204,7 +206,7 @@ class ConsoleTest {
 
   @Test
   void anAuditRunsBesideTheShop() throws Exception {
-    assertThat(audit()).containsPattern("All \\d+ rows add up.");
+    assertThat(audit()).containsPattern("All \\d+ rows are consistent.");
   }
 
   @Test
@@ -213,7 +215,7 @@ class ConsoleTest {
     var bob = new UserRow(id, "Bob", null, null, Instant.EPOCH, Instant.EPOCH);
     store.commit(Changes.builder().insert(Table.USERS, bob).build());
     assertThat(audit())
-        .contains("Rows that do not add up: 1")
+        .contains("Inconsistent rows: 1")
         .contains("<a href=\"find?q=" + id + "\">" + id + "</a>");
   }
 
@@ -222,7 +224,7 @@ class ConsoleTest {
   void aDatabaseThatIsDownIsNamed() throws Exception {
     store.isDown = true;
     assertThat(page("/find?q=1")).contains("The database has not responded");
-    assertThat(page("")).contains("Orders a minute", "The database has not responded");
+    assertThat(page("")).contains("Orders per minute", "The database has not responded");
   }
 
   @Test

@@ -32,13 +32,13 @@ class DelayedEventsTest {
     shop.engine.events().deliver(Delivery.to(event -> slow()).attempts(1));
     String page = shop.page("events");
     assertThat(ShopConsole.textOf(page))
-        .containsPattern("timeout after 500\\d ms\\|ORDER_PAID\\|5\\|")
+        .containsPattern("timeout after 500\\d ms\\|Order paid\\|5\\|")
         .containsOnlyOnce("timeout after")
-        .contains("|set aside|");
+        .contains("|Dead letter|");
     assertThat(shop.text("find?q=" + first))
-        .contains("|Now|Events: |Held back|java.lang.IllegalStateException: timeout after");
+        .contains("|Now|Event delivery failed|java.lang.IllegalStateException: timeout after");
     shop.submit("events", "all", "true");
-    assertThat(shop.text("events")).doesNotContain("set aside");
+    assertThat(shop.text("events")).doesNotContain("Dead letter");
     assertThat(shop.engine.events().deliver(Delivery.to(event -> {}))).isEqualTo(5);
     assertThat(shop.text("events")).contains("|None.|");
   }
@@ -51,6 +51,8 @@ class DelayedEventsTest {
     String link = ShopConsole.linkOf(examples, "");
     assertThat(link).isEqualTo("find?q=" + order);
     assertThat(shop.page(link)).contains("<h2>Order</h2>");
+    shop.act(ShopConsole.linkOf(examples, "Retry delivery"));
+    assertThat(shop.text("actions")).contains("|" + order + "|Deliveries to retry: 1|");
   }
 
   private void slow() {

@@ -1,16 +1,43 @@
 package io.orderingengine.spring.console;
 
+import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.StoreQueries;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** A store whose database can be down. */
 final class FallibleStore extends ForwardingStore {
   volatile boolean isDown;
 
+  /** The number of commits that succeed before all others fail. */
+  final AtomicInteger commitsLeft = new AtomicInteger(Integer.MAX_VALUE);
+
+  private final AtomicReference<@Nullable Runnable> beforeCommit = new AtomicReference<>();
+
   FallibleStore() {
     super(InMemoryStore.create());
+  }
+
+  void beforeNextCommit(Runnable action) {
+    beforeCommit.set(action);
+  }
+
+  @Override
+  public synchronized void commit(Changes changes) {
+    Runnable action = beforeCommit.getAndSet(null);
+    if (action != null) {
+      action.run();
+    }
+    if (commitsLeft.get() == 0) {
+      throw new StoreException("the disk is full", new IllegalStateException());
+    }
+    super.commit(changes);
+    commitsLeft.decrementAndGet();
   }
 
   @Override

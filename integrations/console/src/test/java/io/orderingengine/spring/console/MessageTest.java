@@ -2,10 +2,25 @@ package io.orderingengine.spring.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.event.EventType;
+import io.orderingengine.order.OrderReason;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.PaymentStatus;
+import io.orderingengine.order.RepaymentReason;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.ResourceBundle;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class MessageTest {
@@ -24,6 +39,37 @@ final class MessageTest {
             .as("%s in %s", message, language)
             .isEqualTo(values(message.in(Locale.ENGLISH)));
       }
+    }
+  }
+
+  @Test
+  void eachConstantAndRejectionHasALabelInEachLanguage() throws IOException {
+    List<String> keys = new ArrayList<>();
+    for (Class<?> type :
+        List.of(
+            OrderState.class,
+            PaymentStatus.class,
+            OrderReason.Change.class,
+            PaymentEvent.Type.class,
+            PendingRefund.Status.class,
+            RepaymentReason.class,
+            BalanceEntryType.class,
+            IssuedCouponStatus.class,
+            EventType.class)) {
+      Stream.of(type.getEnumConstants())
+          .forEach(constant -> keys.add(type.getSimpleName() + "." + constant));
+    }
+    Pattern.compile("(?m)^\\| `([A-Z_]+)`")
+        .matcher(Files.readString(Path.of("../../docs/rejections.md")))
+        .results()
+        .forEach(code -> keys.add("Result." + code.group(1)));
+
+    assertThat(keys).contains("Result.OUT_OF_STOCK");
+    for (Locale language : Message.LANGUAGES) {
+      assertThat(
+              ResourceBundle.getBundle(Message.class.getPackageName() + ".messages", language)
+                  .keySet())
+          .containsAll(keys);
     }
   }
 }

@@ -73,10 +73,10 @@ final class NightlyAuditTest {
     console.clock.set(next);
     console.nightly.audits().start();
     assertThat(console.nightly.next()).isEqualTo(next.plus(DAY));
-    assertThat(console.page("audit")).contains("<progress").doesNotContain(">Start</button>");
+    assertThat(console.page("audit")).contains("<progress").doesNotContain(">Start audit</button>");
     awaitEnd();
     assertThat(audits).hasValue(1);
-    assertThat(console.page("audit")).contains("Last audit: ", "add up");
+    assertThat(console.page("audit")).contains("Last audit: ", "are consistent");
     console.nightly.close();
   }
 
@@ -88,8 +88,8 @@ final class NightlyAuditTest {
     console.nightly.audits().start();
     awaitEnd();
     assertThat(console.page("audit"))
-        .contains("An audit could not be finished: ", "the server is gone")
-        .contains("Last audit: ", "add up");
+        .contains("The last audit failed.", "the server is gone")
+        .contains("Last audit: ", "are consistent");
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -62,7 +63,36 @@ final class NowPageTest {
   @Test
   void allIsWell() throws Exception {
     audit();
-    assertThat(console.page("")).contains("All is well.").doesNotContain("class=\"problem\"");
+    assertThat(console.page("")).contains("No warnings").doesNotContain("class=\"problem\"");
+  }
+
+  @Test
+  void restartedProcessDoesNotVouchForTheData() throws Exception {
+    var bob = new UserRow(store.reserveIds(1), "Bob", null, null, Instant.EPOCH, Instant.EPOCH);
+    store.commit(Changes.builder().insert(Table.USERS, bob).build());
+    audit();
+    assertThat(console.text("")).contains("Inconsistent rows: 1").doesNotContain("is unknown");
+
+    var restarted = new ShopConsole(store);
+    for (String page : List.of("", "audit")) {
+      assertThat(restarted.page(page))
+          .contains("Data consistency is unknown")
+          .doesNotContain("class=\"good\"");
+    }
+  }
+
+  @Test
+  void rushOfHundredsOfOrdersPerMinuteIsNoticed() throws Exception {
+    ProductOptionId cup = console.mug(0);
+    for (int i = 0; i < 400; i++) {
+      console.pass(Duration.ofMillis(100));
+      console
+          .engine
+          .orders()
+          .checkout(i < 320 ? Checkout.by(ada).item(cup, 1) : cart("M", 1))
+          .orElseThrow();
+    }
+    assertThat(console.text("")).contains("Shirt, M is in 80 of the last 90 orders");
   }
 
   @Test
@@ -76,18 +106,18 @@ final class NowPageTest {
     assertThat(console.engine.events().deliver(failing)).isZero();
     assertThat(console.page(""))
         .contains("<a href=\"events\">Undelivered events: ", "&lt;closed&gt;")
-        .doesNotContain("All is well");
+        .doesNotContain("No warnings");
   }
 
   @Test
   void eventsThatNobodyDeliversAreNamedAfterAMinute() throws Exception {
     deliverAll();
     console.engine.orders().checkout(cart("M", 1)).orElseThrow();
-    assertThat(console.page("")).contains("All is well");
+    assertThat(console.page("")).contains("No warnings");
     console.pass(MINUTE);
     assertThat(console.page("")).contains("Undelivered events: 1, the oldest for 1 min.");
     deliverAll();
-    assertThat(console.page("")).contains("All is well");
+    assertThat(console.page("")).contains("No warnings");
   }
 
   @Test
@@ -96,10 +126,10 @@ final class NowPageTest {
     console.engine.orders().confirmPayment(order.id(), "card", order.toPay()).orElseThrow();
     console.engine.orders().cancel(order.id()).orElseThrow();
     deliverAll();
-    assertThat(console.page("")).contains("All is well");
+    assertThat(console.page("")).contains("No warnings");
     console.pass(MINUTE.multipliedBy(10));
     assertThat(console.page(""))
-        .contains("<a href=\"repayments\">Repayments due: 1, the oldest for 10 min.</a>");
+        .contains("<a href=\"repayments\">Pending refunds: 1, the oldest for 10 min.</a>");
   }
 
   @Test
@@ -109,13 +139,13 @@ final class NowPageTest {
     var bob = new UserRow(id, "Bob", null, null, Instant.EPOCH, Instant.EPOCH);
     store.commit(Changes.builder().insert(Table.USERS, bob).build());
     audit();
-    String warning = "<a href=\"audit\">Rows that do not add up: 1</a>";
+    String warning = "<a href=\"audit\">Inconsistent rows: 1</a>";
     assertThat(console.page("")).contains(warning);
     var none = new BalanceRow(store.reserveIds(1), id, 0, Instant.EPOCH, Instant.EPOCH);
     store.commit(Changes.builder().insert(Table.BALANCES, none).build());
     assertThat(console.page("")).contains(warning);
     audit();
-    assertThat(console.page("")).contains("All is well");
+    assertThat(console.page("")).contains("No warnings");
   }
 
   @Test
@@ -127,7 +157,7 @@ final class NowPageTest {
     assertThat(console.page(""))
         .containsSubsequence(
             "The database has not responded for ",
-            "<figcaption>Orders a minute</figcaption><b>1</b>");
+            "<figcaption>Orders per minute</figcaption><b>1</b>");
     for (String page : new String[] {"events", "repayments", "audit", "find?q=1"}) {
       assertThat(console.page(page)).as(page).contains("The database has not responded for ");
     }
@@ -139,7 +169,7 @@ final class NowPageTest {
       console.engine.orders().checkout(cart("M", 1)).orElseThrow();
       console.pass(RecentActivity.INTERVAL);
     }
-    String orders = "<figcaption>Orders a minute</figcaption><b>%d</b>";
+    String orders = "<figcaption>Orders per minute</figcaption><b>%d</b>";
     assertThat(console.page("")).contains(orders.formatted(3));
     console.pass(MINUTE.minus(RecentActivity.INTERVAL.multipliedBy(2)));
     assertThat(console.page("")).contains(orders.formatted(2));
@@ -153,7 +183,7 @@ final class NowPageTest {
     console.engine.orders().checkout(cart("M", 2)).orElseThrow();
     String page = console.page("");
     assertThat(page).containsSubsequence("Best sellers", ">Acme Shirt</a>", link("L", "L"));
-    assertThat(page.substring(page.indexOf("Runs out next")))
+    assertThat(page.substring(page.indexOf("Low stock")))
         .containsSubsequence(
             link("S", "Acme Shirt, S"), ">60 min<", link("M", "Acme Shirt, M"), ">99 min<")
         .doesNotContain("Shirt, L");
@@ -177,7 +207,7 @@ final class NowPageTest {
     ProductOptionId large = shirt.option("L").id();
     assertThat(console.page(""))
         .containsSubsequence(
-            "OUT_OF_STOCK", ">4<", link("S", "Option " + small), link("L", "Option " + large))
+            "Out of stock", ">4<", link("S", "Option " + small), link("L", "Option " + large))
         .contains("<a href=\"find?of=order&amp;q=" + order.id() + "\">Order " + order.id());
   }
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("everything")
 final class OutdatedPageTest {
   private static final String STOPPED = "This page has stopped updating. It shows the state at";
-  private static final String SIGNED_OUT = "Your login has ended";
+  private static final String SIGNED_OUT = "Your session has ended";
 
   @TempDir private Path profile;
   private final AtomicInteger requests = new AtomicInteger();

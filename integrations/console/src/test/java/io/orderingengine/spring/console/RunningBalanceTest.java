@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each entry of a balance says what the balance was after it. */
 class RunningBalanceTest {
-  private static final Pattern BALANCE = Pattern.compile("Balance after it[^>]*>([\\d,]+)<");
+  private static final Pattern BALANCE = Pattern.compile("Ending balance[^>]*>([\\d,]+)<");
 
   private final ShopConsole shop = new ShopConsole();
 
@@ -38,7 +38,7 @@ class RunningBalanceTest {
     expected.add(0, "1,065");
     String first = shop.page("find?q=" + ada);
     assertThat(balances(first)).isEqualTo(expected.subList(0, 20));
-    String more = ShopConsole.linkOf(first.substring(first.indexOf("History")), "More");
+    String more = ShopConsole.linkOf(first.substring(first.indexOf("Balance history")), "More");
     shop.engine.balances().topUp(ada, Money.of(5_000)).orElseThrow();
     assertThat(balances(shop.page(more))).isEqualTo(expected.subList(20, 32));
   }

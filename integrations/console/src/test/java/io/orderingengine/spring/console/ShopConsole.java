@@ -9,6 +9,7 @@ import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Order;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
@@ -18,11 +19,12 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Currency;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,13 @@ final class ShopConsole {
   final OrderingEngine engine;
   final NightlyAudit nightly;
   private final MockMvc web;
+
+  String language = "en";
+
+  /** The signed-in user, or null for a request from this machine. */
+  @Nullable String user;
+
+  String role = "OPERATOR";
 
   /** Why money could not be returned, by the ids of the repayments. */
   final Map<Long, String> failures = new HashMap<>();
@@ -64,20 +73,48 @@ final class ShopConsole {
   }
 
   ShopConsole(OrderingStore store) {
+    this(store, builder -> builder.repayments(true), new MoneyFormat(null));
+  }
+
+  ShopConsole(
+      OrderingStore store, UnaryOperator<OrderingEngineBuilder> settings, MoneyFormat money) {
     var recent = new RecentActivity(nanos::get);
-    OrderingEngineBuilder builder = OrderingEngine.builder().store(store).clock(clock);
-    engine = builder.events(true).repayments(true).bestSellers(true).listener(recent).build();
+    OrderingEngineBuilder builder =
+        settings.apply(OrderingEngine.builder().store(store).clock(clock));
+    engine = builder.events(true).bestSellers(true).listener(recent).build();
     nightly = new NightlyAudit(new Audits(engine, clock), clock, ZoneOffset.UTC, 4);
     var console =
         new Console(
-            engine,
-            recent,
-            new Access("ADMIN", "ADMIN"),
-            nightly,
-            new MoneyFormat(null),
-            attempts,
-            clock);
+            engine, recent, new Access("ADMIN", "OPERATOR"), nightly, money, attempts, clock);
     web = MockMvcBuilders.routerFunctions(console.routes()).build();
+  }
+
+  /**
+   * Starts a console with dollars. A second one on the same store shares no state with the first.
+   */
+  static ShopConsole inDollars(OrderingStore store) {
+    return new ShopConsole(
+        store, builder -> builder.repayments(true), new MoneyFormat(Currency.getInstance("USD")));
+  }
+
+  Order find(Order order) {
+    return engine.orders().find(order.id()).orElseThrow();
+  }
+
+  MockHttpServletResponse send(MockHttpServletRequestBuilder request) throws Exception {
+    request.header("Accept-Language", language);
+    if (user != null) {
+      request
+          .principal(() -> user)
+          .with(
+              sent -> {
+                sent.addUserRole(role);
+                return sent;
+              });
+    }
+    MockHttpServletResponse response = web.perform(request).andReturn().getResponse();
+    response.setCharacterEncoding("UTF-8");
+    return response;
   }
 
   UserId customer(String name, long balance) {
@@ -97,9 +134,7 @@ final class ShopConsole {
 
   /** The code of the page that a link of the console leads to. */
   String page(String address) throws Exception {
-    MockHttpServletResponse response =
-        web.perform(get(BASE.resolve(address))).andReturn().getResponse();
-    response.setCharacterEncoding("UTF-8");
+    MockHttpServletResponse response = send(get(BASE.resolve(address)));
     assertThat(response.getStatus()).isEqualTo(200);
     return response.getContentAsString();
   }
@@ -133,29 +168,41 @@ final class ShopConsole {
         .isEqualTo(303);
   }
 
-  /** Reads the question of an action, and presses its button. */
-  String act(String address) throws Exception {
-    return press(page(address));
+  /** Opens a confirmation page, presses its button, and returns the text of the next page. */
+  String act(String address, String... typed) throws Exception {
+    return textOf(press(page(address), typed));
   }
 
-  /** Presses the button below a question, and returns what was done. */
-  String press(String question) throws Exception {
-    MockHttpServletRequestBuilder form = post(BASE.resolve("act"));
-    Matcher fields =
-        Pattern.compile("<input [^>]*name=\"([^\"]*)\"[^>]*>").matcher(mainOf(question));
-    Set<String> names = new LinkedHashSet<>();
-    while (fields.find()) {
-      Matcher value = Pattern.compile("value=\"([^\"]*)\"").matcher(fields.group());
-      if (value.find() && names.add(fields.group(1))) {
-        form.param(fields.group(1), HtmlUtils.htmlUnescape(value.group(1)));
-      }
+  /**
+   * Submits a page's form, and returns the code of the next page.
+   *
+   * @param typed field names alternating with their values
+   */
+  String press(String page, String... typed) throws Exception {
+    MockHttpServletResponse response = send(form(page, typed));
+    String next = response.getRedirectedUrl();
+    return next == null ? response.getContentAsString() : page(next);
+  }
+
+  static MockHttpServletRequestBuilder form(String page, String... typed) {
+    String main = page.substring(page.indexOf("<main"));
+    assertThat(main).as("a page with a form").contains("<form");
+    Map<String, String> fields = new HashMap<>();
+    Pattern.compile("<input [^>]*>")
+        .matcher(main)
+        .results()
+        .map(MatchResult::group)
+        .forEach(input -> fields.put(attribute("name", input), attribute("value", input)));
+    for (int i = 0; i < typed.length; i += 2) {
+      fields.put(typed[i], typed[i + 1]);
     }
-    MockHttpServletResponse response = web.perform(form).andReturn().getResponse();
-    assertThat(response.getRedirectedUrl()).isEqualTo("/ordering-engine/actions");
-    return text("actions");
+    MockHttpServletRequestBuilder form = post(BASE.resolve("act"));
+    fields.forEach(form::param);
+    return form;
   }
 
-  private static String mainOf(String page) {
-    return page.substring(page.indexOf("<main"), page.indexOf("</main>"));
+  private static String attribute(String name, String tag) {
+    Matcher value = Pattern.compile(" " + name + "=\"([^\"]*)\"").matcher(tag);
+    return value.find() ? HtmlUtils.htmlUnescape(value.group(1)) : "";
   }
 }

@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** An order tells what has happened to it. */
-class OrderStoryTest {
+class OrderHistoryTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   private final ShopConsole shop = new ShopConsole();
@@ -66,45 +66,44 @@ class OrderStoryTest {
     shop.engine.repayments().done(first.id()).orElseThrow();
     deliverEvents();
     assertThat(shop.text("find?q=" + order))
-        .contains("|PAID, SHIPPED|", "|Ada|", "|Spring|")
+        .contains("|Status|Shipped|", "|Ada|", "|Spring|")
         .containsSubsequence(
-            "Placed|500|",
-            "Paid from the balance|77|",
-            "Paid a wrong amount|5|card-0|",
-            "Paid outside, such as by card|423|card-1|",
-            "Paid a second time|423|card-2|",
+            "Order placed|500|",
+            "Paid from balance|77|",
+            "Payment received|5|card-0|",
+            "Payment received|423|card-1|",
+            "Additional payment received|423|card-2|",
             "Shipped|",
-            "Refund outside became due|",
-            "Refunded outside, such as to the card|5|card-0|",
-            "Now|We owe the customer|423|card-2, UNUSABLE_PAYMENT|",
-            "Now|All events are delivered|");
+            "Payment refunded|5|card-0|",
+            "Now|Refund pending|423|card-2, Excess or late payment|",
+            "Now|All events delivered|");
   }
 
   @Test
   void anUnpaidOrderExpiresAndIsPaidTooLate() throws Exception {
     OrderId order = place(Checkout.by(ada).item(mug, 1).fromBalance(Money.of(100))).id();
-    assertThat(shop.text("find?q=" + order)).contains("|Now|Waits for its payment|200|Expires: |");
+    assertThat(shop.text("find?q=" + order)).contains("|Now|Amount due|200|Expires: |");
     shop.pass(MINUTE.multipliedBy(30));
     assertThat(shop.engine.orders().expireUnpaid(9)).isOne();
     shop.pass(MINUTE);
     assertThat(pay(order, "late", 200)).isFalse();
     assertThat(shop.text("find?q=" + order))
-        .contains("|CANCELLED, EXPIRED|", "may not know the last change")
+        .contains("|Expired|", "may not be delivered yet")
         .containsSubsequence(
-            "Placed|300|",
-            "Paid from the balance|100|",
-            "Expired, because",
-            "Refunded to the balance|100|",
-            "Paid too late|200|late|",
-            "We owe the customer|200|");
-    assertThat(shop.text("find?q=" + ada)).contains("|CANCELLED, EXPIRED|300|100|200|");
+            "Order placed|300|",
+            "Paid from balance|100|",
+            "Expired|",
+            "Refunded to balance|100|",
+            "Late payment received|200|late|",
+            "Refund pending|200|");
+    assertThat(shop.text("find?q=" + ada)).contains("|Expired|300|100|200|");
   }
 
   @Test
   void aCancelledOrderDidNotExpire() throws Exception {
     OrderId order = place(Checkout.by(ada).item(mug, 1)).id();
     shop.engine.orders().cancel(order).orElseThrow();
-    assertThat(shop.text("find?q=" + order)).contains("|Cancelled|").doesNotContain("EXPIRED");
+    assertThat(shop.text("find?q=" + order)).contains("|Cancelled|").doesNotContain("Expired");
   }
 
   @Test
@@ -114,9 +113,9 @@ class OrderStoryTest {
     OrderId second = shop.engine.orders().checkout(cart).orElseThrow().id();
     shop.engine.orders().cancel(second).orElseThrow();
     assertThat(shop.text("find?q=" + first))
-        .containsOnlyOnce("|Paid from the balance|300|")
-        .contains("|Now|Waits to be shipped|")
-        .doesNotContain("Refunded to the balance");
+        .containsOnlyOnce("Z|Paid from balance|300|")
+        .contains("|Status|To ship|")
+        .doesNotContain("Refunded to balance");
   }
 
   @Test
@@ -130,6 +129,6 @@ class OrderStoryTest {
     shop.pass(MINUTE);
     shop.engine.balances().topUp(ada, Money.of(1)).orElseThrow();
     assertThat(shop.text("find?q=" + order))
-        .contains("|Paid from the balance|300|", "|Refunded to the balance|300|", "may be missing");
+        .contains("|Paid from balance|300|", "|Refunded to balance|300|", "may be missing");
   }
 }

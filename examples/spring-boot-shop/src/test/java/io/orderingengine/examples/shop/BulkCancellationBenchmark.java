@@ -1,0 +1,128 @@
+package io.orderingengine.examples.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * Cancels the 20,000 orders of a coupon among a million others in Chromium, and prints the times.
+ * See docs/console.md for the command.
+ */
+@EnabledIfSystemProperty(named = "postgresql.url", matches = ".+")
+final class BulkCancellationBenchmark {
+  private static final int ORDERS = 20_000;
+
+  /**
+   * A million shipped orders, half of them older and half newer than the coupon's. Their ids are
+   * far above the engine's.
+   */
+  private static final String OTHERS =
+      """
+      CREATE TEMPORARY TABLE plan AS SELECT 1000000000000 + n AS id, n,
+        (now() AT TIME ZONE 'UTC') + (n - 500000) * INTERVAL '1 second' AS placed FROM generate_series(1, 1000000) n;
+      INSERT INTO ordering_order (id, user_id, order_date, status, shipped_at, total_amount, discount_amount, payment_amount, version, created_at, modified_at)
+      SELECT id, $user, placed, 'PAID', placed, 1000, 0, 1000, 2, placed, placed FROM plan;
+      INSERT INTO ordering_order_item (id, order_id, product_detail_id, unit_price, quantity, discount_share, refunded, created_at, modified_at)
+      SELECT id, id, $option, 1000, 1, 0, 0, placed, placed FROM plan;
+      INSERT INTO ordering_payment (id, order_id, status, amount, created_at, modified_at) SELECT id, id, 'PAID', 1000, placed, placed FROM plan;
+      """;
+
+  @Test
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void cancel() throws Exception {
+    String url = System.getProperty("postgresql.url");
+    List<String> settings =
+        List.of("--spring.datasource.url=" + url, "--ordering-engine.schema=migrate");
+    try (var visit = new ShopVisit("/ordering-engine", settings, ShopApplication.class);
+        Connection connection = DriverManager.getConnection(url);
+        Statement sql = connection.createStatement()) {
+      OrderingEngine engine = visit.engine();
+      ProductOptionId mug =
+          engine
+              .catalog()
+              .add(NewProduct.named("Mug", Money.of(1_000), ORDERS))
+              .orElseThrow()
+              .onlyOption()
+              .id();
+      CouponId coupon =
+          engine.coupons().create(NewCoupon.of(Money.of(900), ORDERS)).orElseThrow().id();
+      UserId other = engine.users().register(NewUser.named("Ada")).orElseThrow().id();
+      buy(engine, mug, coupon);
+      sql.execute(OTHERS.replace("$user", "" + other).replace("$option", "" + mug));
+      sql.execute("ANALYZE");
+
+      long start = System.nanoTime();
+      visit.open("/ordering-engine/act?do=cancel-orders&coupon=" + coupon);
+      long shown = System.nanoTime();
+      assertThat(visit.text()).contains("$20,000.00");
+      visit.press("Cancel 20,000 orders");
+      visit.shows("Continue with");
+      visit.photograph("console-progress");
+      visit.shows("Finished.");
+      System.out.printf(
+          "confirmation page: %.1f s, cancellation: %.1f s%n",
+          (shown - start) / 1e9, (System.nanoTime() - shown) / 1e9);
+
+      assertThat(engine.orders().count(OrderQuery.all().inState(OrderState.CANCELLED), 2 * ORDERS))
+          .isEqualTo(ORDERS);
+      assertThat(engine.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(ORDERS);
+      assertThat(
+              sql.executeQuery(
+                      "SELECT 1 FROM ordering_balance WHERE balance <> 100 AND user_id <> " + other)
+                  .next())
+          .as("a customer who was not refunded")
+          .isFalse();
+    }
+  }
+
+  private static void buy(OrderingEngine engine, ProductOptionId mug, CouponId coupon)
+      throws Exception {
+    Callable<Order> buyer =
+        () -> {
+          UserId user =
+              engine
+                  .users()
+                  .register(NewUser.named("Bob").openingBalance(Money.of(100)))
+                  .orElseThrow()
+                  .id();
+          IssuedCouponId issued = engine.coupons().issue(coupon, user).orElseThrow().id();
+          return engine
+              .orders()
+              .checkout(Checkout.by(user).item(mug, 1).coupon(issued))
+              .orElseThrow();
+        };
+    ExecutorService threads = Executors.newFixedThreadPool(64);
+    try {
+      for (Future<Order> order : threads.invokeAll(Collections.nCopies(ORDERS, buyer))) {
+        order.get();
+      }
+    } finally {
+      threads.shutdown();
+    }
+  }
+}

@@ -1,0 +1,287 @@
+package io.orderingengine.examples.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.value.Money;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.security.Principal;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.h2.tools.Server;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WindowType;
+import org.springframework.context.annotation.Bean;
+
+/** The console's actions in Chromium, with a second process on the same database. */
+@Tag("everything")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.MethodName.class) // the second process starts during the first tests
+final class ConsoleActionsInBrowserTest {
+  private static final String DATABASE = "jdbc:h2:mem:actions";
+
+  private ShopVisit visit;
+  private OrderingEngine engine;
+  private Server database;
+  private ShopProcess second;
+  private int secondPort;
+
+  /**
+   * Signs everybody in, without CSRF protection. It has no annotation, so other tests do not find
+   * it.
+   */
+  static class Login {
+    @Bean
+    Filter login() {
+      return (request, response, chain) ->
+          chain.doFilter(
+              new HttpServletRequestWrapper((HttpServletRequest) request) {
+                @Override
+                public Principal getUserPrincipal() {
+                  return () -> "olga";
+                }
+
+                @Override
+                public boolean isUserInRole(String role) {
+                  return true;
+                }
+              },
+              response);
+    }
+  }
+
+  @BeforeAll
+  void start() throws Exception {
+    visit =
+        new ShopVisit(
+            "/ordering-engine",
+            List.of("--spring.datasource.url=" + DATABASE),
+            ShopApplication.class,
+            Login.class);
+    engine = visit.engine();
+    database = Server.createTcpServer("-tcpPort", "0").start();
+    secondPort = ShopProcess.freePort();
+    startSecond();
+  }
+
+  private void startSecond() throws IOException {
+    second =
+        new ShopProcess(
+            secondPort, "jdbc:h2:tcp://127.0.0.1:" + database.getPort() + "/mem:actions");
+  }
+
+  @AfterAll
+  void stop() {
+    if (second != null) {
+      second.close();
+      visit.close();
+      database.stop();
+    }
+  }
+
+  private ProductOptionId mug(long stock) {
+    return engine
+        .catalog()
+        .add(NewProduct.named("Mug", Money.of(3_800), stock))
+        .orElseThrow()
+        .onlyOption()
+        .id();
+  }
+
+  private Checkout cart(ProductOptionId option) {
+    NewUser ada = NewUser.named("Ada").openingBalance(Money.of(1_000_000));
+    return Checkout.by(engine.users().register(ada).orElseThrow().id()).item(option, 1);
+  }
+
+  private Order find(Order order) {
+    return engine.orders().find(order.id()).orElseThrow();
+  }
+
+  private void open(String page) {
+    visit.open("/ordering-engine/" + page);
+  }
+
+  private void openOnSecond(String page) {
+    visit.until(
+        "the second process responds",
+        () -> {
+          visit.browser.get("http://localhost:" + secondPort + "/ordering-engine/" + page);
+          return visit.holds("!!document.querySelector('main form')");
+        });
+  }
+
+  /** Returns the page's form as the browser would submit it. */
+  private String formData() {
+    return String.valueOf(
+        visit.browser.executeScript(
+            "return new URLSearchParams(new FormData(document.querySelector('main form'))).toString()"));
+  }
+
+  private static HttpResponse<String> post(int port, String form) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/ordering-engine/act"))
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(HttpRequest.BodyPublishers.ofString(form))
+            .build();
+    return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+  }
+
+  @Test
+  void backAfterARefundOffersNoSecondOne() throws IOException {
+    Order order = engine.orders().checkout(cart(mug(1))).orElseThrow();
+    open("find?of=order&q=" + order.id());
+    visit.follow("Refund");
+    visit.fill("amount", "8");
+    visit.follow("Refund");
+    assertThat(visit.text()).contains("The change was saved.", "olga (console)");
+
+    visit.browser.navigate().back();
+    visit.until("the browser went back", () -> !visit.text().contains("was saved"));
+    if (visit.holds(
+        "!!document.querySelector('main button')")) { // restored from the back/forward cache
+      visit.follow("Refund");
+    }
+    assertThat(visit.text()).contains("out of date", "Refunded to balance");
+    assertThat(find(order).refundedAmount()).isEqualTo(Money.of(800));
+    visit.photograph("console-stale");
+  }
+
+  @Test
+  void enterSavesAPriceOnlyAfterBothValuesWereShown() {
+    ProductOptionId mug = mug(1);
+    open("act?do=price&id=" + mug);
+    visit.navigate(() -> visit.fill("price", "1.200").sendKeys(Keys.ENTER));
+    assertThat(visit.text()).contains("ambiguous");
+    visit.navigate(() -> visit.fill("price", "１２,５０").sendKeys(Keys.ENTER));
+    assertThat(visit.text()).contains("From $38.00 to $12.50");
+    assertThat(engine.catalog().findOption(mug).orElseThrow().price()).isEqualTo(Money.of(3_800));
+
+    visit.follow("Change price");
+    assertThat(engine.catalog().findOption(mug).orElseThrow().price()).isEqualTo(Money.of(1_250));
+  }
+
+  @Test
+  void excessPaymentAsksAgain() throws IOException {
+    Order order = engine.orders().place(cart(mug(1))).orElseThrow();
+    open("act?do=confirm&id=" + order.id());
+    visit.fill("reference", "ch_1");
+    visit.fill("amount", "3800");
+    visit.follow("Record payment");
+    assertThat(visit.text()).contains("the excess of $3,762.00");
+    assertThat(find(order)).isEqualTo(order);
+    visit.photograph("console-excess");
+  }
+
+  @Test
+  void formFromASiblingHostIsRefusedOverPlainHttp() {
+    Order order = engine.orders().checkout(cart(mug(1))).orElseThrow();
+    String console =
+        "http://admin.shop.test:"
+            + visit.port()
+            + "/ordering-engine/act?do=cancel&id="
+            + order.id();
+    visit.browser.get("http://blog.shop.test:" + visit.port() + "/");
+    visit.navigate(
+        () ->
+            visit.browser.executeScript(
+                "document.body.appendChild(Object.assign(document.createElement('form'), {method: 'post', action: arguments[0]})).submit()",
+                console));
+    assertThat(visit.text()).contains("sent from another site");
+    assertThat(find(order)).isEqualTo(order);
+
+    visit.browser.get(console);
+    visit.follow("Cancel order");
+    assertThat(find(order).state()).isEqualTo(OrderState.CANCELLED);
+  }
+
+  @Test
+  void twoOperatorsOnTwoProcessesCorrectAStockOnce() throws Exception {
+    ProductOptionId mug = mug(10);
+    openOnSecond("act?do=stock&id=" + mug);
+    visit.fill("stock", "50");
+    assertThat(post(visit.port(), formData()).statusCode()).isEqualTo(303);
+
+    visit.follow("Change stock");
+    assertThat(visit.text()).contains("out of date");
+    assertThat(engine.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(50);
+  }
+
+  @Test
+  void twoProcessesRefundOneFormOnce() throws Exception {
+    Order order = engine.orders().checkout(cart(mug(1))).orElseThrow();
+    openOnSecond("act?do=refund&id=" + order.id());
+    visit.fill("amount", "8");
+    String form = formData();
+
+    Callable<Integer> onFirst = () -> post(visit.port(), form).statusCode();
+    var first = new FutureTask<>(onFirst);
+    new Thread(first).start();
+    assertThat(List.of(post(secondPort, form).statusCode(), first.get()))
+        .containsExactlyInAnyOrder(303, 409);
+    assertThat(find(order).refundedAmount()).isEqualTo(Money.of(800));
+  }
+
+  @Test
+  void whenAProcessDiesABulkCancellationCanBeContinued() throws Exception {
+    ProductOptionId mug = mug(203);
+    Checkout cart = cart(mug);
+    List<Order> orders =
+        Stream.generate(() -> engine.orders().checkout(cart).orElseThrow()).limit(203).toList();
+    OrderQuery cancelled = OrderQuery.all().withOption(mug).inState(OrderState.CANCELLED);
+    openOnSecond("act?do=cancel-orders&option=" + mug);
+
+    try (Connection blocker = DriverManager.getConnection(DATABASE, "sa", "");
+        Statement lock = blocker.createStatement()) {
+      blocker.setAutoCommit(false);
+      lock.execute(
+          "SELECT id FROM ordering_order WHERE id = " + orders.get(100).id() + " FOR UPDATE");
+      visit.press("Cancel 203 orders");
+      visit.until("some are cancelled", () -> engine.orders().count(cancelled, 999) >= 60);
+      second.close();
+    }
+    visit.shows("The action was interrupted");
+    visit.photograph("console-interrupted");
+    startSecond();
+    int done = engine.orders().count(cancelled, 999);
+    assertThat(done).isLessThan(203);
+
+    String interrupted = visit.browser.getWindowHandle();
+    visit.browser.switchTo().newWindow(WindowType.TAB);
+    openOnSecond("act?do=cancel-orders&option=" + mug);
+    assertThat(visit.text()).contains("Cancel " + (203 - done) + " orders");
+    visit.browser.switchTo().window(interrupted);
+    visit.find("main button").click();
+    visit.shows("Finished.");
+    visit.photograph("console-finished");
+
+    assertThat(engine.orders().count(cancelled, 999)).isEqualTo(203);
+    assertThat(engine.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(203);
+    assertThat(engine.audit().drifts()).isEmpty();
+  }
+}

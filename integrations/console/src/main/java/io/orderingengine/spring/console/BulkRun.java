@@ -1,0 +1,141 @@
+package io.orderingengine.spring.console;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The progress of a bulk action. Each request reads it from the form, runs a batch, and writes it
+ * into the next form. Used by one request.
+ */
+final class BulkRun {
+  private static final int THREADS = 8;
+
+  /** The number of orders between two checks of the time. */
+  private static final int CHUNK = 64;
+
+  final Deque<ShownOrder> remaining;
+  final List<ShownOrder> skipped;
+
+  /** The orders whose refund the operator must send, each with that amount. */
+  final List<ShownOrder> untracked;
+
+  long done;
+  long doneBefore;
+  Money refunded;
+
+  /** Why the batch stopped early, or null. The orders that failed stay in {@link #remaining}. */
+  @Nullable RuntimeException failure;
+
+  private final BulkCommand command;
+  private final OrderingEngine engine;
+  private final PageContext context;
+
+  BulkRun(BulkCommand command, OrderingEngine engine, PageContext context) {
+    this.command = command;
+    this.engine = engine;
+    this.context = context;
+    remaining = new ArrayDeque<>(ShownOrder.decode(context, "orders"));
+    skipped = new ArrayList<>(ShownOrder.decode(context, "skipped"));
+    untracked = new ArrayList<>(ShownOrder.decode(context, "untracked"));
+    done = context.number("done");
+    doneBefore = context.number("doneBefore");
+    refunded = Money.of(context.number("refunded"));
+  }
+
+  /** Returns the fields from which the next request continues. */
+  Map<String, Object> fields() {
+    return Map.of(
+        "orders", ShownOrder.encode(List.copyOf(remaining)),
+        "skipped", ShownOrder.encode(skipped),
+        "untracked", ShownOrder.encode(untracked),
+        "done", done,
+        "doneBefore", doneBefore,
+        "refunded", refunded.amount());
+  }
+
+  long processed() {
+    return done + doneBefore + skipped.size();
+  }
+
+  /**
+   * Processes orders until the time is over or one fails. Concurrent commands share their commits.
+   */
+  void runBatch(Duration time) {
+    long start = System.nanoTime();
+    String reason = context.reason() + ", bulk action of " + (processed() + remaining.size());
+    ExecutorService threads =
+        Executors.newFixedThreadPool(
+            THREADS, task -> new Thread(task, "ordering-engine-console-bulk"));
+    try {
+      while (!remaining.isEmpty()
+          && failure == null
+          && System.nanoTime() - start < time.toNanos()) {
+        Stream.generate(remaining::remove)
+            .limit(Math.min(CHUNK, remaining.size()))
+            .toList()
+            .stream()
+            .map(order -> CompletableFuture.runAsync(() -> process(order, reason), threads))
+            .toList()
+            .forEach(CompletableFuture::join);
+      }
+    } finally {
+      threads.shutdown();
+    }
+  }
+
+  private void process(ShownOrder order, String reason) {
+    try {
+      if (hasFailed()) {
+        postpone(order, null);
+        return;
+      }
+      Outcome<Money> outcome = command.run(engine, order, reason);
+      boolean wasDone =
+          !outcome.isAccepted()
+              && engine.orders().find(order.id()).filter(command::isDone).isPresent();
+      count(order, outcome, wasDone);
+    } catch (RuntimeException e) {
+      postpone(order, e);
+    }
+  }
+
+  private synchronized boolean hasFailed() {
+    return failure != null;
+  }
+
+  private synchronized void postpone(ShownOrder order, @Nullable RuntimeException cause) {
+    remaining.addFirst(order);
+    failure = failure == null ? cause : failure;
+  }
+
+  private synchronized void count(ShownOrder order, Outcome<Money> outcome, boolean wasDone) {
+    if (wasDone) {
+      doneBefore++;
+    } else if (outcome.isAccepted()) {
+      done++;
+      refunded = refunded.plus(order.refund());
+      Money toSend = outcome.orElseThrow();
+      if (toSend.isPositive()) {
+        untracked.add(new ShownOrder(order.id(), order.version(), toSend));
+        Journal.log(
+            context,
+            command.title,
+            order.id() + ". " + context.say(Message.REFUND_YOURSELF, context.text(toSend)));
+      }
+    } else {
+      skipped.add(order);
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the pending provider refunds. */
+record RefundsPage(
+    OrderingEngine engine,
+    BoundedReads reads,
+    @Nullable RepaymentAttempts attempts,
+    Journal journal)
+    implements FormPage {
+  private static final PageRequest OLDEST = PageRequest.oldestFirst(50);
+
+  /** Returns why the last attempt to send a refund failed, or null. */
+  static @Nullable String lastError(PendingRefund refund, @Nullable RepaymentAttempts attempts) {
+    return refund.lastError() != null || attempts == null
+        ? refund.lastError()
+        : attempts.failure(refund.id());
+  }
+
+  /**
+   * Refreshes, so that an operator does not pay manually what has been refunded in the meantime.
+   */
+  @Override
+  public int refreshSeconds() {
+    return 5;
+  }
+
+  @Override
+  public Html content(PageContext context) {
+    return reads.read(
+        () ->
+            RefundTracking.isOn(engine)
+                ? pending(new LocalizedHtml(context))
+                : tag("p", context.say(Message.REFUNDS_OFF)),
+        context);
+  }
+
+  private Html pending(LocalizedHtml html) {
+    Page<PendingRefund> pending = engine.payments().pendingRefunds(html.request("from", OLDEST));
+    return html.section(
+        Message.PENDING_REFUNDS,
+        html.table(
+            List.of(
+                Message.ORDER,
+                Message.AMOUNT,
+                Message.REASON,
+                Message.REFERENCE,
+                Message.CREATED,
+                Message.STATUS,
+                Message.LAST_ERROR,
+                Message.CHANGE),
+            pending.items().stream().map(refund -> row(html, refund)).toList()),
+        html.more("repayments?from=", pending));
+  }
+
+  private List<@Nullable Object> row(LocalizedHtml html, PendingRefund refund) {
+    Map<String, Long> ids = Map.of("id", refund.orderId().value(), "repayment", refund.id());
+    String error = lastError(refund, attempts);
+    return Arrays.asList(
+        LocalizedHtml.link(EntityType.ORDER, refund.orderId().value()),
+        refund.amount(),
+        refund.reason(),
+        refund.paymentId(),
+        refund.createdAt(),
+        refund.status(),
+        error,
+        refund.status() == PendingRefund.Status.SENDING
+            ? null
+            : tag(
+                "span",
+                Map.of("class", "links"),
+                html.act("returned", Message.MARK_REFUNDED, ids),
+                error == null ? null : html.act("try-again", Message.RETRY_REFUND, ids)));
+  }
+
+  /** Handles the form of older versions, which programs may still post. */
+  @Override
+  public Reply submit(PageContext context) {
+    long id = context.number("repayment");
+    if (id > 0) {
+      Outcome<Order> outcome =
+          engine.payments().withReason(context.reason()).recordManualRefund(id);
+      journal.add(
+          context, Message.MARK_REFUNDED, tag("span", id), outcome.fold(order -> "", context::say));
+    }
+    return Reply.redirect("repayments");
+  }
+}

@@ -1,0 +1,22 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+
+/**
+ * The response to a submitted form.
+ *
+ * @param location the page to redirect to, relative to the console, or null to show the content
+ */
+record Reply(HttpStatus status, Html content, @Nullable String location) {
+  static Reply redirect(String location) {
+    return new Reply(HttpStatus.SEE_OTHER, Html.NOTHING, location);
+  }
+
+  static Reply page(HttpStatus status, Html... content) {
+    return new Reply(status, tag("div", List.of(content)), null);
+  }
+}

@@ -1,0 +1,49 @@
+package io.orderingengine.spring.console;
+
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.value.Money;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * An order as a confirmation page showed it. A form field holds a list of them, in characters that
+ * need no URL encoding.
+ *
+ * @param refund the amount that the customer gets back
+ */
+record ShownOrder(OrderId id, long version, Money refund) {
+  static ShownOrder of(Order order) {
+    return new ShownOrder(order.id(), order.version(), OrderActions.netPaid(order));
+  }
+
+  static Money sum(List<ShownOrder> orders) {
+    return orders.stream().map(ShownOrder::refund).reduce(Money.ZERO, Money::plus);
+  }
+
+  static String encode(List<ShownOrder> orders) {
+    return orders.stream()
+        .map(order -> order.id + "." + order.version + "." + order.refund.amount())
+        .collect(Collectors.joining("_"));
+  }
+
+  static List<ShownOrder> decode(PageContext context, String field) {
+    String text = context.parameter(field);
+    return text.isEmpty()
+        ? List.of()
+        : Stream.of(text.split("_", -1)).map(entry -> entry(context, entry)).toList();
+  }
+
+  private static ShownOrder entry(PageContext context, String text) {
+    try {
+      long[] numbers = Stream.of(text.split("\\.", 3)).mapToLong(Long::parseLong).toArray();
+      if (numbers.length == 3 && numbers[0] > 0 && numbers[1] > 0 && numbers[2] >= 0) {
+        return new ShownOrder(OrderId.of(numbers[0]), numbers[1], Money.of(numbers[2]));
+      }
+    } catch (NumberFormatException damaged) {
+      // Reported below.
+    }
+    throw new InvalidInput(context.say(Message.DAMAGED_FORM));
+  }
+}

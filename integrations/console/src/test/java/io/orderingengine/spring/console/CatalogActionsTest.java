@@ -1,0 +1,140 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.ShopConsole.linkOf;
+import static io.orderingengine.spring.console.ShopConsole.textOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.CouponNotOpen;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class CatalogActionsTest {
+  private final OrderingStore store = InMemoryStore.create();
+  private final ShopConsole shop = ShopConsole.inDollars(store);
+  private final UserId ada = shop.customer("Ada", 1_000_000);
+  private final ProductOptionId mug = shop.mug(3_800);
+
+  private ProductOption option() {
+    return shop.engine.catalog().findOption(mug).orElseThrow();
+  }
+
+  private String form(String link) throws Exception {
+    return shop.page(linkOf(shop.page("find?of=option&q=" + mug), link));
+  }
+
+  @Test
+  void oldAndNewPriceAreConfirmed() throws Exception {
+    String review = shop.press(form("Change price"), "price", "1,200");
+    assertThat(textOf(review)).contains("From $38.00 to $1,200.00");
+    String corrected = shop.press(review, "price", "$12");
+    assertThat(textOf(corrected)).contains("From $38.00 to $12.00");
+    assertThat(option().price()).isEqualTo(Money.of(3_800));
+
+    assertThat(textOf(shop.press(corrected))).contains("The change was saved.", "$12.00");
+    assertThat(option().price()).isEqualTo(Money.of(1_200));
+    assertThat(shop.text("actions")).contains("|localhost|Change price|Mug|From $38.00 to $12.00|");
+  }
+
+  @Test
+  void ambiguousPriceIsRefusedAndKeptInTheForm() throws Exception {
+    String page = shop.press(form("Change price"), "price", "1.200");
+    assertThat(textOf(page)).contains("Nothing was changed", "ambiguous");
+    assertThat(page).contains("value=\"1.200\"");
+    assertThat(option().price()).isEqualTo(Money.of(3_800));
+  }
+
+  @Test
+  void priceThatChangedSinceTheReviewIsNotOverwritten() throws Exception {
+    String review = shop.press(form("Change price"), "price", "12");
+    shop.engine.catalog().changePrice(mug, Money.of(4_000)).orElseThrow();
+    assertThat(textOf(shop.press(review))).contains("out of date", "From $40.00 to $12.00");
+    assertThat(option().price()).isEqualTo(Money.of(4_000));
+  }
+
+  @Test
+  void secondOperatorIsToldThatTheStockWasCorrected() throws Exception {
+    shop.engine.catalog().adjustStock(mug, -990).orElseThrow();
+    String first = form("Change stock");
+    String second = form("Change stock");
+    shop.user = "olga";
+
+    assertThat(textOf(shop.press(first, "stock", "50"))).contains("saved", "|40|olga (console)|");
+    assertThat(textOf(ShopConsole.inDollars(store).press(second, "stock", "50")))
+        .contains("out of date", "|Stock|50|");
+    assertThat(option().stock()).isEqualTo(50);
+  }
+
+  @Test
+  void saleDuringAStockCorrectionAsksAgain() throws Exception {
+    String form = form("Change stock");
+    shop.engine.orders().checkout(Checkout.by(ada).item(mug, 1)).orElseThrow();
+
+    String again = shop.press(form, "stock", "0");
+    assertThat(textOf(again)).contains("out of date", "|Stock|999|");
+    shop.press(again);
+    assertThat(option().stock()).isZero();
+  }
+
+  @Test
+  void unchangedValuesAreNoError() throws Exception {
+    for (String link : List.of("Change stock", "Change price")) {
+      assertThat(shop.press(form(link))).contains("saved").doesNotContain("problem");
+    }
+    assertThat(option().stock()).isEqualTo(1_000);
+  }
+
+  @Test
+  void invalidStockDoesNotBlameTheDatabase() throws Exception {
+    for (String stock : List.of("-1", "1.5", "", "9".repeat(18))) {
+      assertThat(textOf(shop.press(form("Change stock"), "stock", stock)))
+          .contains("Nothing was changed")
+          .doesNotContainIgnoringCase("database");
+    }
+    shop.press(form("Change stock"), "stock", "１,２００");
+    assertThat(option().stock()).isEqualTo(1_200);
+  }
+
+  @Test
+  void optionIsTakenOffSaleAndPutBack() throws Exception {
+    String form = form("Take off sale");
+    assertThat(form).contains("<button class=\"primary destructive\">Take off sale</button>");
+    shop.press(form);
+    assertThat(option().forSale()).isFalse();
+    shop.press(form("Put on sale"));
+    assertThat(option().forSale()).isTrue();
+  }
+
+  @Test
+  void couponIsStopped() throws Exception {
+    CouponId staff =
+        shop.engine
+            .coupons()
+            .create(NewCoupon.of(Money.of(1), 9).named("Staff"))
+            .orElseThrow()
+            .id();
+    shop.act(linkOf(shop.page("find?q=Staff"), "Stop coupon"));
+    assertThat(shop.engine.coupons().issue(staff, ada).rejection())
+        .containsInstanceOf(CouponNotOpen.class);
+  }
+
+  @Test
+  void programThatSawNoPageChangesAPriceInOneRequest() throws Exception {
+    var request =
+        post("/ordering-engine/act")
+            .param("do", "price")
+            .param("id", "" + mug)
+            .param("price", "42.00");
+    assertThat(shop.send(request).getStatus()).isEqualTo(303);
+    assertThat(option().price()).isEqualTo(Money.of(4_200));
+  }
+}

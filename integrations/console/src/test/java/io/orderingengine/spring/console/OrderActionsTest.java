@@ -1,0 +1,163 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.ShopConsole.linkOf;
+import static io.orderingengine.spring.console.ShopConsole.textOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.value.Money;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class OrderActionsTest {
+  private final FallibleStore store = new FallibleStore();
+  private final ShopConsole shop = ShopConsole.inDollars(store);
+  private final Checkout cart =
+      Checkout.by(shop.customer("Ada", 1_000_000)).item(shop.mug(3_800), 1);
+
+  private String form(Order order, String link) throws Exception {
+    return shop.page(linkOf(shop.page("find?q=%23" + order.id()), link));
+  }
+
+  private Order paid() {
+    return shop.engine.orders().checkout(cart).orElseThrow();
+  }
+
+  @Test
+  void staleRefundFormIsRefusedByAnyProcessAndShowsTheEarlierRefund() throws Exception {
+    Order order = paid();
+    String form = form(order, "Refund");
+    shop.press(form, "amount", "8");
+
+    for (ShopConsole process : List.of(shop, ShopConsole.inDollars(store))) {
+      assertThat(textOf(process.press(form, "amount", "8")))
+          .contains("out of date", "|Refunded|$8.00|", "|Refunded to balance|$8.00|");
+    }
+    assertThat(shop.find(order).refundedAmount()).isEqualTo(Money.of(800));
+  }
+
+  @Test
+  void refundThatIsOvertakenBeforeItsCommitAsksAgain() throws Exception {
+    Order order = paid();
+    String form = form(order, "Refund");
+    OrderingEngine other = ShopConsole.inDollars(store).engine;
+    store.beforeNextCommit(() -> other.orders().refund(order.id(), Money.of(800)).orElseThrow());
+
+    assertThat(textOf(shop.press(form, "amount", "8"))).contains("Order changed in the meantime");
+    assertThat(shop.find(order).refundedAmount()).isEqualTo(Money.of(800));
+  }
+
+  @Test
+  void refundErrorShowsAmountsInTheCurrency() throws Exception {
+    assertThat(textOf(shop.press(form(paid(), "Refund"), "amount", "380")))
+        .contains("The refund of $380.00 exceeds the refundable $38.00.");
+  }
+
+  @Test
+  void historyNamesTheOperatorAfterARestart() throws Exception {
+    Order order = paid();
+    shop.user = "olga";
+    shop.press(form(order, "Refund"), "amount", "8");
+    shop.user = "<b>otto</b>\n" + "o".repeat(300);
+    String cancel = form(order, "Cancel order");
+    assertThat(textOf(cancel)).contains("The customer is refunded $30.00");
+    shop.press(cancel);
+
+    assertThat(ShopConsole.inDollars(store).text("find?q=%23" + order.id()))
+        .contains("|Refund issued|olga (console)|", "|Cancelled|<b>otto</b> ooo");
+    assertThat(shop.press(cancel))
+        .contains("out of date", "not available")
+        .doesNotContain("<button class");
+  }
+
+  @Test
+  void orderThatWasPaidSinceIsNotCancelled() throws Exception {
+    Order order = shop.engine.orders().place(cart).orElseThrow();
+    String form = form(order, "Cancel order");
+    shop.engine.orders().pay(order.id()).orElseThrow();
+    assertThat(textOf(shop.press(form))).contains("out of date", "is refunded $38.00");
+    assertThat(shop.find(order).status()).isEqualTo(OrderStatus.PAID);
+  }
+
+  @Test
+  void unpaidOrderIsShippedAndComesBack() throws Exception {
+    Order order = shop.engine.orders().place(cart).orElseThrow();
+    assertThat(textOf(shop.press(form(order, "Allow shipping unpaid")))).contains("|To ship|");
+    shop.engine.orders().ship(order.id()).orElseThrow();
+    shop.press(form(order, "Cancel returned shipment"));
+    assertThat(shop.find(order).state()).isEqualTo(OrderState.CANCELLED);
+  }
+
+  @Test
+  void programRepeatsARefundUnderItsKey() throws Exception {
+    Order order = paid();
+    for (int i = 0; i < 2; i++) {
+      var request =
+          post("/ordering-engine/act")
+              .param("do", "refund")
+              .param("id", "" + order.id())
+              .param("amount", "8")
+              .param("key", "ticket-1");
+      assertThat(shop.send(request).getStatus()).isEqualTo(303);
+    }
+    assertThat(shop.find(order).refundedAmount()).isEqualTo(Money.of(800));
+  }
+
+  @Test
+  void foreignOriginIsRefused() throws Exception {
+    Order order = paid();
+    String form = form(order, "Cancel order");
+    shop.user = "olga";
+    for (String origin :
+        List.of("http://blog.shop.test", "http://admin.shop.test:81", "null", "")) {
+      var request =
+          ShopConsole.form(form).header("Host", "admin.shop.test").header("Origin", origin);
+      assertThat(shop.send(request).getStatus()).as(origin).isEqualTo(403);
+    }
+    assertThat(shop.find(order).status()).isEqualTo(OrderStatus.PAID);
+
+    var own =
+        ShopConsole.form(form)
+            .header("Host", "admin.shop.test")
+            .header("Origin", "http://admin.shop.test");
+    assertThat(shop.send(own).getStatus()).isEqualTo(303);
+    var proxied =
+        ShopConsole.form(form)
+            .header("X-Forwarded-Host", "admin.shop.test")
+            .header("Origin", "http://admin.shop.test");
+    assertThat(shop.send(proxied).getStatus()).as("accepted, but stale").isEqualTo(409);
+  }
+
+  @Test
+  void viewerSeesNoActionAndCannotSubmitOne() throws Exception {
+    Order order = paid();
+    String form = form(order, "Cancel order");
+    shop.user = "vera";
+    shop.role = "ADMIN";
+    assertThat(shop.page("find?q=%23" + order.id())).doesNotContain("act?");
+    assertThat(shop.page("audit")).doesNotContain("Start audit");
+    assertThat(shop.send(ShopConsole.form(form)).getStatus()).isEqualTo(403);
+  }
+
+  @Test
+  void statesAndRejectionsAreKorean() throws Exception {
+    Order order = paid();
+    String form = form(order, "Refund");
+    assertThat(shop.engine.orders().pay(order.id()).isAccepted()).isFalse();
+    shop.pass(RecentActivity.INTERVAL);
+    shop.language = "ko";
+
+    String refused = textOf(shop.press(form, "amount", "380"));
+    assertThat(refused).contains("환불 가능 금액(US$38.00)", "|발송 대기|");
+    assertThat(shop.text("")).contains("|결제할 수 없는 주문|");
+    assertThat(shop.text("orders")).contains("|최대 결제 금액|").doesNotContain("최대 할인", "보류");
+    for (String page : List.of("", "orders", "find?q=%23" + order.id(), "find?q=Ada")) {
+      assertThat(shop.text(page)).as(page).doesNotContainPattern("[A-Z_]{4,}");
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.ShopConsole.linkOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+final class OrdersPageTest {
+  private final ShopConsole shop = new ShopConsole();
+  private final UserId ada = shop.customer("Ada", 1_000_000);
+  private final ProductOptionId mug = shop.mug(3_800);
+
+  private Order buy(Checkout cart) {
+    return shop.engine.orders().checkout(cart).orElseThrow();
+  }
+
+  /** Follows the links to all pages of a list. */
+  private List<OrderId> listed(String address) throws Exception {
+    String page = shop.page(address);
+    List<OrderId> ids = new ArrayList<>();
+    Pattern.compile("of=order&amp;q=(\\d+)")
+        .matcher(page)
+        .results()
+        .forEach(link -> ids.add(OrderId.of(Long.parseLong(link.group(1)))));
+    if (page.contains(">More</a>")) {
+      ids.addAll(listed(linkOf(page, "More")));
+    }
+    return ids;
+  }
+
+  @Test
+  void statesAreOfferedWithToShipFirst() throws Exception {
+    OrderId paid = buy(Checkout.by(ada).item(mug, 1)).id();
+    OrderId unpaid = shop.engine.orders().place(Checkout.by(ada).item(mug, 2)).orElseThrow().id();
+
+    assertThat(shop.text("orders")).contains("|Status|All|To ship|Awaiting payment|");
+    assertThat(listed("orders?state=AWAITING_SHIPMENT")).containsExactly(paid);
+    assertThat(listed("orders?state=AWAITING_PAYMENT")).containsExactly(unpaid);
+    assertThat(listed("orders?least=3801")).containsExactly(unpaid);
+    assertThat(listed("orders?status=ship")).as("an older link").containsExactly(paid);
+    assertThat(listed("orders?status=PLACED")).as("an older link").containsExactly(unpaid);
+    assertThat(listed("orders?product=987654321")).isEmpty();
+  }
+
+  @Test
+  void ordersOfAProductAreListedOnceAcrossPages() throws Exception {
+    NewProduct sizes =
+        NewProduct.of("Acme", "Shirt").option("S", Money.of(1), 999).option("M", Money.of(1), 999);
+    Product shirt = shop.engine.catalog().add(sizes).orElseThrow();
+    List<OrderId> newestFirst = new ArrayList<>();
+    for (int i = 0; i < 130; i++) {
+      Checkout cart = Checkout.by(ada).item(shirt.options().get(i % 2).id(), 1);
+      newestFirst.add(
+          0, buy(i % 3 == 0 ? cart.item(shirt.options().get(1 - i % 2).id(), 1) : cart).id());
+      buy(Checkout.by(ada).item(mug, 1));
+    }
+    assertThat(listed("orders?product=" + shirt.id())).isEqualTo(newestFirst);
+  }
+
+  @Test
+  void unindexedStateIsSearchedForAMonthUnlessAskedOtherwise() throws Exception {
+    Order order = buy(Checkout.by(ada).item(mug, 1));
+    shop.engine.orders().refund(order.id(), order.paymentAmount()).orElseThrow();
+    shop.pass(Duration.ofDays(31));
+
+    assertThat(shop.page("orders?state=REFUNDED"))
+        .contains("selected=\"\">Last 30 days", "value=\"400000\">Any time");
+    assertThat(listed("orders?state=REFUNDED")).isEmpty();
+    assertThat(listed("orders?state=REFUNDED&hours=400000")).containsExactly(order.id());
+  }
+}

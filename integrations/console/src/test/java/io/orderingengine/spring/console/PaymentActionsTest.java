@@ -1,0 +1,158 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.ShopConsole.linkOf;
+import static io.orderingengine.spring.console.ShopConsole.textOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.value.Money;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class PaymentActionsTest {
+  private ShopConsole shop = ShopConsole.inDollars(InMemoryStore.create());
+
+  private Order placed() {
+    Checkout cart = Checkout.by(shop.customer("Ada", 0)).item(shop.mug(3_800), 1);
+    return shop.engine.orders().place(cart).orElseThrow();
+  }
+
+  private String form(Order order, String link) throws Exception {
+    return shop.page(linkOf(shop.page("find?q=%23" + order.id()), link));
+  }
+
+  private List<PendingRefund> pending(Order order) {
+    return shop.engine.payments().pendingRefunds(order.id());
+  }
+
+  private void pay(Order order, String reference, long amount) {
+    shop.engine
+        .payments()
+        .record(order.id(), PaymentEvent.received(reference, Money.of(amount)))
+        .orElseThrow();
+  }
+
+  private Order cancelledAfterCardPayment() {
+    Order order = placed();
+    pay(order, "ch_1", 3_800);
+    return shop.engine.orders().cancel(order.id()).orElseThrow();
+  }
+
+  private String refundForm(String link) throws Exception {
+    return shop.page(linkOf(shop.page("repayments"), link));
+  }
+
+  @Test
+  void exactPaymentIsRecordedAtOnce() throws Exception {
+    Order order = placed();
+    String form = form(order, "Record payment");
+    assertThat(textOf(shop.press(form))).contains("Enter the payment reference");
+    assertThat(textOf(shop.press(form, "reference", "ch_9")))
+        .contains("|Payment received|$38.00|ch_9|", "|Payment updated|localhost (console)|");
+    assertThat(shop.find(order).status()).isEqualTo(OrderStatus.PAID);
+  }
+
+  @Test
+  void excessIsShownBeforeItIsRecorded() throws Exception {
+    Order order = placed();
+    String review =
+        shop.press(form(order, "Record payment"), "reference", "ch_9", "amount", "3800");
+    assertThat(textOf(review)).contains("Nothing was changed yet", "the excess of $3,762.00");
+    String second = shop.press(review, "amount", "380");
+    assertThat(textOf(second)).contains("the excess of $342.00");
+    assertThat(shop.find(order)).isEqualTo(order);
+
+    shop.press(second);
+    assertThat(pending(order)).extracting(PendingRefund::amount).containsExactly(Money.of(34_200));
+  }
+
+  @Test
+  void paymentThatArrivedSinceIsShown() throws Exception {
+    Order order = placed();
+    String form = form(order, "Record payment");
+    pay(order, "webhook", 1_000);
+
+    assertThat(textOf(shop.press(form, "reference", "ch_9")))
+        .contains(
+            "out of date", "already has a payment of $10.00: webhook", "the excess of $10.00");
+    assertThat(
+            textOf(
+                shop.press(form(order, "Record payment"), "reference", "webhook", "amount", "28")))
+        .contains("This records $18.00, and $10.00 remains due.");
+    assertThat(shop.find(order).toPay()).isEqualTo(Money.of(2_800));
+  }
+
+  @Test
+  void manualRefundIsRefusedWhileTheProviderIsCalledButNotAfterItsFailure() throws Exception {
+    Order order = cancelledAfterCardPayment();
+    String form = refundForm("Mark as refunded");
+    List<String> answers = new ArrayList<>();
+    RefundHandler provider =
+        request -> {
+          answers.add(textOf(shop.press(form)));
+          throw new IllegalStateException("the card has expired");
+        };
+    MaintenanceSettings.of(shop.engine.maintenance()).refundHandler(provider);
+    var unused = shop.engine.maintenance().runOnce();
+
+    assertThat(answers).singleElement().asString().contains("A refund is being sent");
+    assertThat(shop.text("")).contains("failed: the card has expired");
+    shop.press(form);
+    assertThat(pending(order)).isEmpty();
+    assertThat(textOf(shop.press(form))).contains("no longer pending");
+  }
+
+  @Test
+  void withdrawnRefundCannotBeMarked() throws Exception {
+    Order order = cancelledAfterCardPayment();
+    String form = refundForm("Mark as refunded");
+    shop.engine
+        .payments()
+        .record(order.id(), PaymentEvent.reversed("ch_1", "dp_1", Money.of(3_800)))
+        .orElseThrow();
+
+    assertThat(textOf(shop.press(form))).contains("no longer pending");
+    assertThat(shop.text("find?q=%23" + order.id()))
+        .containsOnlyOnce("|Chargeback or reversal|$38.00|")
+        .doesNotContain("Payment refunded");
+  }
+
+  @Test
+  void failedRefundIsShownAndRetried() throws Exception {
+    Order order = cancelledAfterCardPayment();
+    shop.failures.put(pending(order).get(0).id(), "<card expired>");
+    assertThat(shop.text("")).contains("A refund of $38.00", "failed: <card expired>");
+
+    shop.press(refundForm("Retry refund"));
+    assertThat(shop.failures).isEmpty();
+  }
+
+  @Test
+  void shopWithDefaultSettingsSeesItsPendingRefunds() throws Exception {
+    shop = new ShopConsole(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
+    Order order = cancelledAfterCardPayment();
+    shop.press(refundForm("Mark as refunded"));
+    assertThat(pending(order)).isEmpty();
+  }
+
+  @Test
+  void shopThatSendsRefundsItselfIsToldTheAmounts() throws Exception {
+    shop = new ShopConsole(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
+    Order order = placed();
+    shop.press(form(order, "Record payment"), "reference", "ch_1");
+
+    assertThat(textOf(shop.press(form(order, "Refund"), "amount", "800")))
+        .contains("Refund 800 through the payment provider yourself");
+    assertThat(shop.act("act?do=cancel-orders&option=" + order.items().get(0).optionId()))
+        .containsSubsequence("provider yourself", "|" + order.id() + "|3,000|");
+    assertThat(shop.text("repayments")).contains("does not track");
+  }
+}
