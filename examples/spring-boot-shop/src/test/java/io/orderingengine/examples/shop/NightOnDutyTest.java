@@ -2,6 +2,7 @@ package io.orderingengine.examples.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
@@ -224,11 +225,17 @@ final class NightOnDutyTest {
     ended("the warehouse hangs");
   }
 
+  /** Saves waiting a minute for the maintenance. The provider may fail. */
+  private void sendRefunds() {
+    var unused = engine.maintenance().runOnce(MaintenanceTask.REFUNDS);
+  }
+
   private void refunds() throws Exception {
     incident();
     Night.refundsFail = true;
     Order order = payByCard(place(), "ch_1");
     engine.orders().cancel(order.id()).orElseThrow();
+    sendRefunds();
     isNamed("failed: the card has expired");
     Night.refundsFail = false;
     Night.passed = Night.passed.plus(Night.LEASE); // the backoff is longer
@@ -270,6 +277,7 @@ final class NightOnDutyTest {
     ended("an order is paid too late (goes back by itself)");
 
     incident();
+    sendRefunds();
     Order unheard = place();
     find("#" + unheard.id());
     isNamed("Awaiting payment");

@@ -76,6 +76,7 @@ record BulkAction(
     }
     return html.section(
         command.title,
+        OrdersPage.about(html),
         html.facts(Message.ORDERS, shown.size(), Message.TOTAL_REFUND, ShownOrder.sum(shown)),
         html.hint(command.hint),
         rest,

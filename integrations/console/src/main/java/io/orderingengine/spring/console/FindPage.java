@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Finds entities by id, external id or payment reference. Also finds customers, products and
  * coupons by part of their name.
  */
-final class FindPage implements ConsolePage {
+record FindPage(OrderingEngine engine, BoundedReads reads) implements ConsolePage {
   static final int LONGEST = 255;
 
   /**
@@ -46,14 +46,6 @@ final class FindPage implements ConsolePage {
 
   /** An order number as people write it, such as #123. */
   private static final String NUMBER = "#\\s*(\\d+)";
-
-  private final OrderingEngine engine;
-  private final BoundedReads reads;
-
-  FindPage(OrderingEngine engine, BoundedReads reads) {
-    this.engine = engine;
-    this.reads = reads;
-  }
 
   @Override
   public Html content(PageContext context) {

@@ -5,26 +5,13 @@ import static io.orderingengine.spring.console.Html.tag;
 import io.orderingengine.OrderingEngine;
 
 /** Shows how the shop is doing right now: first the warnings, then activity and sales. */
-final class NowPage implements ConsolePage {
-  private final OrderingEngine engine;
-  private final RecentActivity recent;
-  private final BoundedReads reads;
-  private final Warnings warnings;
-  private final LatestOrders latest;
-
-  NowPage(
-      OrderingEngine engine,
-      RecentActivity recent,
-      BoundedReads reads,
-      Warnings warnings,
-      LatestOrders latest) {
-    this.latest = latest;
-    this.engine = engine;
-    this.recent = recent;
-    this.reads = reads;
-    this.warnings = warnings;
-  }
-
+record NowPage(
+    OrderingEngine engine,
+    RecentActivity recent,
+    BoundedReads reads,
+    Warnings warnings,
+    LatestOrders latest)
+    implements ConsolePage {
   /** The charts change with each interval. */
   @Override
   public int refreshSeconds() {

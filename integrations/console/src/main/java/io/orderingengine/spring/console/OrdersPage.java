@@ -62,7 +62,7 @@ record OrdersPage(OrderingEngine engine, BoundedReads reads, Clock clock) implem
   }
 
   /** Shows the option, product or coupon that the list is filtered by. */
-  private static @Nullable Html about(LocalizedHtml html) {
+  static Html about(LocalizedHtml html) {
     PageContext context = html.context();
     return html.facts(
         Message.OPTION, about(EntityType.OPTION, context),
