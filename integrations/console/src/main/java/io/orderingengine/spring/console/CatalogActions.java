@@ -87,7 +87,7 @@ record CatalogActions(OrderingEngine engine) {
     return of(
         context,
         option,
-        option.stock(),
+        option.stock() + "@" + option.modifiedAt(), // sales may restore an earlier stock
         tag(
             "div",
             html.field("stock", Message.NEW_STOCK, "" + option.stock()),

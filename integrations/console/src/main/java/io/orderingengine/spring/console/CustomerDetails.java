@@ -56,19 +56,19 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
                 Message.REFUND_PENDING,
                 Message.CREATED),
             orders.items().stream()
-                .map(order -> row(OrderDetails.of(engine, html, order)))
+                .map(order -> row(OrderHistory.read(engine, html, order)))
                 .toList()),
         html.more(more, orders));
   }
 
-  private static List<@Nullable Object> row(OrderDetails details) {
-    Order order = details.order();
+  private static List<@Nullable Object> row(OrderHistory history) {
+    Order order = history.order();
     return Arrays.asList(
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
         order.state(),
         order.paymentAmount(),
-        OrderDetails.ifAny(details.refunded()),
-        OrderDetails.ifAny(details.owed()),
+        OrderDetails.ifAny(history.refunded()),
+        OrderDetails.ifAny(history.owed()),
         order.createdAt());
   }
 

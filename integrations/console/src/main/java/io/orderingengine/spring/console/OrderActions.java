@@ -114,7 +114,7 @@ record OrderActions(OrderingEngine engine) {
         : engine.orders().withReason(context.reason()).refund(order.id(), amount, key);
   }
 
-  private Orders orders(PageContext context, Order order) {
+  Orders orders(PageContext context, Order order) {
     return engine.orders().ifVersion(order.version()).withReason(context.reason());
   }
 
@@ -139,7 +139,7 @@ record OrderActions(OrderingEngine engine) {
             "div",
             details.facts(),
             tag("p", OrdersPage.items(order)),
-            details.history(),
+            details.history().table(),
             isPossible ? more : null),
         isPossible,
         "",

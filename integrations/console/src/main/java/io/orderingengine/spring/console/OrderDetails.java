@@ -7,8 +7,6 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.order.RepaymentReason;
-import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import java.util.Arrays;
@@ -17,29 +15,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Renders an order with its amounts, history and items. */
-record OrderDetails(
-    OrderingEngine engine, LocalizedHtml html, Order order, List<PendingRefund> pending) {
+record OrderDetails(OrderingEngine engine, LocalizedHtml html, Order order, OrderHistory history) {
   static OrderDetails of(OrderingEngine engine, LocalizedHtml html, Order order) {
-    return new OrderDetails(engine, html, order, RefundTracking.pending(engine, order));
-  }
-
-  /** Returns the sum of the pending refunds. */
-  Money owed() {
-    return pending.stream().map(PendingRefund::amount).reduce(Money.ZERO, Money::plus);
-  }
-
-  /** Returns the part of the order's payment that the customer has got back. */
-  Money refunded() {
-    Money granted =
-        order.status() != OrderStatus.CANCELLED
-            ? order.refundedAmount()
-            : order.payment().paidAt() == null ? order.balanceAmount() : order.paymentAmount();
-    Money sent =
-        pending.stream()
-            .filter(refund -> refund.reason() != RepaymentReason.UNUSABLE_PAYMENT)
-            .map(PendingRefund::amount)
-            .reduce(granted, Money::minus);
-    return sent.isPositive() ? sent : Money.ZERO;
+    return new OrderDetails(engine, html, order, OrderHistory.read(engine, html, order));
   }
 
   static @Nullable Money ifAny(Money money) {
@@ -50,12 +28,8 @@ record OrderDetails(
     return tag(
         "div",
         html.section(Message.ORDER, facts(), actions()),
-        html.section(Message.ORDER_HISTORY, history()),
+        html.section(Message.ORDER_HISTORY, history.table()),
         html.section(Message.ITEMS, amounts(), items()));
-  }
-
-  Html history() {
-    return new OrderHistory(engine, html, order).table(pending, refunded());
   }
 
   Html facts() {
@@ -67,9 +41,9 @@ record OrderDetails(
         Message.COUPON, order.issuedCouponId() == null ? null : coupon(order.issuedCouponId()),
         Message.TOTAL, order.paymentAmount(),
         Message.AMOUNT_DUE, ifAny(order.toPay()),
-        Message.REFUNDED, ifAny(refunded()),
-        Message.REFUND_PENDING, ifAny(owed()),
-        Message.PAYMENT, pending.isEmpty() ? order.payment().status() : null);
+        Message.REFUNDED, ifAny(history.refunded()),
+        Message.REFUND_PENDING, ifAny(history.owed()),
+        Message.PAYMENT, history.pending().isEmpty() ? order.payment().status() : null);
   }
 
   /** Links to the actions that the order's current state allows. */

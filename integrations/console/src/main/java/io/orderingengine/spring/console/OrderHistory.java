@@ -27,7 +27,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists what happened to an order, and who did it, followed by what is still open. */
-record OrderHistory(OrderingEngine engine, LocalizedHtml html, Order order) {
+record OrderHistory(
+    OrderingEngine engine,
+    LocalizedHtml html,
+    Order order,
+    OrderEntries entries,
+    List<RecordedPaymentEvent> ledger,
+    List<PendingRefund> pending) {
   /**
    * One row of the history.
    *
@@ -39,8 +45,38 @@ record OrderHistory(OrderingEngine engine, LocalizedHtml html, Order order) {
     }
   }
 
-  Html table(List<PendingRefund> pending, Money refunded) {
-    var entries = OrderEntries.of(order, engine.balances());
+  static OrderHistory read(OrderingEngine engine, LocalizedHtml html, Order order) {
+    return new OrderHistory(
+        engine,
+        html,
+        order,
+        OrderEntries.of(order, engine.balances()),
+        engine.payments().history(order.id()),
+        RefundTracking.pending(engine, order));
+  }
+
+  /** Returns the sum of the pending refunds. */
+  Money owed() {
+    return pending.stream().map(PendingRefund::amount).reduce(Money.ZERO, Money::plus);
+  }
+
+  /** Returns the money that was paid out to the balance and through providers. */
+  Money refunded() {
+    return balanceRefunds(entries.items())
+        .map(BalanceEntry::amount)
+        .reduce(sum(PaymentEvent.Type.REFUNDED), Money::plus)
+        .minus(sum(PaymentEvent.Type.REFUND_FAILED));
+  }
+
+  private Money sum(PaymentEvent.Type type) {
+    return ledger.stream()
+        .map(RecordedPaymentEvent::event)
+        .filter(event -> event.type() == type)
+        .map(PaymentEvent::amount)
+        .reduce(Money.ZERO, Money::plus);
+  }
+
+  Html table() {
     List<OrderReason> reasons = engine.orders().reasons(order.id());
     Instant cancelledAt = cancelledAt(reasons, entries.items());
     List<Step> steps = new ArrayList<>();
@@ -51,7 +87,7 @@ record OrderHistory(OrderingEngine engine, LocalizedHtml html, Order order) {
             order.paymentAmount(),
             reason(reasons, Change.PLACED)));
     steps.addAll(balancePayments(entries.items()));
-    engine.payments().history(order.id()).forEach(event -> steps.add(step(event, cancelledAt)));
+    ledger.forEach(event -> steps.add(step(event, cancelledAt)));
     reasons.stream()
         .filter(
             reason ->
@@ -76,8 +112,7 @@ record OrderHistory(OrderingEngine engine, LocalizedHtml html, Order order) {
         "div",
         html.table(
             List.of(Message.WHEN, Message.WHAT, Message.AMOUNT, Message.DETAILS),
-            Stream.concat(steps.stream().map(Step::row), open(pending, refunded).stream())
-                .toList()),
+            Stream.concat(steps.stream().map(Step::row), open().stream()).toList()),
         entries.areAll() ? null : html.hint(Message.ENTRIES_MISSING));
   }
 
@@ -151,7 +186,7 @@ record OrderHistory(OrderingEngine engine, LocalizedHtml html, Order order) {
   }
 
   /** Returns the rows for what is still open, such as a payment, a shipment or a refund. */
-  private List<List<@Nullable Object>> open(List<PendingRefund> pending, Money refunded) {
+  private List<List<@Nullable Object>> open() {
     List<List<@Nullable Object>> rows = new ArrayList<>();
     for (PendingRefund refund : pending) {
       rows.add(
@@ -169,9 +204,7 @@ record OrderHistory(OrderingEngine engine, LocalizedHtml html, Order order) {
                   ? time(Message.EXPIRES, order.expiresAt())
                   : null));
     }
-    if (order.payment().reference() != null
-        && refunded.isPositive()
-        && !RefundTracking.isOn(engine)) {
+    if (sum(PaymentEvent.Type.REFUNDED).isPositive() && !RefundTracking.isOn(engine)) {
       rows.add(now(Message.REFUND_UNKNOWN, null, null));
     }
     try {

@@ -3,7 +3,6 @@ package io.orderingengine.spring.console;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.TooMuchRefunded;
-import io.orderingengine.order.WrongPaymentAmount;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Duration;
@@ -116,8 +115,6 @@ record PageContext(
   String say(Rejection rejection) {
     if (rejection instanceof TooMuchRefunded refund) {
       return say(Message.TOO_MUCH_REFUNDED, text(refund.requested()), text(refund.refundable()));
-    } else if (rejection instanceof WrongPaymentAmount payment) {
-      return say(Message.WRONG_AMOUNT, text(payment.paid()), text(payment.due()));
     }
     return Message.label("Result", rejection.code(), language) + ".";
   }

@@ -4,14 +4,16 @@ import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.spring.console.Confirmation.Done;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares the changes of an order's provider payments and pending refunds. */
@@ -30,11 +32,12 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
             .map(RecordedPaymentEvent::event)
             .filter(event -> event.type() == PaymentEvent.Type.RECEIVED)
             .toList();
+    boolean isTracked = RefundTracking.hasStarted(engine);
     String difference =
         context
             .money()
             .read(context.parameter("amount"))
-            .filter(amount -> amount.isPositive() && !reference.isEmpty())
+            .filter(amount -> isTracked && amount.isPositive() && !reference.isEmpty())
             .map(amount -> difference(context, order, earlier, amount))
             .orElse("");
     return actions
@@ -54,13 +57,14 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
                                     context.text(event.amount()),
                                     event.paymentId())))
                     .toList(),
+                isTracked ? null : Html.note("review", context.say(Message.EXACT_PAYMENT_ONLY)),
                 html.field("reference", Message.REFERENCE, ""),
                 html.field(
                     "amount",
                     Message.AMOUNT,
                     order.toPay().isPositive() ? context.money().plain(order.toPay()) : ""),
                 difference.isEmpty() ? null : Html.note("review", difference)),
-            () -> record(context, order))
+            () -> record(context, order, isTracked))
         .withReview(difference);
   }
 
@@ -89,93 +93,78 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
             Message.PAYMENT_SHORT, context.text(added), context.text(order.toPay().minus(added)));
   }
 
-  private Outcome<Done> record(PageContext context, Order order) {
+  private Outcome<Done> record(PageContext context, Order order, boolean isTracked) {
     Money amount = context.positiveAmount("amount");
     String reference = context.parameter("reference");
     if (reference.isEmpty()) {
       throw new InvalidInput(context.say(Message.REFERENCE_MISSING));
     }
-    return RefundTracking.recordPayment(
-            engine, order, PaymentEvent.received(reference, amount), context.reason())
-        .map(paid -> Done.of(context.text(amount) + ", " + reference));
+    if (!isTracked && (order.status() != OrderStatus.PLACED || !amount.equals(order.toPay()))) {
+      throw new InvalidInput(context.say(Message.EXACT_PAYMENT_ONLY));
+    }
+    PaymentEvent payment = PaymentEvent.received(reference, amount);
+    Outcome<Order> outcome =
+        isTracked
+            ? payments(context, order).record(order.id(), payment)
+            : RefundTracking.confirmUntracked(
+                new OrderActions(engine).orders(context, order), order, payment);
+    return outcome.map(paid -> Done.of(context.text(amount) + ", " + reference));
   }
 
-  /**
-   * A refund's id stands for its amount, and the engine rejects the call while it sends the refund.
-   */
+  private Payments payments(PageContext context, Order order) {
+    return engine.payments().ifVersion(order.version()).withReason(context.reason());
+  }
+
   Confirmation markRefunded(PageContext context) {
-    Order order = new OrderActions(engine).order(context);
-    PendingRefund refund = refund(context, order);
-    return of(
-        context,
-        refund,
-        refund.amount().amount(),
-        Html.note("review", context.say(Message.MARK_REFUNDED_HINT, context.text(refund.amount()))),
-        () -> engine.payments().withReason(context.reason()).recordManualRefund(refund.id()));
+    return onRefund(context, Message.MARK_REFUNDED_HINT, Payments::recordManualRefund);
   }
 
-  /**
-   * Requires the order's version, because a retry confirms that the attempts shown moved no money.
-   */
   Confirmation retryRefund(PageContext context) {
-    Order order = new OrderActions(engine).order(context);
-    PendingRefund refund = refund(context, order);
-    boolean needsCheck = refund.status() == PendingRefund.Status.NEEDS_OPERATOR;
-    var html = new LocalizedHtml(context);
-    return of(
+    return onRefund(
         context,
-        refund,
-        order.version(),
-        tag(
-            "div",
-            needsCheck ? Html.note("review", context.say(Message.CHECK_PROVIDER)) : null,
-            html.hint(Message.RETRY_REFUND_HINT)),
-        () -> {
-          Outcome<Order> outcome =
-              engine
-                  .payments()
-                  .ifVersion(order.version())
-                  .withReason(context.reason())
-                  .retryRefund(refund.id());
+        Message.RETRY_REFUND_HINT,
+        (payments, id) -> {
+          Outcome<Order> outcome = payments.retryRefund(id);
           if (attempts != null && outcome.isAccepted()) {
-            var unused =
-                attempts.retry(refund.id()); // without a job here, another process sends it
+            var unused = attempts.retry(id); // without a job here, another process sends it
           }
           return outcome;
         });
   }
 
-  private PendingRefund refund(PageContext context, Order order) {
-    return RefundTracking.pending(engine, order).stream()
-        .filter(refund -> refund.id() == context.number("repayment"))
-        .findAny()
-        .orElseThrow(() -> new InvalidInput(context.say(Message.NOT_PENDING, order.id())));
-  }
-
-  private Confirmation of(
-      PageContext context,
-      PendingRefund refund,
-      long seen,
-      Html more,
-      Supplier<Outcome<Order>> command) {
-    Html facts =
-        new LocalizedHtml(context)
-            .facts(
-                Message.ORDER, LocalizedHtml.link(EntityType.ORDER, refund.orderId().value()),
+  /**
+   * Each attempt to send the refund changes the order's version, so the operator has seen all that
+   * may have moved money.
+   */
+  private Confirmation onRefund(
+      PageContext context, Message hint, BiFunction<Payments, Long, Outcome<Order>> command) {
+    Order order = new OrderActions(engine).order(context);
+    PendingRefund refund =
+        RefundTracking.pending(engine, order).stream()
+            .filter(each -> each.id() == context.number("repayment"))
+            .findAny()
+            .orElseThrow(() -> new InvalidInput(context.say(Message.NOT_PENDING, order.id())));
+    var html = new LocalizedHtml(context);
+    String error = RefundsPage.lastError(refund, attempts);
+    Html content =
+        tag(
+            "div",
+            html.facts(
+                Message.ORDER, LocalizedHtml.link(EntityType.ORDER, order.id().value()),
                 Message.AMOUNT, refund.amount(),
                 Message.REFERENCE, refund.paymentId(),
                 Message.STATUS, refund.status(),
-                Message.LAST_ERROR, RefundsPage.lastError(refund, attempts));
+                Message.LAST_ERROR, error),
+            error == null ? null : Html.note("review", context.say(Message.CHECK_PROVIDER)),
+            tag("p", context.say(hint, context.text(refund.amount()))));
+    Done done = Done.of(context.text(refund.amount()) + ", " + refund.paymentId());
     return new Confirmation(
         "repayments",
-        context.say(Message.ORDER) + " " + refund.orderId(),
-        seen,
-        tag("div", facts, more),
+        context.say(Message.ORDER) + " " + order.id(),
+        order.version(),
+        content,
         true,
         "",
-        () ->
-            command
-                .get()
-                .map(order -> Done.of(context.text(refund.amount()) + ", " + refund.paymentId())));
+        () -> command.apply(payments(context, order), refund.id()).map(changed -> done));
   }
 }

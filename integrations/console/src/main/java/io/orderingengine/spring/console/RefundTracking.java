@@ -2,7 +2,8 @@ package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.Repayment;
 import io.orderingengine.order.RepaymentReason;
@@ -23,6 +24,8 @@ import java.util.Optional;
  */
 @SuppressWarnings("deprecation")
 final class RefundTracking {
+  private static final PageRequest RECENT = PageRequest.newestFirst(200);
+
   private RefundTracking() {}
 
   /**
@@ -67,26 +70,20 @@ final class RefundTracking {
   }
 
   /**
-   * Records a payment. An ordinary payment must not start refund tracking, because an application
-   * that sends refunds itself would get no amounts to send from then on.
+   * Returns whether the shop certainly tracks refunds. Otherwise the console must not record a
+   * ledger event: that starts tracking, and an application that sends refunds itself would get no
+   * more amounts to send.
    */
-  static Outcome<Order> recordPayment(
-      OrderingEngine engine, Order order, PaymentEvent payment, String reason) {
-    boolean isOrdinary =
-        order.status() == OrderStatus.PLACED
-            && payment.amount().equals(order.toPay())
-            && engine.payments().history(order.id()).isEmpty();
-    return repayments(engine).isPresent() || (!isOrdinary && isOn(engine))
-        ? engine
-            .payments()
-            .ifVersion(order.version())
-            .withReason(reason)
-            .record(order.id(), payment)
-        : engine
-            .orders()
-            .ifVersion(order.version())
-            .withReason(reason)
-            .confirmPayment(order.id(), payment.paymentId(), payment.amount());
+  static boolean hasStarted(OrderingEngine engine) {
+    return repayments(engine).isPresent()
+        || (isOn(engine)
+            && engine.orders().page(OrderQuery.all(), RECENT).items().stream()
+                .anyMatch(order -> order.payment().reference() != null));
+  }
+
+  /** Records a payment of the amount due without starting to track refunds. */
+  static Outcome<Order> confirmUntracked(Orders orders, Order order, PaymentEvent payment) {
+    return orders.confirmPayment(order.id(), payment.paymentId(), payment.amount());
   }
 
   /** Returns when a cancellation made a provider refund due, even if the refund was sent since. */

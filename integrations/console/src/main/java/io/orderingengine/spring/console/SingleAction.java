@@ -39,9 +39,10 @@ record SingleAction(
     return isStale(context, now) ? withoutForm(context, now, Message.STALE) : form(context, now);
   }
 
+  /** A program may omit what follows an {@code @}: it sends a stock without its time. */
   private static boolean isStale(PageContext context, Confirmation now) {
-    return !context.parameter(SEEN).isEmpty()
-        && !context.parameter(SEEN).equals(now.seen().toString());
+    String seen = context.parameter(SEEN);
+    return !seen.isEmpty() && !(now.seen() + "@").startsWith(seen + "@");
   }
 
   private Html withoutForm(PageContext context, Confirmation now, Message reason) {

@@ -15,6 +15,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -83,6 +84,18 @@ final class CatalogActionsTest {
     assertThat(textOf(again)).contains("out of date", "|Stock|999|");
     shop.press(again);
     assertThat(option().stock()).isZero();
+  }
+
+  @Test
+  void usedStockFormStaysStaleAfterSalesRestoreTheOldStock() throws Exception {
+    String form = form("Change stock");
+    shop.pass(Duration.ofSeconds(1));
+    shop.press(form, "stock", "1005");
+    shop.engine.orders().checkout(Checkout.by(ada).item(mug, 5)).orElseThrow();
+
+    assertThat(textOf(shop.press(form, "stock", "1005"))).contains("out of date");
+    shop.press(form, "stock", "7", "seen", "1000"); // as a program sends it
+    assertThat(option().stock()).isEqualTo(7);
   }
 
   @Test

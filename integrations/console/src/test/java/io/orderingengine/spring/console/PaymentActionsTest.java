@@ -97,15 +97,20 @@ final class PaymentActionsTest {
     List<String> answers = new ArrayList<>();
     RefundHandler provider =
         request -> {
-          answers.add(textOf(shop.press(form)));
+          String again = shop.press(form);
+          answers.add(textOf(again));
+          answers.add(textOf(shop.press(again)));
           throw new IllegalStateException("the card has expired");
         };
     MaintenanceSettings.of(shop.engine.maintenance()).refundHandler(provider);
     var unused = shop.engine.maintenance().runOnce();
 
-    assertThat(answers).singleElement().asString().contains("A refund is being sent");
+    assertThat(answers.get(0)).contains("out of date", "|Sending|");
+    assertThat(answers.get(1)).contains("A refund is being sent");
     assertThat(shop.text("")).contains("failed: the card has expired");
-    shop.press(form);
+    String afterFailure = shop.press(form);
+    assertThat(textOf(afterFailure)).contains("out of date", "First check in the provider");
+    shop.press(afterFailure);
     assertThat(pending(order)).isEmpty();
     assertThat(textOf(shop.press(form))).contains("no longer pending");
   }
@@ -122,7 +127,7 @@ final class PaymentActionsTest {
     assertThat(textOf(shop.press(form))).contains("no longer pending");
     assertThat(shop.text("find?q=%23" + order.id()))
         .containsOnlyOnce("|Chargeback or reversal|$38.00|")
-        .doesNotContain("Payment refunded");
+        .doesNotContain("Payment refunded", "|Refunded|");
   }
 
   @Test
@@ -141,12 +146,19 @@ final class PaymentActionsTest {
     Order order = cancelledAfterCardPayment();
     shop.press(refundForm("Mark as refunded"));
     assertThat(pending(order)).isEmpty();
+
+    Order other = placed();
+    shop.press(shop.press(form(other, "Record payment"), "reference", "ch_2", "amount", "800"));
+    assertThat(shop.find(other).toPay()).isEqualTo(Money.of(3_000));
   }
 
   @Test
   void shopThatSendsRefundsItselfIsToldTheAmounts() throws Exception {
     shop = new ShopConsole(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
     Order order = placed();
+    assertThat(
+            textOf(shop.press(form(order, "Record payment"), "reference", "ch_1", "amount", "5")))
+        .contains("Nothing was changed. Refund tracking is not on");
     shop.press(form(order, "Record payment"), "reference", "ch_1");
 
     assertThat(textOf(shop.press(form(order, "Refund"), "amount", "800")))
