@@ -7,9 +7,11 @@ import io.orderingengine.internal.command.LookUpAgain;
 import io.orderingengine.internal.command.Lookup;
 import io.orderingengine.internal.command.NotFound;
 import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.internal.command.order.KnownOrder;
 import io.orderingengine.internal.execution.CommandContext;
 import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.internal.execution.Execution;
+import io.orderingengine.internal.execution.GroupedExecution;
 import io.orderingengine.internal.execution.Lifecycle;
 import io.orderingengine.internal.execution.Listeners;
 import io.orderingengine.internal.execution.WatchedCommand;
@@ -45,6 +47,7 @@ public final class CommandGateway {
   private final Lifecycle lifecycle;
   private final Listeners listeners;
   private final Duration timeout;
+  private final OrderLookups lookups = new OrderLookups();
 
   /**
    * Creates a gateway.
@@ -96,6 +99,13 @@ public final class CommandGateway {
     Command<T> command = read(lookup::command, deadline);
     boolean mayBeNewer = command instanceof NotFound && isJoined();
     return run(mayBeNewer ? new LookUpAgain<>(command.kind(), lookup) : command, deadline);
+  }
+
+  /** Looks up an order for a command. Calls that share their commits share this query too. */
+  @Nullable KnownOrder lookUp(long orderId, boolean needsLedger, StoreQueries queries) {
+    return own instanceof GroupedExecution && !isJoined()
+        ? lookups.find(orderId, needsLedger, queries)
+        : OrderLookups.findAlone(orderId, needsLedger, queries);
   }
 
   /** How calls of this thread run: in the transaction that it has open, or else in the engine's. */

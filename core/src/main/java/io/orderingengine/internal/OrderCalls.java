@@ -81,20 +81,14 @@ public record OrderCalls(
   <T> Lookup<T> lookup(OrderId orderId, OrderOperation<T> operation, @Nullable String key) {
     Require.present("orderId", orderId);
     return queries -> {
-      OrderRows rows = visible(orderId.value(), queries);
-      if (rows == null) {
+      KnownOrder known = gateway.lookUp(orderId.value(), operation.needsLedger(), queries);
+      if (known == null || !isVisible(known.rows())) {
         return new NotFound<>(
             operation.kind(),
             new OrderNotFound(orderId),
             key == null ? null : Table.COMMAND_KEYS.key(scope(), operation.kind(), key));
       }
-      var command =
-          new OrderCommand<>(
-              KnownOrder.of(rows, operation.needsLedger(), queries),
-              operation,
-              scope(),
-              tracking,
-              options);
+      var command = new OrderCommand<>(known, operation, scope(), tracking, options);
       return key == null ? command : new KeyedCommand<>(command, key);
     };
   }
@@ -123,8 +117,10 @@ public record OrderCalls(
 
   private @Nullable OrderRows visible(long orderId, StoreQueries queries) {
     OrderRows rows = queries.order(orderId);
-    return rows != null && (caller == null || rows.order().userId() == caller.value())
-        ? rows
-        : null;
+    return rows != null && isVisible(rows) ? rows : null;
+  }
+
+  private boolean isVisible(OrderRows rows) {
+    return caller == null || rows.order().userId() == caller.value();
   }
 }

@@ -6,6 +6,7 @@ import io.orderingengine.order.OrderStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,17 @@ public interface StoreQueries {
 
   /** An order with its items and its payment. */
   @Nullable OrderRows order(long id);
+
+  /**
+   * Returns the orders with these ids, as far as they exist, in any order. This default looks up
+   * each; a store that needs a round trip for each query should read them together.
+   */
+  default List<OrderRows> orders(RowIds ids) {
+    return LongStream.of(ids.toArray())
+        .boxed()
+        .flatMap(id -> Stream.ofNullable(order(id)))
+        .toList();
+  }
 
   /**
    * The users whose name or email address contains the text, without regard to case (by the rule of
@@ -198,6 +210,17 @@ public interface StoreQueries {
   default List<OutsidePaymentRow> outsidePayments(long orderId) {
     return chunk(Table.OUTSIDE_PAYMENTS, 0, Integer.MAX_VALUE).stream()
         .filter(payment -> payment.orderId() == orderId)
+        .toList();
+  }
+
+  /**
+   * Returns the provider payments of several orders, each order's by id. This default looks up each
+   * order.
+   */
+  default List<OutsidePaymentRow> outsidePayments(RowIds orderIds) {
+    return LongStream.of(orderIds.toArray())
+        .boxed()
+        .flatMap(id -> outsidePayments(id).stream())
         .toList();
   }
 

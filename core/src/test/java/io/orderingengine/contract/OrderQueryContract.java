@@ -18,6 +18,7 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
@@ -36,6 +37,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -131,6 +133,31 @@ public abstract class OrderQueryContract extends StoreContract {
     assertThat(engine.orders().expireUnpaid(10)).isEqualTo(2);
     engine.payments().record(late, PaymentEvent.received("late", Money.of(950))).orElseThrow();
     paid(OrderState.AWAITING_SHIPMENT);
+  }
+
+  @Test
+  void ordersAndPaymentsAreReadTogetherAsOneByOne() {
+    OrderId paidTwice = paid(OrderState.AWAITING_SHIPMENT);
+    engine.payments().record(paidTwice, PaymentEvent.received("again", Money.of(1))).orElseThrow();
+    Checkout twoItems = cart(user(100_000), options.get(1), 1).item(options.get(0), 1);
+    List<OrderId> wanted =
+        List.of(
+            paidTwice,
+            place(OrderState.AWAITING_PAYMENT),
+            engine.orders().checkout(twoItems).orElseThrow().id());
+    paid(OrderState.AWAITING_SHIPMENT);
+    RowIds ids =
+        RowIds.of(
+            Stream.concat(wanted.stream(), Stream.of(OrderId.of(987_654_321))).toList(),
+            OrderId::value);
+    StoreQueries queries = store.queries();
+
+    assertThat(queries.orders(ids))
+        .containsExactlyInAnyOrderElementsOf(
+            wanted.stream().map(id -> queries.order(id.value())).toList());
+    assertThat(queries.outsidePayments(ids))
+        .hasSize(2)
+        .isEqualTo(queries.outsidePayments(paidTwice.value()));
   }
 
   @Test

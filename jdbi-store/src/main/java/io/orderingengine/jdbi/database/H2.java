@@ -357,9 +357,11 @@ public final class H2 implements Database {
     Connection connection = handle.getConnection();
     long found = lockTimeout(connection);
     var back = new Simple("SET LOCK_TIMEOUT " + found);
+    Reads reads = Reads.at(connection.getTransactionIsolation());
     return new JoinSettings(
-        Reads.at(connection.getTransactionIsolation()),
+        () -> reads,
         timeouts -> List.of(new Simple("SET LOCK_TIMEOUT " + timeouts.lock().toMillis())),
+        List.of(back),
         List.of(back),
         List.of(Simple.ROLLBACK, back),
         new WaitSlices(Duration.ofMillis(found), null));

@@ -295,11 +295,17 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
         };
     List<Simple> lost = List.of(Simple.ROLLBACK, new Simple("START TRANSACTION READ ONLY"));
     if (!isLockingQuery && isolation != Connection.TRANSACTION_SERIALIZABLE) {
-      return new JoinSettings(reads, timeouts -> List.of(), List.of(), lost, null);
+      return new JoinSettings(() -> reads, timeouts -> List.of(), List.of(), List.of(), lost, null);
     }
     long found = handle.createQuery("SELECT @@SESSION." + LOCK_TIMEOUT).mapTo(long.class).one();
+    List<Simple> restore = lockTimeout(found);
     return new JoinSettings(
-        reads, timeouts -> lockTimeout(seconds(timeouts.lock())), lockTimeout(found), lost, null);
+        () -> reads,
+        timeouts -> lockTimeout(seconds(timeouts.lock())),
+        restore,
+        restore,
+        lost,
+        null);
   }
 
   private static List<Simple> lockTimeout(long seconds) {

@@ -5,25 +5,28 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How a step of a command runs in a transaction of the host.
  *
+ * @param reads may take a round trip, unless the database has locking reads
  * @param before returns the statements that set the timeouts, after the savepoint
  * @param after restores them, before the savepoint is released
+ * @param afterUndo restores them after a rollback to the savepoint
  * @param lost prevents the host from committing a part of a lost transaction
  * @param slices null if a step should wait for a lock without interruption
  */
 public record JoinSettings(
-    Reads reads,
+    Supplier<Reads> reads,
     Function<Timeouts, List<Simple>> before,
     List<Simple> after,
+    List<Simple> afterUndo,
     List<Simple> lost,
     @Nullable WaitSlices slices) {
   /** Which rows the transaction's reads see. */
   public enum Reads {
-    UNCOMMITTED,
     LATEST,
     /** Those of a snapshot. A row that has changed since cannot be updated. */
     SNAPSHOT,
@@ -33,7 +36,10 @@ public record JoinSettings(
     /** Returns the usual meaning of an isolation level of {@link Connection}. */
     static Reads at(int isolation) {
       return switch (isolation) {
-        case Connection.TRANSACTION_READ_UNCOMMITTED -> UNCOMMITTED;
+        case Connection.TRANSACTION_READ_UNCOMMITTED ->
+            throw new IllegalStateException(
+                "the open transaction is at READ UNCOMMITTED, where a command could see changes that are"
+                    + " never committed: use READ COMMITTED or a higher level");
         case Connection.TRANSACTION_READ_COMMITTED -> LATEST;
         default -> SNAPSHOT;
       };

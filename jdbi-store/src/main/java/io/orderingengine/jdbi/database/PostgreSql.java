@@ -65,6 +65,17 @@ public final class PostgreSql implements Database {
   /** The texts of round trips, by what they depend on. */
   private final Map<List<Object>, String> texts = new ConcurrentHashMap<>();
 
+  private final Duration deadlockTimeout;
+
+  /** Creates a PostgreSQL database whose settings are not known yet. */
+  public PostgreSql() {
+    this(Duration.ofSeconds(1));
+  }
+
+  private PostgreSql(Duration deadlockTimeout) {
+    this.deadlockTimeout = deadlockTimeout;
+  }
+
   @Override
   public String folder() {
     return "postgresql";
@@ -82,7 +93,7 @@ public final class PostgreSql implements Database {
             "SELECT e FROM current_setting('server_encoding') AS e WHERE e <> 'UTF8'",
             "the database cannot store all characters: create one with ENCODING 'UTF8'");
     requireSeveral(handle.getConnection());
-    return this;
+    return new PostgreSql(PostgreSqlSettings.deadlockTimeout(handle));
   }
 
   /** Checks that the driver can send statements with different columns in one round trip. */
@@ -240,7 +251,7 @@ public final class PostgreSql implements Database {
 
   @Override
   public JoinSettings join(Handle handle, boolean isLockingQuery) {
-    return PostgreSqlSettings.join(handle);
+    return PostgreSqlSettings.join(handle, deadlockTimeout);
   }
 
   @Override

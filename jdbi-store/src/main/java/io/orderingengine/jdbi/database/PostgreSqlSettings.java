@@ -6,9 +6,8 @@ import io.orderingengine.jdbi.database.JoinSettings.WaitSlices;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
 /** The timeouts and planner settings that the store uses in a PostgreSQL transaction. */
@@ -26,17 +25,18 @@ final class PostgreSqlSettings {
           .map(setting -> local(setting, "off") + ", ")
           .collect(Collectors.joining("", "", local("plan_cache_mode", "force_generic_plan")));
 
-  private static final String ISOLATION = "transaction_isolation";
-  private static final String DEADLOCK_MILLIS = "deadlock_millis";
+  private static final List<String> CHANGED =
+      Stream.concat(
+              Stream.of("statement_timeout", "lock_timeout", "plan_cache_mode"), SCANS.stream())
+          .toList();
 
-  /** Reads the isolation level, the deadlock timeout, and the settings that the store changes. */
-  private static final String FOUND =
-      "SELECT s, current_setting(s) FROM UNNEST(ARRAY['transaction_isolation', 'lock_timeout',"
-          + " 'statement_timeout', 'plan_cache_mode', '"
-          + String.join("', '", SCANS)
-          + "']) AS s UNION ALL SELECT 'deadlock_millis', CAST(CAST(1000 * EXTRACT(EPOCH FROM"
-          + " CAST(current_setting(s) AS INTERVAL)) AS BIGINT) AS TEXT)"
-          + " FROM UNNEST(ARRAY['deadlock_timeout']) AS s"; // Druid rejects a union without FROM
+  /**
+   * The server keeps the host's settings in variables, because reading them would take a round
+   * trip.
+   */
+  private static final Simple SAVE = copy("", "ordering_engine.");
+
+  private static final Simple RESTORE = copy("ordering_engine.", "");
 
   private static final String BLOCKS_OTHERS =
       "SELECT EXISTS (SELECT 1 FROM pg_locks"
@@ -61,29 +61,47 @@ final class PostgreSqlSettings {
     return "set_config('" + setting + "', '" + value + "', true)";
   }
 
-  /**
-   * Restores the settings, which would otherwise last until the host's transaction ends. PostgreSQL
-   * itself refuses to commit a lost transaction.
-   */
-  static JoinSettings join(Handle handle) {
-    Map<String, String> found =
+  private static Simple copy(String fromPrefix, String toPrefix) {
+    return new Simple(
+        CHANGED.stream()
+            .map(
+                setting ->
+                    "set_config('%2$s%3$s', current_setting('%1$s%3$s'), true)"
+                        .formatted(fromPrefix, toPrefix, setting))
+            .collect(Collectors.joining(", ", "SELECT ", "")));
+  }
+
+  static Duration deadlockTimeout(Handle handle) {
+    return Duration.ofMillis(
         handle
-            .createQuery(FOUND)
-            .map((row, context) -> Map.entry(row.getString(1), row.getString(2)))
-            .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
-    // PostgreSQL treats READ UNCOMMITTED as READ COMMITTED.
-    boolean readsLatest = Objects.requireNonNull(found.remove(ISOLATION)).startsWith("read");
-    long deadlockMillis = Long.parseLong(Objects.requireNonNull(found.remove(DEADLOCK_MILLIS)));
-    String back =
-        found.entrySet().stream()
-            .map(setting -> local(setting.getKey(), setting.getValue()))
-            .collect(Collectors.joining(", ", "SELECT ", ""));
+            .createQuery(
+                "SELECT CAST(setting AS BIGINT) FROM pg_settings WHERE name = 'deadlock_timeout'")
+            .mapTo(long.class)
+            .one());
+  }
+
+  /**
+   * Restores the settings, which would otherwise last until the host's transaction ends. A rollback
+   * to the savepoint does that by itself. PostgreSQL also refuses to commit a lost transaction.
+   */
+  static JoinSettings join(Handle handle, Duration deadlockTimeout) {
     return new JoinSettings(
-        readsLatest ? Reads.LATEST : Reads.SNAPSHOT,
-        timeouts -> List.of(set(timeouts.answer(), timeouts)),
-        List.of(new Simple(back)),
+        () -> reads(handle),
+        timeouts -> List.of(SAVE, set(timeouts.answer(), timeouts)),
+        List.of(RESTORE),
         List.of(),
-        slices(Duration.ofMillis(deadlockMillis)));
+        List.of(),
+        slices(deadlockTimeout));
+  }
+
+  /** PostgreSQL treats READ UNCOMMITTED as READ COMMITTED. */
+  private static Reads reads(Handle handle) {
+    String level =
+        handle
+            .createQuery("SELECT current_setting('transaction_isolation')")
+            .mapTo(String.class)
+            .one();
+    return level.startsWith("read") ? Reads.LATEST : Reads.SNAPSHOT;
   }
 
   /**

@@ -48,6 +48,7 @@ public final class RowQueries implements StoreQueries {
   private final List<TableMapping<?>> mappings;
   private final String products;
   private final String orders;
+  private final OrderBatches batches;
 
   /** The clause that ends each SELECT, also a nested one. */
   private final String lock;
@@ -64,6 +65,7 @@ public final class RowQueries implements StoreQueries {
   private RowQueries(QueryRunner runner, StoreTables tables, String lock) {
     this.lock = lock;
     this.runner = runner;
+    batches = new OrderBatches(runner, tables);
     database = tables.database();
     mappings =
         Table.ALL.stream()
@@ -178,6 +180,15 @@ public final class RowQueries implements StoreQueries {
   @Override
   public @Nullable OrderRows order(long id) {
     return first(orders(RowSelection.one(id)));
+  }
+
+  @Override
+  public List<OrderRows> orders(RowIds ids) {
+    return isBatch(ids) ? batches.orders(ids) : StoreQueries.super.orders(ids);
+  }
+
+  private boolean isBatch(RowIds ids) {
+    return ids.size() > 1 && lock.isEmpty();
   }
 
   @Override
@@ -317,6 +328,13 @@ public final class RowQueries implements StoreQueries {
   @Override
   public List<OutsidePaymentRow> outsidePayments(long orderId) {
     return rows(Table.OUTSIDE_PAYMENTS, RowSelection.with("order_id", "?", orderId));
+  }
+
+  @Override
+  public List<OutsidePaymentRow> outsidePayments(RowIds orderIds) {
+    return isBatch(orderIds)
+        ? batches.outsidePayments(orderIds)
+        : StoreQueries.super.outsidePayments(orderIds);
   }
 
   @Override

@@ -58,11 +58,6 @@ final class HostTransaction {
     } catch (SQLException | JdbiException e) {
       throw failure(e, database);
     }
-    if (reads() == Reads.UNCOMMITTED) {
-      throw new IllegalStateException(
-          "the open transaction is at READ UNCOMMITTED, where a command could see changes that are"
-              + " never committed: use READ COMMITTED or a higher level");
-    }
   }
 
   Connection connection() {
@@ -70,7 +65,11 @@ final class HostTransaction {
   }
 
   Reads reads() {
-    return joining.reads();
+    try {
+      return joining.reads().get();
+    } catch (JdbiException e) {
+      throw failure(e, database);
+    }
   }
 
   /** Sends the statements in one round trip, and keeps their changes and locks. */
@@ -231,7 +230,7 @@ final class HostTransaction {
   private void undoAfter(Throwable failure) {
     try {
       List<Simple> undo = new ArrayList<>(List.of(UNDO, UNDO, RELEASE));
-      undo.addAll(joining.after());
+      undo.addAll(joining.afterUndo());
       pipeline.send(undo);
     } catch (SQLException e) {
       var lost = new HostTransactionLostException(e);

@@ -13,6 +13,7 @@ import io.orderingengine.jdbi.rows.QueryRunner;
 import io.orderingengine.jdbi.rows.ReadStatements;
 import io.orderingengine.jdbi.rows.RowQueries;
 import io.orderingengine.jdbi.sql.SqlStatement;
+import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.FoundRows;
@@ -137,6 +138,11 @@ public final class HostTransactions implements Transactions {
     public <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query) {
       return with(true, transaction -> transaction.query(query));
     }
+
+    @Override
+    public void select(List<Select<?>> selects) {
+      HostTransactions.this.select(selects);
+    }
   }
 
   /** The connections of the host's transactions. */
@@ -208,7 +214,8 @@ public final class HostTransactions implements Transactions {
   public void commit(Changes changes) {
     join(
         transaction -> {
-          boolean locksGaps = transaction.reads() == Reads.SNAPSHOT_UNLESS_LOCKING;
+          boolean locksGaps =
+              database.hasLockingReads() && transaction.reads() == Reads.SNAPSHOT_UNLESS_LOCKING;
           List<SqlStatement> all = locksGaps ? writes.guardsFirst(changes) : writes.of(changes);
           hotRows.watch(changes, () -> transaction.write(all));
           if (locksGaps) {
@@ -277,6 +284,16 @@ public final class HostTransactions implements Transactions {
   @Override
   public <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query) {
     return with(false, transaction -> transaction.query(query));
+  }
+
+  @Override
+  public void select(List<Select<?>> selects) {
+    with(
+        false,
+        transaction -> {
+          transaction.send(selects);
+          return selects;
+        });
   }
 
   private <R extends @Nullable Object> R with(

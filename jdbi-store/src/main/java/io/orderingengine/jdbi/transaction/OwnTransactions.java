@@ -11,6 +11,7 @@ import io.orderingengine.jdbi.rows.CommitStatements;
 import io.orderingengine.jdbi.rows.QueryRunner;
 import io.orderingengine.jdbi.rows.ReadStatements;
 import io.orderingengine.jdbi.sql.SqlStatement;
+import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.jdbi.transaction.CommitMarkers.CommitMarker;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
@@ -43,12 +44,14 @@ public final class OwnTransactions implements Transactions {
   private final Sessions queries;
   private final Sessions reports;
   private final Database database;
+  private final Timeouts timeouts;
   private final ReadStatements reads;
   private final CommitStatements writes;
   private final CommitMarkers markers;
 
   public OwnTransactions(
       StoreConnections connections, SqlLogger logger, StoreTables tables, Timeouts timeouts) {
+    this.timeouts = timeouts;
     database = tables.database();
     Function<Purpose, Sessions> to =
         purpose -> new Sessions(connections.to(purpose), logger, database, timeouts);
@@ -155,11 +158,29 @@ public final class OwnTransactions implements Transactions {
           throw sessions.failure(e);
         }
       }
+
+      @Override
+      public void select(List<Select<?>> selects) {
+        query(
+            same -> {
+              new Pipeline(same, database, timeouts).send(selects);
+              return selects;
+            });
+      }
     };
   }
 
   @Override
   public <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query) {
     return queries.with(query);
+  }
+
+  @Override
+  public void select(List<Select<?>> selects) {
+    queries.run(
+        session -> {
+          session.read(selects);
+          return selects;
+        });
   }
 }

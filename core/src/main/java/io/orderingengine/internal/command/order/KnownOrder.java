@@ -31,11 +31,26 @@ public record KnownOrder(
    * @param needsLedger whether to read it in any case
    */
   public static KnownOrder of(OrderRows rows, boolean needsLedger, StoreQueries queries) {
-    boolean hasLedger = needsLedger || holdsProviderMoney(rows.order(), rows.payment());
-    long id = rows.order().id();
-    List<OutsidePaymentRow> payments = hasLedger ? queries.outsidePayments(id) : List.of();
+    boolean hasLedger = needsLedger || holdsProviderMoney(rows);
+    return of(
+        rows,
+        hasLedger,
+        hasLedger ? queries.outsidePayments(rows.order().id()) : List.of(),
+        queries);
+  }
+
+  /** Completes the ledger of an order whose payments were read after its rows. */
+  public static KnownOrder of(
+      OrderRows rows, boolean hasLedger, List<OutsidePaymentRow> payments, StoreQueries queries) {
     return new KnownOrder(
-        rows, hasLedger, payments, payments.isEmpty() ? List.of() : queries.repayments(id));
+        rows,
+        hasLedger,
+        payments,
+        payments.isEmpty() ? List.of() : queries.repayments(rows.order().id()));
+  }
+
+  public static boolean holdsProviderMoney(OrderRows rows) {
+    return holdsProviderMoney(rows.order(), rows.payment());
   }
 
   private static boolean holdsProviderMoney(OrderRow order, PaymentRow payment) {

@@ -1,0 +1,110 @@
+package io.orderingengine.jdbi.rows;
+
+import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.StoreTables;
+import io.orderingengine.jdbi.sql.SqlColumn;
+import io.orderingengine.jdbi.sql.SqlStatement.EachRow;
+import io.orderingengine.jdbi.sql.SqlStatement.Select;
+import io.orderingengine.jdbi.sql.SqlType;
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.PaymentRow;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.Table;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Reads many orders by their ids. With a plain {@code IN} list, PostgreSQL would plan a scan while
+ * a table is small, and keep that plan as it grows. Thread-safe.
+ */
+final class OrderBatches {
+  private static final List<SqlColumn<Long>> ID =
+      List.of(new SqlColumn<>("id", SqlType.BIGINT, id -> id));
+  private static final List<SqlColumn<Long>> ORDER_ID =
+      List.of(new SqlColumn<>("order_id", SqlType.BIGINT, id -> id));
+
+  private final QueryRunner runner;
+  private final TableMapping<OrderRow> orders;
+  private final TableMapping<PaymentRow> payments;
+  private final TableMapping<OrderItemRow> items;
+  private final TableMapping<OutsidePaymentRow> outsidePayments;
+  private final String selectOrders;
+  private final String selectOutsidePayments;
+
+  OrderBatches(QueryRunner runner, StoreTables tables) {
+    this.runner = runner;
+    Database database = tables.database();
+    orders = new TableMapping<>(Table.ORDERS, tables);
+    payments = new TableMapping<>(Table.PAYMENTS, tables);
+    items = new TableMapping<>(Table.ORDER_ITEMS, tables);
+    outsidePayments = new TableMapping<>(Table.OUTSIDE_PAYMENTS, tables);
+    String joins =
+        database.join(payments.name, "p", "order_id", "t.id")
+            + database.join(items.name, "i", "order_id", "t.id");
+    selectOrders =
+        "SELECT "
+            + String.join(", ", orders.select("t"), payments.select("p"), items.select("i"))
+            + database.from(orders.name, joins, ID)
+            + database.fresh();
+    selectOutsidePayments =
+        "SELECT "
+            + outsidePayments.select("t")
+            + database.from(outsidePayments.name, "", ORDER_ID)
+            + database.fresh();
+  }
+
+  List<OrderRows> orders(RowIds ids) {
+    int payment = 1 + orders.columns.size();
+    int item = payment + payments.columns.size();
+    Map<Long, OrderRows> withoutItems = new HashMap<>();
+    List<OrderItemRow> allItems = new ArrayList<>();
+    select(
+        selectOrders,
+        ID,
+        ids,
+        row -> {
+          if (!withoutItems.containsKey(row.getLong(1))) {
+            withoutItems.put(
+                row.getLong(1),
+                new OrderRows(orders.read(row, 1), List.of(), payments.read(row, payment)));
+          }
+          allItems.add(items.read(row, item));
+        });
+    Map<Long, List<OrderItemRow>> byOrder =
+        byId(allItems).collect(Collectors.groupingBy(OrderItemRow::orderId));
+    return withoutItems.values().stream()
+        .map(
+            rows ->
+                new OrderRows(
+                    rows.order(),
+                    byOrder.getOrDefault(rows.order().id(), List.of()),
+                    rows.payment()))
+        .toList();
+  }
+
+  List<OutsidePaymentRow> outsidePayments(RowIds orderIds) {
+    List<OutsidePaymentRow> found = new ArrayList<>();
+    select(
+        selectOutsidePayments, ORDER_ID, orderIds, row -> found.add(outsidePayments.read(row, 1)));
+    return byId(found).toList();
+  }
+
+  private static <R extends Row> Stream<R> byId(List<R> rows) {
+    return rows.stream().sorted(Comparator.comparingLong(Row::id));
+  }
+
+  private void select(String sql, List<SqlColumn<Long>> key, RowIds ids, EachRow each) {
+    runner.select(
+        List.of(new Select<>(sql, key, LongStream.of(ids.toArray()).boxed().toList(), each)));
+  }
+}
