@@ -1,16 +1,25 @@
 package io.orderingengine.benchmarks;
 
+import io.orderingengine.benchmarks.checkout.Report;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 
-/** Runs arms in {@link Turns} if the first argument is {@code turns}, or else JMH as it is. */
+/**
+ * Runs the {@link Report} or {@link Turns} if the first argument is {@code report} or {@code
+ * turns}, and otherwise JMH.
+ */
 public final class Main {
   private Main() {}
 
-  public static void main(String[] args) throws IOException {
+  public static void main(String[] args) throws IOException, InterruptedException {
+    if (args.length > 0 && args[0].equals("report")) {
+      Report.run(List.of(args).subList(1, args.length));
+      return;
+    }
     if (args.length == 0 || !args[0].equals("turns")) {
       org.openjdk.jmh.Main.main(args);
       return;

@@ -34,7 +34,8 @@ public final class ProcessorTime implements InternalProfiler {
     database += databaseNanos;
   }
 
-  private static long ownNanos() {
+  /** Returns the processor time of this JVM so far. */
+  public static long ownNanos() {
     return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
   }
 

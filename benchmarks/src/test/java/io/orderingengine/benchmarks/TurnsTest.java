@@ -52,14 +52,7 @@ class TurnsTest {
   @Tag("everything")
   void measuresAServerBehindANetwork() throws Exception {
     ArmTable table =
-        run(
-            "shownCheckout",
-            "-p",
-            "arm=ours,jdbc,update",
-            "-f",
-            "1",
-            "-jvmArgsAppend",
-            "-Dnetwork=20");
+        run("shownCheckout", "-p", "arm=ours", "-f", "1", "-jvmArgsAppend", "-Dnetwork=20");
     assertThat(table.toString())
         .contains("p0.50, ms/op", "database CPU")
         .doesNotContainPattern("p0.50, ms/op\\R +ours +1?\\d\\.");

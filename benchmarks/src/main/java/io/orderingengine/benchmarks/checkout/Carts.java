@@ -1,5 +1,6 @@
 package io.orderingengine.benchmarks.checkout;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -27,5 +28,13 @@ record Carts(Workload workload, InitialRows rows) {
     }
     long coupon = InitialRows.id(number);
     return new Cart(rows.owner(number), List.of(lines), coupon, total, "cart-" + number);
+  }
+
+  /** Returns the cart with this number, with the sold-out SKU in its last line. */
+  Cart soldOut(int number) {
+    Cart cart = get(number);
+    List<Cart.Line> lines = new ArrayList<>(cart.lines());
+    lines.set(LINES - 1, new Cart.Line(InitialRows.id(rows.skus()), 1));
+    return new Cart(cart.user(), lines, cart.coupon(), cart.total(), "sold-out-" + number);
   }
 }

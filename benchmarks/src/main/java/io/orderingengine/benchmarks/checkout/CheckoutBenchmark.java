@@ -3,9 +3,9 @@ package io.orderingengine.benchmarks.checkout;
 import io.orderingengine.benchmarks.ProcessorTime;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -24,11 +24,14 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 
-/** Checkouts of three SKUs with a coupon and a key. At the end, the rows must add up. */
+/**
+ * Measures each {@link SalePath}. An order has three SKUs, a coupon and an idempotency key. At the
+ * end, the stored rows are checked.
+ */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Fork(value = 1, jvmArgsAppend = "-Xmx8g")
-@Warmup(iterations = 5, time = 2)
+@Warmup(iterations = 15, time = 2) // on two cores, the JIT compiler needs that long
 @Measurement(iterations = 5, time = 2)
 @Threads(128)
 @Timeout(time = 3, timeUnit = TimeUnit.HOURS) // old orders take long to prepare
@@ -47,32 +50,34 @@ public class CheckoutBenchmark {
   @Param("hot")
   public String workload;
 
-  private final AtomicInteger next = new AtomicInteger();
-  private Carts carts;
-  private Shop shop;
-  private Arm open;
+  private Trial trial;
 
   @Setup
-  public void open(BenchmarkParams params) throws IOException, SQLException {
-    StoreKind kind = constant(StoreKind.class, store);
-    double seconds = 1 + seconds(params.getWarmup()) + seconds(params.getMeasurement());
+  public void open() throws IOException, SQLException {
     Settings settings = Settings.read();
-    ArmKind way = constant(ArmKind.class, arm);
-    int coupons = way == ArmKind.MAPS ? 0 : (int) (seconds * kind.checkoutsPerSecond);
-    InitialRows rows = InitialRows.of(coupons, settings.oldOrders());
-    carts = new Carts(constant(Workload.class, workload), rows);
-    shop = Shop.open(kind, rows, settings);
-    open = shop.open(way);
+    trial =
+        new Trial(
+            constant(StoreKind.class, store),
+            constant(ArmKind.class, arm),
+            InitialRows.of(settings.oldOrders()),
+            settings);
   }
 
+  /** Prepares the path that the benchmark's method is named after. */
   @Setup(Level.Iteration)
-  public void startClock() {
-    ProcessorTime.start(shop.cpuNanos());
+  public void prepare(BenchmarkParams benchmark, IterationParams iteration) {
+    String method =
+        benchmark.getBenchmark().replaceFirst(".*\\.", "").replace("shownCheckout", "checkout");
+    trial.prepare(
+        constant(SalePath.class, method.replaceAll("[A-Z]", "_$0")),
+        constant(Workload.class, workload),
+        Duration.ofMillis(iteration.getTime().convertTo(TimeUnit.MILLISECONDS)));
+    ProcessorTime.start(trial.databaseNanos());
   }
 
   @TearDown(Level.Iteration)
   public void stopClock() {
-    ProcessorTime.stop(shop.cpuNanos());
+    ProcessorTime.stop(trial.databaseNanos());
   }
 
   /** The constant that a parameter names in lower case. */
@@ -80,13 +85,34 @@ public class CheckoutBenchmark {
     return Enum.valueOf(type, name.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 
-  private static double seconds(IterationParams iterations) {
-    return iterations.getCount() * iterations.getTime().convertTo(TimeUnit.MILLISECONDS) / 1e3;
+  @Benchmark
+  public long checkout() throws SQLException {
+    return trial.run();
   }
 
   @Benchmark
-  public long checkout() throws SQLException {
-    return open.checkout(carts.get(next.getAndIncrement()));
+  public long cardOrder() throws SQLException {
+    return trial.run();
+  }
+
+  @Benchmark
+  public long cancellation() throws SQLException {
+    return trial.run();
+  }
+
+  @Benchmark
+  public long joinedTransaction() throws SQLException {
+    return trial.run();
+  }
+
+  @Benchmark
+  public long couponIssue() throws SQLException {
+    return trial.run();
+  }
+
+  @Benchmark
+  public long soldOut() throws SQLException {
+    return trial.run();
   }
 
   /**
@@ -99,8 +125,8 @@ public class CheckoutBenchmark {
 
     @Setup(Level.Invocation)
     public void show(CheckoutBenchmark benchmark) throws SQLException {
-      cart = benchmark.carts.get(benchmark.next.getAndIncrement());
-      benchmark.open.show(cart);
+      cart = benchmark.trial.nextCart();
+      benchmark.trial.arm().show(cart);
     }
   }
 
@@ -109,11 +135,11 @@ public class CheckoutBenchmark {
   @OutputTimeUnit(TimeUnit.MILLISECONDS)
   @Threads(1)
   public long shownCheckout(ShownCart shown) throws SQLException {
-    return open.checkout(shown.cart);
+    return trial.arm().checkout(shown.cart);
   }
 
   @TearDown
   public void check() throws SQLException {
-    new RowCheck(shop.rows(), carts).finish(open, constant(ArmKind.class, arm), next.get());
+    trial.check();
   }
 }

@@ -51,7 +51,7 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
   }
 
   /** The directory of the jar, or of the classes. */
-  private static Path target() {
+  static Path target() {
     var code = DatabaseServer.class.getProtectionDomain().getCodeSource().getLocation();
     return Path.of(URI.create(code.toString())).resolveSibling("");
   }

@@ -63,6 +63,8 @@ final class DatabaseShop implements Shop {
       for (String table : tables) {
         statement.execute("DROP TABLE IF EXISTS ordering_" + table);
       }
+      statement.execute("DROP TABLE IF EXISTS " + HostTransaction.TABLE);
+      statement.execute("CREATE TABLE " + HostTransaction.TABLE + " (order_id BIGINT PRIMARY KEY)");
     }
     Schema.in(single).migrate();
   }
@@ -91,10 +93,15 @@ final class DatabaseShop implements Shop {
 
   @Override
   public Arm open(ArmKind kind) {
-    if (kind.isEngine()) {
-      return EngineArm.of(kind, () -> JdbiStore.of(openPool(kind)).build());
-    }
     HikariDataSource pool = openPool(kind);
+    if (kind.isEngine()) {
+      var host = new HostTransaction(pool);
+      return EngineArm.of(
+          kind,
+          JdbiStore.of(pool).joining(host::current).build(),
+          () -> JdbiStore.of(openPool(kind)).build(),
+          host);
+    }
     return switch (kind) {
       case JDBC ->
           switch (database) {
@@ -126,6 +133,16 @@ final class DatabaseShop implements Shop {
   @Override
   public OrderingStore rows() {
     return rows;
+  }
+
+  @Override
+  public long hostRows() throws SQLException {
+    try (Connection connection = single.getConnection();
+        Statement statement = connection.createStatement();
+        ResultSet count = statement.executeQuery("SELECT COUNT(*) FROM " + HostTransaction.TABLE)) {
+      count.next();
+      return count.getLong(1);
+    }
   }
 
   @Override

@@ -2,33 +2,47 @@ package io.orderingengine.benchmarks.checkout;
 
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The engine, called as a host calls it.
  *
  * @param relays more engines, which deliver its events as fast as they can
+ * @param host the transactions that the engine joins, or null
  */
-record EngineArm(OrderingEngine engine, List<OrderingEngine> relays) implements Arm {
+record EngineArm(OrderingEngine engine, List<OrderingEngine> relays, @Nullable HostTransaction host)
+    implements Arm {
   private static final int RELAYS = 3;
   private static final Delivery DELIVERY = Delivery.to(event -> {});
 
   /** Opens an arm on a store, and its relays on another one with the same rows. */
-  static EngineArm of(ArmKind kind, Supplier<OrderingStore> stores) {
+  static EngineArm of(
+      ArmKind kind,
+      OrderingStore own,
+      Supplier<OrderingStore> stores,
+      @Nullable HostTransaction host) {
     OrderingEngine engine =
-        OrderingEngine.builder().store(stores.get()).events(kind != ArmKind.SILENT).build();
+        OrderingEngine.builder().store(own).events(kind != ArmKind.SILENT).build();
     if (kind != ArmKind.RELAYED) {
-      return new EngineArm(engine, List.of());
+      return new EngineArm(engine, List.of(), host);
     }
     OrderingStore store = stores.get();
     List<OrderingEngine> relays =
@@ -36,17 +50,50 @@ record EngineArm(OrderingEngine engine, List<OrderingEngine> relays) implements 
             .limit(RELAYS)
             .toList();
     relays.forEach(relay -> relay.maintenance().start(MaintenanceTask.EVENTS));
-    return new EngineArm(engine, relays);
+    return new EngineArm(engine, relays, host);
   }
 
   @Override
   public long checkout(Cart cart) {
-    Checkout checkout =
-        Checkout.by(UserId.of(cart.user()))
-            .coupon(IssuedCouponId.of(cart.coupon()))
-            .expectPayment(Money.of(Math.max(0, cart.total() - InitialRows.DISCOUNT)))
-            .items(cart.lines().stream().map(EngineArm::item).toList());
-    return engine.orders().checkout(checkout, cart.key()).orElseThrow().id().value();
+    return engine.orders().checkout(checkoutOf(cart), cart.key()).orElseThrow().id().value();
+  }
+
+  @Override
+  public long placeAndPay(Cart cart) {
+    Order order = engine.orders().place(checkoutOf(cart), cart.key()).orElseThrow();
+    PaymentEvent received = PaymentEvent.received("card-" + order.id(), order.toPay());
+    return engine.payments().record(order.id(), received).orElseThrow().id().value();
+  }
+
+  @Override
+  public long cancel(long order) {
+    return engine.orders().cancel(OrderId.of(order)).orElseThrow().id().value();
+  }
+
+  @Override
+  public long checkoutInTransaction(Cart cart) throws SQLException {
+    return Objects.requireNonNull(host, "this store has no transactions")
+        .run(connection -> checkout(cart));
+  }
+
+  @Override
+  public long issueCoupon(long coupon, long user) {
+    return engine.coupons().issue(CouponId.of(coupon), UserId.of(user)).orElseThrow().id().value();
+  }
+
+  @Override
+  public boolean isSoldOut(Cart cart) {
+    return engine
+        .orders()
+        .checkout(checkoutOf(cart), cart.key())
+        .fold(order -> false, OutOfStock.class::isInstance);
+  }
+
+  private static Checkout checkoutOf(Cart cart) {
+    return Checkout.by(UserId.of(cart.user()))
+        .coupon(IssuedCouponId.of(cart.coupon()))
+        .expectPayment(Money.of(Math.max(0, cart.total() - InitialRows.DISCOUNT)))
+        .items(cart.lines().stream().map(EngineArm::item).toList());
   }
 
   private static CheckoutItem item(Cart.Line line) {

@@ -66,7 +66,7 @@ final class H2JdbcArm extends JdbcArm {
     for (int i = 0; i < prices.length; i++) {
       Cart.Line line = cart.lines().get(i);
       long[] sku = twoNumbers(connection, SKU, line.sku());
-      RefusedException.unless(sku[1] >= line.quantity(), "out of stock");
+      RefusedException.unless(sku[1] >= line.quantity(), OUT_OF_STOCK);
       prices[i] = sku[0];
     }
     Object now = timestamp(Instant.now());

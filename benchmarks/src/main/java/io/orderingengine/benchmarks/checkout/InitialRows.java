@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
  *
  * @param users each with a balance
  * @param skus ten to a product
- * @param issued issued coupons, one for each checkout to come
+ * @param issued the issued coupons at the start, a multiple of the users. Each checkout uses one
  * @param orders old orders of one free unit, which was returned
  */
 record InitialRows(int users, int skus, int issued, int orders) {
@@ -42,7 +42,9 @@ record InitialRows(int users, int skus, int issued, int orders) {
   static final long DISCOUNT = 50;
   static final long BALANCE = 1_000_000_000_000L;
 
-  private static final long COUPONS = 1_000_000_000;
+  /** The ids that are kept free for issued coupons, which are added while a benchmark runs. */
+  private static final int MAX_ISSUED = 100_000_000;
+
   private static final int SKUS_PER_PRODUCT = 10;
   private static final int HOURS_OF_SALES = 240;
   private static final int PRODUCTS_PER_SALES_ROW = 20;
@@ -54,9 +56,9 @@ record InitialRows(int users, int skus, int issued, int orders) {
   private static final Instant TIME = Instant.parse("2025-01-01T00:00:00Z");
   private static final Instant EXPIRY = Instant.parse("2100-01-01T00:00:00Z");
 
-  /** A shop that is prepared for so many checkouts. */
-  static InitialRows of(int checkouts, int oldOrders) {
-    return new InitialRows(10_000, 100_000, checkouts, oldOrders);
+  /** Returns the rows of the benchmarks. */
+  static InitialRows of(int oldOrders) {
+    return new InitialRows(10_000, 100_000, 10_000, oldOrders);
   }
 
   static long id(int row) {
@@ -82,7 +84,7 @@ record InitialRows(int users, int skus, int issued, int orders) {
 
   /** Later rows have higher ids. */
   long lastId() {
-    return (long) users + skus + issued + orders + salesRows();
+    return (long) users + skus + MAX_ISSUED + orders + salesRows();
   }
 
   OrderingStore inMemory() {
@@ -95,10 +97,31 @@ record InitialRows(int users, int skus, int issued, int orders) {
     store.reserveIdsUpTo(lastId());
     insert(store, users, this::addUser);
     insert(store, products(), this::addProduct);
-    insert(store, 1 + issued / users, this::addCoupon);
-    insert(store, issued, this::addIssuedCoupon);
+    for (int first = 0; first < issued; first += users) {
+      insertIssuedCoupons(store, first);
+    }
     insert(store, orders, this::addOrder);
     insert(store, salesRows(), this::addSales);
+  }
+
+  /** Adds a coupon that was issued to each user, for the checkouts from this number on. */
+  void insertIssuedCoupons(OrderingStore store, int first) {
+    insert(store, 1, (changes, n) -> addCoupon(changes, id(first / users), 0));
+    insert(store, users, (changes, n) -> addIssuedCoupon(changes, first + n));
+  }
+
+  /** Returns the coupon for a claim. Each has one unit per user. */
+  long firstComeCoupon(int claim) {
+    return id(MAX_ISSUED / 2 + claim / users);
+  }
+
+  void insertFirstComeCoupon(OrderingStore store, int claim) {
+    insert(store, 1, (changes, n) -> addCoupon(changes, firstComeCoupon(claim), users));
+  }
+
+  /** Adds a SKU without stock after all others. */
+  void insertSoldOutSku(OrderingStore store) {
+    insert(store, 1, (changes, n) -> changes.insert(Table.PRODUCT_OPTIONS, sku(skus, id(0), 0)));
   }
 
   private static void insert(OrderingStore store, int size, ObjIntConsumer<Changes.Builder> add) {
@@ -127,39 +150,39 @@ record InitialRows(int users, int skus, int issued, int orders) {
     changes.insert(Table.PRODUCTS, new ProductRow(product, "Acme", "Mug", null, TIME, TIME));
     for (int sku = n * SKUS_PER_PRODUCT; sku < (n + 1) * SKUS_PER_PRODUCT; sku++) {
       long id = id(sku);
-      var row =
-          new ProductOptionRow(
-              id,
-              product,
-              "red",
-              price(sku),
-              STOCK,
-              true,
-              null,
-              TIME,
-              TIME,
-              "Acme Mug, red",
-              null,
-              false,
-              false,
-              null,
-              null,
-              null);
       changes
-          .insert(Table.PRODUCT_OPTIONS, row)
+          .insert(Table.PRODUCT_OPTIONS, sku(sku, product, STOCK))
           .insert(Table.STOCK_ADJUSTMENTS, new StockAdjustmentRow(id, id, STOCK, TIME, null, null));
     }
   }
 
-  /** A user has at most one of each coupon. */
-  private void addCoupon(Changes.Builder changes, int n) {
-    long left = COUPONS - Math.min(users, issued - n * users);
+  private static ProductOptionRow sku(int n, long product, long stock) {
+    return new ProductOptionRow(
+        id(n),
+        product,
+        "red",
+        price(n),
+        stock,
+        true,
+        null,
+        TIME,
+        TIME,
+        "Acme Mug, red",
+        null,
+        false,
+        false,
+        null,
+        null,
+        null);
+  }
+
+  private void addCoupon(Changes.Builder changes, long id, long left) {
     long validity = TimeUnit.DAYS.toMicros(3_650);
     changes.insert(
         Table.COUPONS,
         new CouponRow(
-            id(n), DISCOUNT, left, COUPONS, validity, null, null, null, TIME, TIME, null, 0, null,
-            0, null, null));
+            id, DISCOUNT, left, users, validity, null, null, null, TIME, TIME, null, 0, null, 0,
+            null, null));
   }
 
   private void addIssuedCoupon(Changes.Builder changes, int n) {

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * write the result, the most contended rows last.
  */
 abstract class JdbcArm extends RivalArm {
+  static final String OUT_OF_STOCK = "out of stock";
+
   private static final String USED_KEY =
       """
       SELECT content, result_id FROM ordering_command_key
@@ -35,7 +37,7 @@ abstract class JdbcArm extends RivalArm {
       WHERE d.id IN (%s) AND d.on_sale
       ORDER BY d.id""";
 
-  private final DataSource pool;
+  final DataSource pool;
 
   /** By the number of lines. */
   private final Map<Integer, String> cartQueries = new ConcurrentHashMap<>();
@@ -61,6 +63,17 @@ abstract class JdbcArm extends RivalArm {
       NewOrder order = read(connection, cart);
       write(connection, order, digest);
       return order.id;
+    }
+  }
+
+  /** Needs one query, because it does not check whether the key belongs to an earlier order. */
+  @Override
+  public final boolean isSoldOut(Cart cart) throws SQLException {
+    try {
+      show(cart);
+      return false;
+    } catch (RefusedException refused) {
+      return OUT_OF_STOCK.equals(refused.getMessage());
     }
   }
 
@@ -93,7 +106,7 @@ abstract class JdbcArm extends RivalArm {
         long discount = 0;
         for (int i = 0; i < lines; i++) {
           RefusedException.unless(row.next(), "a SKU, the user or the coupon cannot be used");
-          RefusedException.unless(row.getLong(2) >= cart.lines().get(i).quantity(), "out of stock");
+          RefusedException.unless(row.getLong(2) >= cart.lines().get(i).quantity(), OUT_OF_STOCK);
           prices[i] = row.getLong(1);
           balance = row.getLong(3);
           discount = row.getLong(4);

@@ -7,7 +7,7 @@ record MemoryShop(OrderingStore rows, InitialRows initial) implements Shop {
   @Override
   public Arm open(ArmKind kind) {
     return switch (kind) {
-      case OURS, SILENT, RELAYED -> EngineArm.of(kind, () -> rows);
+      case OURS, SILENT, RELAYED -> EngineArm.of(kind, rows, () -> rows, null);
       case MAPS -> new MapsArm(initial);
       default -> throw new IllegalArgumentException("the in-memory store has no arm " + kind);
     };

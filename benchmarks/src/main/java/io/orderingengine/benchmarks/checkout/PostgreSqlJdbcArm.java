@@ -13,7 +13,8 @@ import javax.sql.DataSource;
  * after all other writes, in the order of their ids, and divides by zero if a guard fails.
  */
 final class PostgreSqlJdbcArm extends JdbcArm {
-  private static final String CHECKOUT =
+  /** The arguments are the balance's part, the status, the expiry, and the payment's columns. */
+  private static final String ORDER =
       """
       WITH p AS MATERIALIZED (
         SELECT CAST(? AS BIGINT) AS order_id, CAST(? AS BIGINT) AS user_id,
@@ -21,8 +22,8 @@ final class PostgreSqlJdbcArm extends JdbcArm {
           CAST(? AS BIGINT) AS paid, CAST(? AS TIMESTAMP WITH TIME ZONE) AS at),
       o AS (
         INSERT INTO ordering_order (id, user_id, issued_coupon_id, order_date, status, total_amount,
-          discount_amount, payment_amount, version, created_at, modified_at)
-        SELECT order_id, user_id, coupon, at, 'PAID', total, discount, paid, 1, at, at FROM p
+          discount_amount, payment_amount, version, created_at, modified_at, expires_at)
+        SELECT order_id, user_id, coupon, at, '%2$s', total, discount, paid, 1, at, at, %3$s FROM p
         RETURNING 1),
       i AS (
         INSERT INTO ordering_order_item (id, order_id, product_detail_id, unit_price, quantity,
@@ -32,26 +33,18 @@ final class PostgreSqlJdbcArm extends JdbcArm {
         RETURNING 1),
       y AS (
         INSERT INTO ordering_payment (id, order_id, status, amount, paid_at, created_at, modified_at)
-        SELECT order_id, order_id, 'PAID', paid, at, at, at FROM p
+        SELECT order_id, order_id, %4$s, at, at FROM p
         RETURNING 1),
-      h AS (
-        INSERT INTO ordering_balance_history (id, balance_id, issued_coupon_id, amount,
-          transaction_type, created_at)
-        SELECT order_id, user_id, coupon, -paid, 'USE', at FROM p
-        RETURNING 1),
+      %1$s
       e AS (
         INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version,
           created_at)
-        SELECT order_id, order_id % 13, 'ORDER_PAID', order_id, user_id, paid, 1, at FROM p
+        SELECT order_id, order_id %% 13, 'ORDER_%2$s', order_id, user_id, paid, 1, at FROM p
         RETURNING 1),
       k AS (
         INSERT INTO ordering_command_key (scope, command, idempotency_key, content, result_id,
           created_at)
         SELECT user_id, 'order', ?, ?, order_id, at FROM p
-        RETURNING 1),
-      b AS (
-        UPDATE ordering_balance AS t SET balance = t.balance - p.paid, modified_at = p.at
-        FROM p WHERE t.id = p.user_id AND t.balance >= p.paid
         RETURNING 1),
       c AS (
         UPDATE ordering_issued_coupon AS t SET status = 'USED', used_at = p.at
@@ -68,15 +61,149 @@ final class PostgreSqlJdbcArm extends JdbcArm {
         RETURNING 1)
       SELECT 1 / CASE WHEN COUNT(*) = ? THEN 1 ELSE 0 END FROM s""";
 
+  private static final String CHECKOUT =
+      ORDER.formatted(
+          """
+      h AS (
+        INSERT INTO ordering_balance_history (id, balance_id, issued_coupon_id, amount,
+          transaction_type, created_at)
+        SELECT order_id, user_id, coupon, -paid, 'USE', at FROM p
+        RETURNING 1),
+      b AS (
+        UPDATE ordering_balance AS t SET balance = t.balance - p.paid, modified_at = p.at
+        FROM p WHERE t.id = p.user_id AND t.balance >= p.paid
+        RETURNING 1),""",
+          "PAID",
+          "NULL",
+          "'PAID', paid, at");
+
+  /** Counts two rows in place of the balance's. */
+  private static final String PLACE =
+      ORDER.formatted(
+          "h AS (SELECT 1), b AS (SELECT 1),",
+          "PLACED",
+          "at + INTERVAL '30 minutes'",
+          "'PENDING', paid, NULL");
+
+  private static final String PAY =
+      """
+      WITH o AS (
+        UPDATE ordering_order SET status = 'PAID', version = version + 1, modified_at = now()
+        WHERE id = ? AND status = 'PLACED' AND payment_amount = ?
+        RETURNING id, user_id, payment_amount, version),
+      y AS (
+        UPDATE ordering_payment AS t SET status = 'PAID', paid_at = now(), reference = ?, modified_at = now()
+        FROM o WHERE t.order_id = o.id RETURNING t.reference),
+      r AS (
+        INSERT INTO ordering_outside_payment (id, order_id, reference, received, is_refused, created_at, modified_at)
+        SELECT id, id, reference, payment_amount, FALSE, now(), now() FROM o, y)
+      INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version, created_at)
+      SELECT id + 1, id % 13, 'ORDER_PAID', id, user_id, payment_amount, version, now() FROM o""";
+
+  /** Locks in the same order as a checkout: the balance, the coupon, and then the stocks. */
+  private static final String CANCEL =
+      """
+      WITH o AS (
+        UPDATE ordering_order SET status = 'CANCELLED', version = version + 1, modified_at = now()
+        WHERE id = ? AND status = 'PAID' AND shipped_at IS NULL
+        RETURNING id, user_id, issued_coupon_id, payment_amount, version),
+      y AS (
+        UPDATE ordering_payment AS t SET status = 'REFUNDED', modified_at = now()
+        FROM o WHERE t.order_id = o.id RETURNING 1),
+      h AS (
+        INSERT INTO ordering_balance_history (id, balance_id, amount, transaction_type, created_at)
+        SELECT id + 1, user_id, payment_amount, 'REFUND', now() FROM o RETURNING 1),
+      e AS (
+        INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version, created_at)
+        SELECT id + 1, id % 13, 'ORDER_CANCELLED', id, user_id, payment_amount, version, now() FROM o
+        RETURNING 1),
+      b AS (
+        UPDATE ordering_balance AS t SET balance = t.balance + o.payment_amount, modified_at = now()
+        FROM o WHERE t.id = o.user_id RETURNING 1),
+      c AS (
+        UPDATE ordering_issued_coupon AS t SET status = 'ISSUED', used_at = NULL
+        FROM o WHERE t.id = o.issued_coupon_id RETURNING 1),
+      i AS MATERIALIZED (
+        SELECT id, order_id, product_detail_id AS sku, quantity FROM ordering_order_item
+        WHERE order_id = (SELECT id FROM o)
+          AND (SELECT COUNT(*) FROM y) + (SELECT COUNT(*) FROM h) + (SELECT COUNT(*) FROM e)
+            + (SELECT COUNT(*) FROM b) + (SELECT COUNT(*) FROM c) = 5
+        ORDER BY product_detail_id),
+      s AS (
+        UPDATE ordering_product_details AS t SET stock = t.stock + i.quantity, modified_at = now()
+        FROM i WHERE t.id = i.sku RETURNING i.*)
+      INSERT INTO ordering_stock_adjustment (id, product_detail_id, units, created_at, order_id)
+      SELECT id, sku, quantity, now(), order_id FROM s""";
+
+  private static final String ISSUE =
+      """
+      WITH c AS (
+        UPDATE ordering_coupon SET quantity = quantity - 1, modified_at = now()
+        WHERE id = ? AND quantity > 0 RETURNING id, validity_micros),
+      i AS (
+        INSERT INTO ordering_issued_coupon (id, user_id, coupon_id, status, expired_at, created_at)
+        SELECT ?, ?, id, 'ISSUED', now() + validity_micros * INTERVAL '1 microsecond', now() FROM c
+        RETURNING id, user_id)
+      INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version, created_at)
+      SELECT id, id % 13, 'COUPON_ISSUED', id, user_id, 0, 1, now() FROM i""";
+
   /** The rows that a checkout writes besides its items and its stocks. */
   private static final long OTHER_ROWS = 7;
 
+  private final HostTransaction host;
+
   PostgreSqlJdbcArm(DataSource pool) {
     super(pool);
+    host = new HostTransaction(pool);
+  }
+
+  @Override
+  public long placeAndPay(Cart cart) throws SQLException {
+    NewOrder order;
+    try (Connection connection = pool.getConnection()) {
+      order = read(connection, cart);
+      write(connection, PLACE, order, cart.digest());
+    }
+    change(PAY, order.id, order.paid, "card-" + order.id);
+    return order.id;
+  }
+
+  @Override
+  public long cancel(long order) throws SQLException {
+    change(CANCEL, order);
+    return order;
+  }
+
+  @Override
+  public long checkoutInTransaction(Cart cart) throws SQLException {
+    return host.run(
+        connection -> {
+          NewOrder order = read(connection, cart);
+          write(connection, order, cart.digest());
+          return order.id;
+        });
+  }
+
+  @Override
+  public long issueCoupon(long coupon, long user) throws SQLException {
+    long id = newIds(1);
+    change(ISSUE, coupon, id, user);
+    return id;
+  }
+
+  private void change(String sql, Object... arguments) throws SQLException {
+    try (Connection connection = pool.getConnection()) {
+      RefusedException.unless(execute(connection, sql, arguments) > 0, "a guard has failed");
+    }
   }
 
   @Override
   void write(Connection connection, NewOrder order, String digest) throws SQLException {
+    write(connection, CHECKOUT, order, digest);
+  }
+
+  private void write(Connection connection, String sql, NewOrder order, String digest)
+      throws SQLException {
     Cart cart = order.cart;
     long[] skus = numbers(cart, Cart.Line::sku);
     long[] quantities = numbers(cart, Cart.Line::quantity);
@@ -87,7 +214,7 @@ final class PostgreSqlJdbcArm extends JdbcArm {
     Collections.addAll(arguments, skus, quantities, order.prices, order.discountShares);
     Collections.addAll(arguments, cart.key(), digest);
     Collections.addAll(arguments, skus, quantities, order.prices, OTHER_ROWS + lines, lines);
-    execute(connection, CHECKOUT, arguments.toArray());
+    execute(connection, sql, arguments.toArray());
   }
 
   private static long[] numbers(Cart cart, ToLongFunction<Cart.Line> number) {

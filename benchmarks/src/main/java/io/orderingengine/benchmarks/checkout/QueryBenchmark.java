@@ -57,7 +57,7 @@ public class QueryBenchmark {
 
   @Setup
   public void open() throws IOException, SQLException {
-    rows = InitialRows.of(0, orders);
+    rows = InitialRows.of(orders);
     OrderingEngine open = ENGINES.get(store + orders);
     if (open == null) {
       StoreKind kind = CheckoutBenchmark.constant(StoreKind.class, store);

@@ -5,7 +5,7 @@ final class RefusedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   RefusedException(String reason) {
-    super(reason);
+    super(reason, null, false, false);
   }
 
   static void unless(boolean allowed, String reason) {

@@ -44,6 +44,10 @@ abstract class RivalArm implements Arm {
 
   /** An unused id for an order, and for its items those from there on. */
   final long newId(Cart cart) {
-    return nextId.getAndAdd(cart.lines().size());
+    return newIds(cart.lines().size());
+  }
+
+  final long newIds(int count) {
+    return nextId.getAndAdd(count);
   }
 }

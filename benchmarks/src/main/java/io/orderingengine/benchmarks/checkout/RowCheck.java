@@ -11,17 +11,19 @@ import java.util.function.ToLongFunction;
 
 /** Checks the rows that an arm leaves. */
 record RowCheck(OrderingStore store, Carts carts) {
-  private static final int REPEATED = 100;
+  static final int REPEATED = 100;
   private static final int CHUNK = 10_000;
 
   /**
    * Repeats the last checkouts under their keys, which must place no other orders, and closes the
    * arm. Then checks the rows against each other and against what the callers were told.
    *
-   * @param completed how many checkouts
+   * @param completed the number of orders
+   * @param changed the number of payments and cancellations
+   * @param issued the number of issued first-come coupons
    * @throws IllegalStateException if anything does not add up
    */
-  void finish(Arm arm, ArmKind kind, int completed) throws SQLException {
+  void finish(Arm arm, ArmKind kind, int completed, long changed, long issued) throws SQLException {
     for (int i = Math.max(0, completed - REPEATED); i < completed && kind != ArmKind.UPDATE; i++) {
       arm.checkout(carts.get(i));
     }
@@ -42,10 +44,11 @@ record RowCheck(OrderingStore store, Carts carts) {
     }
     boolean hasEvents = kind != ArmKind.SILENT && kind != ArmKind.RELAYED;
     requireEqual("orders", completed, countNew(Table.ORDERS));
-    requireEqual("events", hasEvents ? completed : 0, countNew(Table.EVENTS));
+    requireEqual("issued coupons", issued, countNew(Table.ISSUED_COUPONS));
+    requireEqual("events", hasEvents ? completed + changed + issued : 0, countNew(Table.EVENTS));
   }
 
-  private static void requireEqual(String what, long expected, long stored) {
+  static void requireEqual(String what, long expected, long stored) {
     if (stored != expected) {
       throw new IllegalStateException(
           "%d %s were expected, but %d are stored".formatted(expected, what, stored));

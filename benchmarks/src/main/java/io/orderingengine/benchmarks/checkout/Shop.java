@@ -25,6 +25,11 @@ interface Shop {
   /** The rows, for queries and checks. */
   OrderingStore rows();
 
+  /** Returns the number of rows that a {@link HostTransaction} has inserted. */
+  default long hostRows() throws SQLException {
+    return 0;
+  }
+
   /** The processor time of the database's processes so far, or 0 if they are not known. */
   default long cpuNanos() {
     return 0;

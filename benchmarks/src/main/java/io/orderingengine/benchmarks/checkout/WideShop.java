@@ -73,7 +73,8 @@ final class WideShop implements Shop {
   /** An engine for each process of the application, which take turns. */
   private Arm open(Costs costs, Grouping grouping) {
     List<EngineArm> processes =
-        Stream.generate(() -> EngineArm.of(ArmKind.OURS, () -> new Connections(costs, grouping)))
+        Stream.generate(() -> new Connections(costs, grouping))
+            .map(store -> EngineArm.of(ArmKind.OURS, store, () -> store, null))
             .limit(settings.processes())
             .toList();
     var next = new AtomicInteger();

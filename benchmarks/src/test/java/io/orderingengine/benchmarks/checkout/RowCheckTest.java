@@ -37,7 +37,7 @@ class RowCheckTest {
           """
           JDBC   | stock of option                               | UPDATE ordering_product_details SET stock = stock + 1 WHERE id = (SELECT MAX(id) FROM ordering_product_details)
           JDBC   | 200 events were expected, but 199 are stored  | DELETE FROM ordering_event WHERE id = (SELECT MIN(id) FROM ordering_event)
-          SILENT | 0 events were expected, but 1 are stored      | INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version, created_at) VALUES (99999999, 1, 'ORDER_PAID', 1, 1, 1, 1, CURRENT_TIMESTAMP)
+          SILENT | 0 events were expected, but 1 are stored      | INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version, created_at) VALUES (9999999999, 1, 'ORDER_PAID', 1, 1, 1, 1, CURRENT_TIMESTAMP)
           UPDATE | 200 updates were expected, but 199 are stored | UPDATE ordering_product_details SET stock = stock + 1 WHERE id = (SELECT MAX(id) FROM ordering_product_details)
           """)
   void findsWrongRows(ArmKind kind, String message, String damage) {
@@ -96,7 +96,7 @@ class RowCheckTest {
     Shop shop = Shop.open(store, ROWS, settings);
     Arm arm = bug.apply(shop.open(kind));
     IntStream.range(0, CHECKOUTS).parallel().forEach(number -> order(arm, carts.get(number)));
-    new RowCheck(shop.rows(), carts).finish(arm, kind, CHECKOUTS);
+    new RowCheck(shop.rows(), carts).finish(arm, kind, CHECKOUTS, 0, 0);
   }
 
   private static void order(Arm arm, Cart cart) {

@@ -1,0 +1,88 @@
+package io.orderingengine.benchmarks.checkout;
+
+import com.google.errorprone.annotations.FormatMethod;
+import java.util.List;
+import org.openjdk.jmh.util.Statistics;
+
+/** Draws the comparisons with other implementations as bars on a logarithmic axis, in SVG. */
+final class RatioChart {
+  private static final int WIDTH = 900;
+  private static final int TOP = 58;
+  private static final int ROW = 26;
+
+  /** The position of a ratio of 1, and the width of a factor of 2. */
+  private static final int EVEN = 590;
+
+  private static final int DOUBLING = 52;
+  private static final int MOST_HALVINGS = 3;
+  private static final int MOST_DOUBLINGS = 5;
+
+  private final StringBuilder svg = new StringBuilder();
+
+  private RatioChart() {}
+
+  static String of(List<Comparison> all) {
+    List<Comparison> shown =
+        all.stream().filter(each -> each.baseline().arm() != ArmKind.OURS).toList();
+    int bottom = TOP + ROW * shown.size();
+    var chart = new RatioChart();
+    chart.add(
+        "<svg xmlns='http://www.w3.org/2000/svg' width='%s' height='%s' font-family='sans-serif' font-size='13' fill='#1d2433'>",
+        WIDTH, bottom + 30);
+    chart.add("<rect width='100%%' height='100%%' fill='#fff'/>");
+    chart.add(
+        "<text x='12' y='24' font-size='15' font-weight='bold'>Throughput of the engine, relative to a hand-written implementation</text>");
+    chart.add(
+        "<text x='12' y='44' fill='#5b6577'>Median and range of %s paired rounds. Callers and database share %s cores.</text>",
+        all.get(0).ours().size(), Runtime.getRuntime().availableProcessors());
+    for (int power = -MOST_HALVINGS; power < MOST_DOUBLINGS; power++) {
+      chart.gridLine(power, bottom);
+    }
+    for (int i = 0; i < shown.size(); i++) {
+      chart.bar(shown.get(i), TOP + ROW * i + ROW / 2);
+    }
+    return chart.svg + "</svg>\n";
+  }
+
+  private void gridLine(int power, int bottom) {
+    int x = EVEN + power * DOUBLING;
+    add("<path d='M%s %sV%s' stroke='%s'/>", x, TOP, bottom, power == 0 ? "#1d2433" : "#e1e5eb");
+    add(
+        "<text x='%s' y='%s' text-anchor='middle' fill='#5b6577'>%s</text>",
+        x, bottom + 18, power < 0 ? "1/" + (1 << -power) : (1 << power) + "×");
+  }
+
+  private void bar(Comparison comparison, int y) {
+    Scenario scenario = comparison.scenario();
+    Statistics ratios = comparison.ratios();
+    double median = ratios.getPercentile(50);
+    add(
+        "<text x='12' y='%s'>%s <tspan fill='#5b6577'>%s, vs %s</tspan></text>",
+        y + 4,
+        scenario.title(),
+        scenario.callers() == 1 ? "1 caller" : scenario.callers() + " callers",
+        comparison.baseline().label());
+    add(
+        "<path d='M%s %sH%s' stroke='%s' stroke-width='16'/>",
+        EVEN, y, x(median), median < 1 ? "#e08a5e" : "#6f93f5");
+    add(
+        "<path d='M%s %sH%s' stroke='#1d2433' stroke-width='1.5'/>",
+        x(ratios.getMin()), y, x(ratios.getMax()));
+    add(
+        "<text x='%s' y='%s' font-weight='bold'>%s×</text>",
+        Math.max(EVEN, x(ratios.getMax())) + 6, y + 4, Comparison.ratio(median));
+  }
+
+  private static long x(double ratio) {
+    return EVEN
+        + Math.round(
+            DOUBLING
+                * Math.max(
+                    -MOST_HALVINGS, Math.min(MOST_DOUBLINGS, Math.log(ratio) / Math.log(2))));
+  }
+
+  @FormatMethod
+  private void add(String element, Object... values) {
+    svg.append(element.formatted(values)).append('\n');
+  }
+}

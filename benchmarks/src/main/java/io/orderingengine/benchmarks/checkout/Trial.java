@@ -1,0 +1,125 @@
+package io.orderingengine.benchmarks.checkout;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * One implementation on its own store, with counters to check the stored rows against. Thread-safe,
+ * except while it prepares or checks.
+ */
+final class Trial {
+  private final StoreKind store;
+  private final ArmKind kind;
+  private final InitialRows rows;
+  private final Shop shop;
+  private final Arm arm;
+  private final AtomicInteger orders = new AtomicInteger();
+  private final AtomicInteger claims = new AtomicInteger();
+  private final LongAdder secondEvents = new LongAdder();
+  private final LongAdder hostRows = new LongAdder();
+  private int issuedCoupons;
+  private int firstComeCoupons;
+  private boolean hasSoldOutSku;
+  private SalePath path = SalePath.CHECKOUT;
+  private Carts carts;
+
+  Trial(StoreKind store, ArmKind kind, InitialRows rows, Settings settings)
+      throws IOException, SQLException {
+    this.store = store;
+    this.kind = kind;
+    this.rows = rows;
+    issuedCoupons = rows.issued();
+    carts = new Carts(Workload.HOT, rows);
+    shop = Shop.open(store, rows, settings);
+    arm = shop.open(kind);
+  }
+
+  /** Selects what {@link #run} does, and stores the coupons that it needs for this many calls. */
+  void prepare(SalePath next, Workload workload, int calls) {
+    path = next;
+    carts = new Carts(workload, rows);
+    for (;
+        kind != ArmKind.MAPS && issuedCoupons < orders.get() + calls;
+        issuedCoupons += rows.users()) {
+      rows.insertIssuedCoupons(shop.rows(), issuedCoupons);
+    }
+    for (;
+        path == SalePath.COUPON_ISSUE && firstComeCoupons < claims.get() + calls;
+        firstComeCoupons += rows.users()) {
+      rows.insertFirstComeCoupon(shop.rows(), firstComeCoupons);
+    }
+    if (path == SalePath.SOLD_OUT && !hasSoldOutSku) {
+      rows.insertSoldOutSku(shop.rows());
+      hasSoldOutSku = true;
+    }
+  }
+
+  /** Prepares for more calls than fit into this time. */
+  void prepare(SalePath next, Workload workload, Duration time) {
+    prepare(next, workload, (int) (store.checkoutsPerSecond * (time.toMillis() + 1_000) / 1_000));
+  }
+
+  /** Runs the prepared path once. */
+  long run() throws SQLException {
+    return switch (path) {
+      case CHECKOUT -> arm.checkout(nextCart());
+      case CARD_ORDER -> {
+        secondEvents.increment();
+        yield arm.placeAndPay(nextCart());
+      }
+      case CANCELLATION -> {
+        secondEvents.increment();
+        yield arm.cancel(arm.checkout(nextCart()));
+      }
+      case JOINED_TRANSACTION -> {
+        hostRows.increment();
+        yield arm.checkoutInTransaction(nextCart());
+      }
+      case COUPON_ISSUE -> {
+        int claim = claims.getAndIncrement();
+        yield arm.issueCoupon(rows.firstComeCoupon(claim), rows.owner(claim));
+      }
+      case SOLD_OUT -> {
+        if (!arm.isSoldOut(
+            carts.soldOut(orders.get() + ThreadLocalRandom.current().nextInt(rows.users())))) {
+          throw new IllegalStateException("a sold-out SKU was not rejected");
+        }
+        yield 0;
+      }
+    };
+  }
+
+  Cart nextCart() {
+    return carts.get(orders.getAndIncrement());
+  }
+
+  Arm arm() {
+    return arm;
+  }
+
+  /** Returns the processor time of the database so far, or 0 if it is unknown. */
+  long databaseNanos() {
+    return shop.cpuNanos();
+  }
+
+  /**
+   * Closes the implementation, and checks the stored rows.
+   *
+   * @throws IllegalStateException if they do not match the calls
+   */
+  void check() throws SQLException {
+    if (path != SalePath.CHECKOUT) { // the check repeats the last checkouts under their keys
+      prepare(SalePath.CHECKOUT, carts.workload(), RowCheck.REPEATED);
+      for (int i = 0; i < RowCheck.REPEATED; i++) {
+        run();
+      }
+    }
+    RowCheck.requireEqual("rows of the application", hostRows.sum(), shop.hostRows());
+    new RowCheck(shop.rows(), carts)
+        .finish(arm, kind, orders.get(), secondEvents.sum(), claims.get());
+  }
+}

@@ -1,0 +1,61 @@
+package io.orderingengine.benchmarks.checkout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Each path leaves consistent rows, with the engine and with hand-written JDBC. */
+@Tag("everything")
+class TrialTest {
+  private static final InitialRows ROWS = new InitialRows(50, 400, 50, 0);
+  private static String url;
+
+  @BeforeAll
+  static void startPostgreSql() throws IOException {
+    url = DatabaseServer.start(StoreKind.POSTGRESQL, Settings.read()).url();
+  }
+
+  private static Trial trial(ArmKind kind) throws Exception {
+    return new Trial(StoreKind.URL, kind, ROWS, new Settings(6, 0, 0, url, 1, 1, 1));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"OURS", "JDBC"})
+  void allPathsLeaveConsistentRows(ArmKind kind) throws Exception {
+    Trial trial = trial(kind);
+    for (SalePath path : SalePath.values()) {
+      trial.prepare(path, Workload.HOT, 120);
+      IntStream.range(0, 120)
+          .parallel()
+          .forEach(call -> assertThatNoException().as("%s", path).isThrownBy(trial::run));
+    }
+    assertThatNoException().isThrownBy(trial::check);
+  }
+
+  @Test
+  void cancellationThatNobodyCountedIsFound() throws Exception {
+    Trial trial = trial(ArmKind.JDBC);
+    trial.prepare(SalePath.CHECKOUT, Workload.HOT, 1);
+    trial.arm().cancel(trial.run());
+    assertThatThrownBy(trial::check).hasMessage("1 events were expected, but 2 are stored");
+  }
+
+  @Test
+  void turnCountsCallsAndPassesOnFailures() throws Exception {
+    var trial = new Trial(StoreKind.MEMORY, ArmKind.MAPS, ROWS, Settings.read());
+    assertThat(Turn.run(trial, 2, Duration.ofMillis(200)).rate()).isPositive();
+
+    trial.prepare(SalePath.CARD_ORDER, Workload.HOT, 1);
+    assertThatThrownBy(() -> Turn.run(trial, 2, Duration.ofMillis(200)))
+        .hasMessageContaining("does not implement this path");
+  }
+}
