@@ -1,4 +1,4 @@
-/* Does what a newcomer does: copies the pom and the programs of the documents, and lets the IDE add the README's imports. */
+/* Copies the pom and the program of docs/maven-and-gradle.md, and adds a test that this pom must run. */
 def snippets = { String page, String language ->
   (new File(basedir, "../../../../$page").text =~ /(?ms)^```$language\n(.*?)^```$/).collect { it[1] }
 }
@@ -6,12 +6,12 @@ def page = 'docs/maven-and-gradle.md'
 def pom = snippets(page, 'xml')[0]
 new File(basedir, 'pom.xml').text = pom
 
-def packages = ['', 'balance.', 'catalog.', 'coupon.', 'memory.', 'order.', 'user.', 'value.']
 def sources = new File(basedir, 'src/main/java')
 sources.mkdirs()
 new File(sources, 'Shop.java').text = snippets(page, 'java')[0]
-new File(sources, 'FirstProgram.java').text = packages.collect { "import io.orderingengine.${it}*;\n" }.join() +
-    "class FirstProgram {\n  public static void main(String[] args) {\n${snippets('README.md', 'java')[0]}  }\n}\n"
+def tests = new File(basedir, 'src/test/java')
+tests.mkdirs()
+new File(tests, 'ShopTest.java').text = 'class ShopTest { @org.junit.jupiter.api.Test void runs() { Shop.main(null); } }'
 
 /* Every dependency that a page shows, for Maven or for Gradle, is one of this build. */
 def root = new File(basedir, '../../../..')

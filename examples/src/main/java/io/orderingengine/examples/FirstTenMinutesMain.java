@@ -1,41 +1,47 @@
 package io.orderingengine.examples;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.Product;
-import io.orderingengine.coupon.Coupon;
-import io.orderingengine.coupon.IssuedCoupon;
-import io.orderingengine.coupon.NewCoupon;
-import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.Outcome;
+import javax.sql.DataSource;
 
-/** A shop in ten minutes: a user with a balance, a product, a coupon, and one checkout. */
+/** The README's example: a card order in a database. */
 public final class FirstTenMinutesMain {
   private FirstTenMinutesMain() {}
 
   public static void main(String[] args) {
+    try (HikariDataSource pool = new HikariDataSource()) {
+      pool.setJdbcUrl("jdbc:h2:mem:first-ten-minutes");
+      sell(pool);
+    }
+  }
+
+  private static void sell(DataSource dataSource) {
     // tag::first[]
-    try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
+    Schema.in(dataSource).migrate(); // creates the tables
+    OrderingStore store = JdbiStore.of(dataSource).build();
+    try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
       User ada = engine.users().register(NewUser.named("Ada")).orElseThrow();
-      engine.balances().topUp(ada.id(), Money.of(50_000), "topup-1").orElseThrow();
+      Product mug = engine.catalog().add(NewProduct.named("Mug", Money.of(1_900), 5)).orElseThrow();
 
-      NewProduct mugs = NewProduct.of("Acme", "Mug").option("red", Money.of(4_000), 5);
-      Product mug = engine.catalog().add(mugs).orElseThrow();
-      Coupon launch = engine.coupons().create(NewCoupon.of(Money.of(500), 100)).orElseThrow();
-      IssuedCoupon mine = engine.coupons().issue(launch.id(), ada.id()).orElseThrow();
+      // Reserves the stock. A retry with the same idempotency key returns the same order.
+      Checkout cart = Checkout.by(ada.id()).item(mug.onlyOption().id(), 2);
+      Order order = engine.orders().place(cart, "cart-17").orElseThrow();
 
-      Checkout cart = Checkout.by(ada.id()).item(mug.option("red").id(), 2).coupon(mine.id());
-      Outcome<Order> outcome = engine.orders().checkout(cart, "cart-17"); // a retry is safe
-      String message =
-          outcome.fold(
-              order -> order.state() + ": paid " + order.paymentAmount(),
-              reason -> reason.message());
-      System.out.println(message);
+      // In your payment webhook, which may be delivered twice:
+      PaymentEvent payment = PaymentEvent.received("pi_1", Money.of(3_800));
+      Order paid = engine.payments().record(order.id(), payment).orElseThrow();
+      System.out.println(paid.state()); // AWAITING_SHIPMENT
     }
     // end::first[]
   }

@@ -28,6 +28,7 @@ final class DocumentsTest {
           Path.of("docs", "maven-and-gradle.md"),
           Path.of("docs", "quarkus-micronaut-jakarta.md"),
           Path.of("docs", "spring-boot.md"),
+          Path.of("docs", "tutorial.md"),
           Path.of("ARCHITECTURE.md"));
 
   private static Stream<Path> files(String folder, String suffix) {
