@@ -3,16 +3,16 @@ package io.orderingengine;
 import java.util.List;
 
 /**
- * The result of {@link Maintenance#runOnce}. The counts omit a batch that a failure of the store
- * has ended. Immutable.
+ * The result of {@link Maintenance#runOnce}. If the store fails during a batch, the counts exclude
+ * that batch. Immutable.
  *
  * @param expiredOrders the number of unpaid orders that were cancelled
  * @param sentRefunds the number of refunds that the provider accepted
  * @param deliveredEvents the number of events that the handler processed
  * @param purgedKeys the number of idempotency keys that were deleted
- * @param compactedRows the number of rows by which the best-seller counts shrank
- * @param hasMore whether a task stopped at its limit or was interrupted, so that work may be left
- * @param failures the first 100 failures of each task, including those of handlers
+ * @param compactedRows the number of best-seller rows that compaction removed
+ * @param hasMore whether work may remain, because a task reached its limit or was interrupted
+ * @param failures the first 100 failures of each task, including handler failures
  */
 public record MaintenanceReport(
     int expiredOrders,
@@ -22,23 +22,24 @@ public record MaintenanceReport(
     int compactedRows,
     boolean hasMore,
     List<Failure> failures) {
-  /** Copies the failures. */
+  /** Creates a report with an immutable copy of the failures. */
   public MaintenanceReport {
     failures = List.copyOf(failures);
   }
 
   /**
-   * A failure of a task, or of one of its refunds or events. A later run retries the work.
+   * The failure of a task, or of a single refund or event delivery. A later run retries the work.
    *
    * @param task the task that failed
-   * @param cause what was thrown
+   * @param cause the exception or error that was thrown
    */
   public record Failure(MaintenanceTask task, Throwable cause) {}
 
   /**
    * Returns this report if nothing failed.
    *
-   * @throws IllegalStateException with the first failure as its cause and the others suppressed
+   * @throws IllegalStateException if anything failed. The first failure is the cause, and the
+   *     others are suppressed exceptions
    */
   public MaintenanceReport orElseThrow() {
     if (failures.isEmpty()) {

@@ -8,8 +8,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a {@link Maintenance}, for handlers that need the engine and so cannot be passed
- * to its builder. A change applies to the tasks that are started or run afterwards. Thread-safe.
+ * Configures {@link Maintenance} after the engine is built. Use this class for a handler that
+ * depends on the engine and therefore cannot be passed to the builder. A change applies only to
+ * tasks that are started or run afterwards. Thread-safe.
  *
  * <pre>{@code
  * MaintenanceSettings.of(engine.maintenance()).eventDelivery(Delivery.to(new Mailer(engine)));
@@ -23,7 +24,7 @@ public final class MaintenanceSettings {
 
   MaintenanceSettings() {}
 
-  /** Returns the settings of what {@link OrderingEngine#maintenance} has returned. */
+  /** Returns the settings of an instance obtained from {@link OrderingEngine#maintenance}. */
   public static MaintenanceSettings of(Maintenance maintenance) {
     if (Require.present("maintenance", maintenance) instanceof MaintenanceRunner runner) {
       return runner.settings();
@@ -47,7 +48,10 @@ public final class MaintenanceSettings {
     return this;
   }
 
-  /** Sets the {@linkplain OrderingEngineBuilder#forgetKeysAfter age at which keys are deleted}. */
+  /**
+   * Sets the {@linkplain OrderingEngineBuilder#forgetKeysAfter age} at which idempotency keys are
+   * deleted.
+   */
   public MaintenanceSettings forgetKeysAfter(Duration age) {
     keyAge = Require.positive("forgetKeysAfter", age);
     return this;

@@ -1,32 +1,34 @@
 package io.orderingengine;
 
-/** One task of the {@link Maintenance}. Later versions may add tasks. */
+/** A background task that {@link Maintenance} runs. Later versions may add tasks. */
 public enum MaintenanceTask {
-  /** Cancels placed orders that were not paid in time, every 10 seconds. Always enabled. */
+  /**
+   * Cancels placed orders that were not paid in time. Runs every 10 seconds, and is always enabled.
+   */
   EXPIRY,
 
   /**
-   * Sends pending refunds, every minute and after {@link
+   * Sends pending refunds to the payment provider. Runs every minute and after {@link
    * io.orderingengine.payment.Payments#retryRefund}. Enabled by {@link
    * OrderingEngineBuilder#refundHandler}.
    */
   REFUNDS,
 
   /**
-   * Delivers the events of all processes, polling four times per second. Enabled by {@link
-   * OrderingEngineBuilder#eventDelivery}.
+   * Delivers events from the transactional outbox, including events that other processes wrote.
+   * Polls four times per second. Enabled by {@link OrderingEngineBuilder#eventDelivery}.
    */
   EVENTS,
 
   /**
-   * Deletes old idempotency keys, every 10 minutes. Enabled by {@link
+   * Deletes old idempotency keys. Runs every 10 minutes. Enabled by {@link
    * OrderingEngineBuilder#forgetKeysAfter}.
    */
   KEY_PURGE,
 
   /**
-   * Merges the counts of sold units and deletes expired counts, every 10 minutes. Enabled by {@link
-   * OrderingEngineBuilder#bestSellers}.
+   * Merges the sales counts behind the best-seller list, and deletes expired counts. Runs every 10
+   * minutes. Enabled by {@link OrderingEngineBuilder#bestSellers}.
    */
   BEST_SELLER_COMPACTION
 }

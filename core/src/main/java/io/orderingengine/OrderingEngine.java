@@ -18,41 +18,47 @@ import java.time.Duration;
 import java.util.function.DoubleConsumer;
 
 /**
- * The ordering logic of one shop with one currency, on top of one store. An application creates one
- * engine, shares it among its threads, and closes it at the end. Thread-safe.
+ * The ordering logic of one shop with one currency, backed by one store. Create one engine, share
+ * it among all threads, and close it when the application shuts down. Thread-safe.
  *
  * <h2>Results</h2>
  *
- * <p>A command returns an {@link Outcome}: accepted and committed, or rejected with a reason.
- * Everything else is an exception:
+ * <p>A command (a method that changes data) returns an {@link Outcome}: the command was either
+ * accepted and committed, or rejected with a reason. All other failures are exceptions:
  *
  * <ul>
- *   <li>{@link InvalidArgumentException}: the arguments are invalid, whatever the store contains.
- *   <li>{@link StoreException}: the store failed, and nothing was written. Its subclasses name the
- *       usual reasons.
+ *   <li>{@link InvalidArgumentException}: an argument is invalid, regardless of the stored data.
+ *   <li>{@link StoreException}: the store failed, and nothing was written. Subclasses identify the
+ *       common causes.
  *   <li>{@link OutcomeUnknownException}: the command may or may not have taken effect.
  *   <li>{@link IllegalStateException}: the engine is closed.
  * </ul>
  *
  * <h2>Idempotency keys</h2>
  *
- * <p>A command that creates or adds something, or whose repetition would be rejected, can take an
- * idempotency key. A command that sets a value, such as {@code rename} or {@code ship}, is
- * idempotent and takes none. Some others take none either: the commands of {@link Payments} are
- * identified by the ids of their payments and refunds, and a repetition of {@link
- * Orders#returnUnpaid} or of a conditional command, such as {@link Catalog#compareAndSetPrice}, may
- * be rejected.
+ * <p>An idempotency key makes a command safe to retry. The key is the last argument: 1 to 255
+ * characters that identify one call, such as the id of a web request. A retry with the same key and
+ * the same arguments changes nothing, and returns the current state of the original result. A call
+ * with the same key and different arguments is rejected with {@link KeyReused}. Rejections are not
+ * stored, so a rejected command runs again when it is retried.
  *
- * <p>The key is the last argument: 1 to 255 characters that the caller chooses for this one call,
- * such as the id of a web request. A retry with the same key and the same arguments changes nothing
- * and returns the first result in its current state. The same key with other arguments is rejected
- * with {@link KeyReused}. Rejections are not remembered.
+ * <p>A command accepts a key if it creates or adds something, or if repeating it would be rejected.
+ * These commands take no key:
  *
- * <p>Checkouts, placed orders, top-ups, withdrawals, issued coupons and everything under {@link
- * Orders#forUser} use the keys of the user; all other commands use those of the shop. So {@code
- * orders().pay(id, key)} does not recognise a retry of {@code orders().forUser(user).pay(id, key)}.
- * Different commands may use the same key, except checkout and place, which both create an order.
- * Keys are kept forever, unless {@link OrderingEngineBuilder#forgetKeysAfter} is set.
+ * <ul>
+ *   <li>Commands that set a value, such as {@code rename} or {@code ship}. They are already
+ *       idempotent.
+ *   <li>The commands of {@link Payments}. Payment ids and refund ids identify them.
+ *   <li>{@link Orders#returnUnpaid} and conditional commands, such as {@link
+ *       Catalog#compareAndSetPrice}. Their retries may be rejected.
+ * </ul>
+ *
+ * <p>Keys are scoped to the user for checkouts, placed orders, top-ups, withdrawals, issued coupons
+ * and all commands of {@link Orders#forUser}. For all other commands, keys are scoped to the shop.
+ * For example, {@code orders().pay(id, key)} is not a retry of {@code
+ * orders().forUser(user).pay(id, key)}. Different commands may use the same key, except {@code
+ * checkout} and {@code place}, which both create an order. Keys are kept forever unless {@link
+ * OrderingEngineBuilder#forgetKeysAfter} is set.
  */
 public interface OrderingEngine extends AutoCloseable {
   /** Returns a new builder. */
@@ -60,28 +66,28 @@ public interface OrderingEngine extends AutoCloseable {
     return new OrderingEngineBuilder();
   }
 
-  /** Registers and finds users. */
+  /** Returns the API for registering and finding users. */
   Users users();
 
-  /** Manages products, prices and stocks. */
+  /** Returns the API for products, prices and stock. */
   Catalog catalog();
 
-  /** Creates coupons and issues them to users. */
+  /** Returns the API for creating coupons and issuing them to users. */
   Coupons coupons();
 
-  /** Manages prepaid balances. */
+  /** Returns the API for prepaid balances. */
   Balances balances();
 
-  /** Checks out, pays and cancels orders. */
+  /** Returns the API for placing, paying, shipping, cancelling and refunding orders. */
   Orders orders();
 
-  /** Records payments through a provider, and sends the refunds that are owed. */
+  /** Returns the API for recording provider payments and managing pending refunds. */
   default Payments payments() {
     throw new UnsupportedOperationException("this engine has no payment ledger");
   }
 
   /**
-   * Money that the application must return outside the engine, such as to a card.
+   * Returns the API for provider refunds that the application sends itself.
    *
    * @throws IllegalStateException if the engine was built without {@link
    *     OrderingEngineBuilder#repayments}
@@ -93,7 +99,7 @@ public interface OrderingEngine extends AutoCloseable {
   }
 
   /**
-   * Delivers events to other systems.
+   * Returns the API of the transactional outbox, which delivers events to other systems.
    *
    * @throws IllegalStateException if the engine was built without {@link
    *     OrderingEngineBuilder#events}
@@ -101,37 +107,40 @@ public interface OrderingEngine extends AutoCloseable {
   Events events();
 
   /**
-   * Returns the engine's background work. Every application calls {@code maintenance().start()}, or
-   * unpaid orders keep their stock; the Spring Boot starter does so itself.
+   * Returns the engine's background tasks. Every application must run them, usually with {@code
+   * maintenance().start()}; otherwise expired orders keep their stock reserved. The Spring Boot
+   * starter starts the tasks automatically.
    *
-   * <p>An application's own implementation, such as a decorator, should override this method. The
-   * default returns a new instance for each call, which {@link #close} does not stop, and whose
-   * reports count refund attempts and omit the failures of handlers.
+   * <p>A custom implementation of this interface, such as a decorator, should override this method.
+   * The default implementation returns a new instance on each call, and {@link #close} does not
+   * stop that instance. Its reports count refund attempts instead of accepted refunds, and omit
+   * handler failures.
    */
   default Maintenance maintenance() {
     return new MaintenanceRunner(new LegacyMaintenanceWork(this), new MaintenanceSettings());
   }
 
   /**
-   * Deletes idempotency keys that are at least this old, oldest first, in short transactions. A
-   * retry whose key was deleted runs as a new command, so choose an age after which no retry
-   * arrives. Payment references are kept.
+   * Deletes idempotency keys that have reached the given age, oldest first, in short transactions.
+   * A retry whose key was deleted runs as a new command, so choose an age longer than any retry
+   * delay. Provider payment ids are not deleted.
    *
    * @param max the maximum number of keys to delete, 1 to 1,000,000
    * @return the number of deleted keys; fewer than {@code max} if no more are old enough
    * @throws UnsupportedOperationException if the calling thread has a transaction open
-   * @deprecated Set {@link OrderingEngineBuilder#forgetKeysAfter}, and run the {@link
-   *     #maintenance}.
+   * @deprecated Set {@link OrderingEngineBuilder#forgetKeysAfter}, and run {@link #maintenance}.
    */
   @Deprecated
   int forgetKeys(Duration age, int max);
 
   /**
-   * Checks that the stored rows are consistent: balances match their histories, stocks match their
+   * Checks that the stored data is consistent: balances match their histories, stock matches its
    * adjustments and orders, coupon counts match the issued and used coupons, and orders match their
-   * items, payments and refunds. Reads one snapshot of all rows in constant memory while commands
-   * keep running. This can take minutes. The in-memory store blocks commits until the audit is
-   * done.
+   * items, payments and refunds.
+   *
+   * <p>The audit reads one snapshot of all rows in constant memory, and can take minutes. Commands
+   * keep running meanwhile, except on the in-memory store, which blocks commits until the audit
+   * ends.
    *
    * @throws UnsupportedOperationException if the calling thread has a transaction open
    */
@@ -140,19 +149,20 @@ public interface OrderingEngine extends AutoCloseable {
   }
 
   /**
-   * {@link #audit()} with progress reports.
+   * Runs an {@link #audit()} and reports its progress.
    *
-   * @param progress receives the completed fraction from time to time, from 0 to 1. It must not
-   *     call the engine, which could deadlock with the in-memory store
+   * @param progress periodically receives the completed fraction, from 0 to 1. The callback must
+   *     not call the engine, because that could deadlock with the in-memory store
    */
   AuditReport audit(DoubleConsumer progress);
 
   /**
-   * Stops the {@link #maintenance}, rejects new calls, waits for running ones (no longer than the
-   * command timeout), and closes the store. Queued calls fail with an {@link
-   * IllegalStateException}, and nothing is written for them. The engine's threads end; one that is
-   * blocked delays this method by up to a few seconds more, and ends when its call returns. Closing
-   * again has no effect.
+   * Closes the engine. Stops {@link #maintenance}, refuses new calls, waits up to the command
+   * timeout for running calls, and closes the store. Queued calls fail with an {@link
+   * IllegalStateException} and write nothing. Closing a closed engine has no effect.
+   *
+   * <p>The engine's threads terminate. A blocked thread delays this method by up to a few more
+   * seconds, and terminates when its blocking call returns.
    */
   @Override
   void close();

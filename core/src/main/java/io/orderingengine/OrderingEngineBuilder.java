@@ -14,8 +14,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configures an {@link OrderingEngine}. Only the store is required. All engines on the same tables
- * should agree on {@link #events} and {@link #bestSellers}. Not thread-safe.
+ * Builds an {@link OrderingEngine}. Only the store is required. All engines that share the same
+ * tables should use the same {@link #events} and {@link #bestSellers} settings. Not thread-safe.
  */
 public final class OrderingEngineBuilder {
   private @Nullable OrderingStore store;
@@ -33,24 +33,24 @@ public final class OrderingEngineBuilder {
 
   OrderingEngineBuilder() {}
 
-  /** Sets the store, which the engine closes when it is closed itself. */
+  /** Sets the store. Closing the engine also closes the store. */
   public OrderingEngineBuilder store(OrderingStore store) {
     this.store = Require.present("store", store);
     return this;
   }
 
-  /** Sets the clock, by default the system clock. Times are truncated to microseconds. */
+  /** Sets the clock. The default is the system clock. Times are truncated to microseconds. */
   public OrderingEngineBuilder clock(Clock clock) {
     this.clock = Require.present("clock", clock);
     return this;
   }
 
   /**
-   * Sets the executor on which the stages of {@code Async} methods complete. The default is a
+   * Sets the executor that completes the stages returned by {@code Async} methods. The default is a
    * virtual thread per task, or the default executor of {@link
    * java.util.concurrent.CompletableFuture} on JVMs without virtual threads. The engine never shuts
    * the executor down. If the executor rejects a task, or does not start it within the {@link
-   * #commandTimeout}, a thread of the engine runs it.
+   * #commandTimeout}, the engine runs the task on one of its own threads.
    */
   public OrderingEngineBuilder executor(Executor executor) {
     this.executor = Require.present("executor", executor);
@@ -58,8 +58,8 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Sets how many commands may share a transaction. The default depends on the store. Commands that
-   * join a transaction of the application are never grouped.
+   * Configures group commit: how many commands may share one transaction. The default depends on
+   * the store. Commands that join your transaction are never grouped.
    */
   public OrderingEngineBuilder grouping(Grouping grouping) {
     this.grouping = Require.present("grouping", grouping);
@@ -67,10 +67,10 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Sets how long a command may wait in the queue and for locked rows, by default 10 seconds. After
-   * that it fails, and nothing is written. A command that is already running may take longer,
-   * depending on the timeouts of the database. {@link OrderingEngine#close} waits for running calls
-   * for the same time.
+   * Sets how long a command may wait in the queue and for row locks. The default is 10 seconds. A
+   * command that times out fails and writes nothing. A command that is already running may take
+   * longer, depending on the database's timeouts. This timeout also limits how long {@link
+   * OrderingEngine#close} waits for running calls.
    */
   public OrderingEngineBuilder commandTimeout(Duration timeout) {
     commandTimeout = Require.positive("commandTimeout", timeout);
@@ -78,8 +78,8 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Sets how long a placed order may stay unpaid, by default 30 minutes. An expired order keeps its
-   * stock until the {@link Maintenance} cancels it.
+   * Sets how long a placed order may stay unpaid. The default is 30 minutes. An expired order keeps
+   * its stock reserved until {@link Maintenance} cancels the order.
    */
   public OrderingEngineBuilder unpaidOrdersExpireAfter(Duration time) {
     unpaidFor = Require.positive("unpaidOrdersExpireAfter", time);
@@ -87,8 +87,9 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Sets whether changes write events for {@link OrderingEngine#events}. Off by default. Events
-   * stay in the store until a process with an {@link #eventDelivery} delivers them.
+   * Sets whether commands write events to the transactional outbox; see {@link
+   * OrderingEngine#events}. Disabled by default. Events stay in the store until a process with an
+   * {@link #eventDelivery} delivers them.
    */
   public OrderingEngineBuilder events(boolean written) {
     events = written;
@@ -96,8 +97,8 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Turns {@link #events} on, and sets how the {@link Maintenance} delivers them. For a handler
-   * that needs the engine, use {@link MaintenanceSettings}.
+   * Enables {@link #events}, and sets how {@link Maintenance} delivers them. If the event handler
+   * depends on the engine, use {@link MaintenanceSettings} instead.
    */
   public OrderingEngineBuilder eventDelivery(Delivery delivery) {
     maintenance.eventDelivery(delivery);
@@ -105,11 +106,12 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Sets the handler through which the {@link Maintenance} sends pending refunds. An order has at
-   * most one attempt in flight, across all processes. If the handler throws, the error is stored
-   * with the refund, and a later run tries again. The pause doubles each time, and after ten
-   * attempts the refund {@linkplain io.orderingengine.payment.PendingRefund.Status#NEEDS_OPERATOR
-   * needs an operator}.
+   * Sets the handler that {@link Maintenance} uses to send pending refunds to the payment provider.
+   * Each order has at most one refund attempt in flight, across all processes.
+   *
+   * <p>If the handler throws an exception, the engine stores the error with the refund and retries
+   * later. The delay doubles after each attempt. After ten attempts, the refund {@linkplain
+   * io.orderingengine.payment.PendingRefund.Status#NEEDS_OPERATOR needs an operator}.
    */
   public OrderingEngineBuilder refundHandler(RefundHandler handler) {
     maintenance.refundHandler(handler);
@@ -117,9 +119,9 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Sets the age at which the {@link Maintenance} deletes idempotency keys. By default it deletes
-   * none. A retry whose key was deleted runs as a new command, so choose an age after which no
-   * retry arrives. Payment references are kept.
+   * Sets the age at which {@link Maintenance} deletes idempotency keys. By default, keys are kept
+   * forever. A retry whose key was deleted runs as a new command, so choose an age longer than any
+   * retry delay. Provider payment ids are not deleted.
    */
   public OrderingEngineBuilder forgetKeysAfter(Duration age) {
     maintenance.forgetKeysAfter(age);
@@ -127,12 +129,14 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Overrides whether provider refunds are tracked. By default the engine follows the shop, where
-   * the first event in {@link OrderingEngine#payments} turns tracking on.
+   * Overrides refund tracking, which stores each refund that is owed through a payment provider as
+   * a pending refund. By default, the engine uses the shop's stored setting, and the first event
+   * recorded with {@link OrderingEngine#payments} enables that setting.
    *
-   * <p>{@code true} turns tracking on for the whole shop when the engine is built. A shop needs
-   * that once if it has recorded provider payments without tracking; its earlier refunds then count
-   * as sent. With {@code false}, this engine counts each refund as sent by the application at once.
+   * <p>With {@code true}, building the engine enables tracking for the whole shop. This is required
+   * once if the shop has recorded provider payments without tracking; earlier refunds then count as
+   * sent. With {@code false}, this engine assumes that the application sends each provider refund
+   * itself, and counts the refund as sent immediately.
    */
   public OrderingEngineBuilder repayments(boolean repayments) {
     this.repayments = repayments;
@@ -140,9 +144,10 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Sets whether refunds of new orders that were paid both from the balance and outside the engine
-   * go back to both in proportion. By default they go back outside first, until all that came from
-   * there is returned. Each order keeps the setting with which it was placed.
+   * Sets how refunds are split for orders that were paid partly from the balance and partly through
+   * a provider. With {@code true}, each refund goes to both in proportion. By default, refunds go
+   * to the provider payment until it is fully refunded, and then to the balance. Each order keeps
+   * the setting that applied when it was placed.
    */
   public OrderingEngineBuilder sharedRefunds(boolean shared) {
     sharesRefunds = shared;
@@ -151,7 +156,7 @@ public final class OrderingEngineBuilder {
 
   /**
    * Sets whether the engine counts sold units for {@link
-   * io.orderingengine.catalog.Catalog#bestSellers}. Off by default. The {@link Maintenance}
+   * io.orderingengine.catalog.Catalog#bestSellers}. Disabled by default. {@link Maintenance}
    * compacts the counts.
    */
   public OrderingEngineBuilder bestSellers(boolean counted) {
@@ -159,7 +164,7 @@ public final class OrderingEngineBuilder {
     return this;
   }
 
-  /** Adds a listener, for metrics. */
+  /** Adds a listener, for example to collect metrics. */
   public OrderingEngineBuilder listener(EngineListener listener) {
     listeners.add(Require.present("listener", listener));
     return this;
@@ -168,7 +173,7 @@ public final class OrderingEngineBuilder {
   /**
    * Creates the engine.
    *
-   * @throws IllegalStateException if there is no store
+   * @throws IllegalStateException if no store was set
    */
   public OrderingEngine build() {
     if (store == null) {

@@ -1,8 +1,9 @@
 package io.orderingengine;
 
 /**
- * Stops the background tasks of a {@link Maintenance} while the engine stays open. Closing the
- * engine also stops them, so most applications ignore this handle. Thread-safe.
+ * A handle that stops the background tasks of {@link Maintenance} without closing the engine.
+ * Closing the engine also stops the tasks, so most applications can ignore this handle.
+ * Thread-safe.
  */
 public final class RunningMaintenance implements AutoCloseable {
   private final Runnable stop;
@@ -12,8 +13,8 @@ public final class RunningMaintenance implements AutoCloseable {
   }
 
   /**
-   * Stops all tasks, which {@link Maintenance#start} can start again. Waits for running event
-   * handlers until their timeout, and for other tasks up to 5 seconds; then interrupts them.
+   * Stops all tasks. Waits for running event handlers until their timeout, and for other tasks up
+   * to 5 seconds, and then interrupts them. {@link Maintenance#start} can restart the tasks.
    */
   @Override
   public void close() {

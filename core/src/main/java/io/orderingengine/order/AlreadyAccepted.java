@@ -4,10 +4,11 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * The order was accepted for shipping, so the balance's part of its payment cannot be lowered.
+ * The order was accepted for shipment before payment, so the amount paid from the balance cannot be
+ * reduced.
  *
  * @param orderId the order
- * @param fromBalance what the balance has paid
+ * @param fromBalance the amount already paid from the balance
  */
 public record AlreadyAccepted(OrderId orderId, Money fromBalance) implements Rejection {
   @Override
@@ -22,7 +23,7 @@ public record AlreadyAccepted(OrderId orderId, Money fromBalance) implements Rej
 
   @Override
   public String message() {
-    return "Order %s was accepted with %s from the balance, and that part cannot be lowered."
+    return "Order %s was accepted for shipment, so its balance payment of %s cannot be reduced."
         .formatted(orderId, fromBalance);
   }
 }

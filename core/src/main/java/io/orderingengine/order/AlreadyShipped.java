@@ -7,7 +7,7 @@ import java.time.Instant;
  * The order cannot be cancelled, because it was shipped.
  *
  * @param orderId the order
- * @param shippedAt when it was shipped
+ * @param shippedAt when the order was shipped
  */
 public record AlreadyShipped(OrderId orderId, Instant shippedAt) implements Rejection {
   @Override
@@ -22,7 +22,7 @@ public record AlreadyShipped(OrderId orderId, Instant shippedAt) implements Reje
 
   @Override
   public String message() {
-    return "Order %s was shipped at %s; refund the items that come back."
+    return "Order %s was shipped at %s and cannot be cancelled; refund the returned items instead."
         .formatted(orderId, shippedAt);
   }
 }

@@ -18,16 +18,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user wants to order. Immutable: each method returns a changed copy.
+ * A request to create an order: the user, the items, and any coupon, discounts, charges and fees.
+ * Immutable: each method that changes a value returns a modified copy.
  *
- * <p>Items, discounts, charges and fees add up. A setting, such as {@link #coupon} or {@link
- * #fromBalance}, has one value: the last one set.
+ * <p>Items, discounts, charges and fees accumulate across calls. Other settings, such as {@link
+ * #coupon} and {@link #fromBalance}, keep only the last value.
  */
 public final class Checkout {
-  /** The maximum number of items in an order; items for the same option count as one. */
+  /** The maximum number of items in an order. Items with the same product option count as one. */
   public static final int MAX_ITEMS = 1_000;
 
-  /** The maximum number of units of one option in an order, 10<sup>9</sup>. */
+  /** The maximum quantity of one product option in an order, 10<sup>9</sup>. */
   public static final long MAX_QUANTITY = 1_000_000_000;
 
   private final Fields fields;
@@ -60,27 +61,27 @@ public final class Checkout {
     }
   }
 
-  /** A checkout by this user, with no items yet. */
+  /** Creates an empty checkout for a user. */
   public static Checkout by(UserId userId) {
     return new Checkout(new Fields(Require.present("userId", userId)));
   }
 
-  /** Adds units of an option, 1 to {@link #MAX_QUANTITY}. */
+  /** Adds units of a product option. The quantity must be from 1 to {@link #MAX_QUANTITY}. */
   public Checkout item(ProductOptionId optionId, long quantity) {
     return items(List.of(new CheckoutItem(optionId, quantity)));
   }
 
   /**
-   * Adds units with an amount on top of them, such as for an engraving. A cart may have several
-   * such lines of one option; their units and amounts add up.
+   * Adds units of a product option with an extra charge, such as for an engraving. Repeated calls
+   * for the same option add up both the quantities and the charges.
    *
-   * @param charge zero or more, for these units together
+   * @param charge the total charge for these units, zero or more
    */
   public Checkout item(ProductOptionId optionId, long quantity, Money charge) {
     return item(optionId, quantity).addCharge(optionId, charge);
   }
 
-  /** Adds items. Items for the same option are merged. */
+  /** Adds items. Items with the same product option are merged. */
   public Checkout items(Collection<CheckoutItem> added) {
     Require.present("items", added);
     Map<ProductOptionId, CheckoutItem> merged = new LinkedHashMap<>();
@@ -92,16 +93,19 @@ public final class Checkout {
     return new Checkout(fields.with(next -> next.items = all));
   }
 
-  /** Uses a coupon that the user holds. An order takes one, so it replaces an earlier coupon. */
+  /**
+   * Applies a coupon that was issued to the user. An order can use only one coupon, so this call
+   * replaces any earlier coupon.
+   */
   public Checkout coupon(IssuedCouponId id) {
     Require.present("issuedCouponId", id);
     return new Checkout(fields.with(next -> next.issuedCouponId = id));
   }
 
   /**
-   * Adds a discount that the application has calculated by rules of its own. It is shared among the
-   * items, and returned units give back their share, as with a coupon. All discounts together are
-   * at most the price of the goods.
+   * Adds an order-level discount that the application has calculated. Like a coupon's discount, it
+   * is allocated across the items, and the refund for a returned unit is reduced by that unit's
+   * share. The total of all discounts is capped at the price of the goods.
    *
    * @param amount zero or more
    */
@@ -111,12 +115,13 @@ public final class Checkout {
   }
 
   /**
-   * Adds an amount off an item, such as a coupon for certain products or the price of a bundle. An
-   * item's discounts are at most the price of its units. A coupon's percentage and minimum order
-   * apply to what is left, and returned units give back their share.
+   * Adds a discount on one item, such as a product-specific promotion or a bundle price. An item's
+   * discounts are capped at the price of its units. A coupon's percentage and minimum order amount
+   * apply to the discounted price. The refund for a returned unit is reduced by that unit's share
+   * of the discount.
    *
-   * @param optionId an option in this checkout
-   * @param amount zero or more, for all units together
+   * @param optionId a product option that was already added to this checkout
+   * @param amount the total discount for all units of the item, zero or more
    */
   public Checkout addDiscount(ProductOptionId optionId, Money amount) {
     Money sum = sum("discount", discount(Require.present("optionId", optionId)), amount);
@@ -125,11 +130,11 @@ public final class Checkout {
   }
 
   /**
-   * Adds an amount on top of an item, such as tax or a deposit. No discount applies to it, and
-   * returned units bring back their share.
+   * Adds an extra charge to one item, such as tax or a deposit. Discounts do not apply to charges.
+   * The refund for a returned unit includes that unit's share of the charge.
    *
-   * @param optionId an option in this checkout
-   * @param amount zero or more, for all units together
+   * @param optionId a product option that was already added to this checkout
+   * @param amount the total charge for all units of the item, zero or more
    */
   public Checkout addCharge(ProductOptionId optionId, Money amount) {
     Money sum = sum("charge", charge(Require.present("optionId", optionId)), amount);
@@ -147,8 +152,9 @@ public final class Checkout {
   }
 
   /**
-   * Adds a fee on the whole order, such as for delivery or gift wrapping. No discount applies to
-   * it. It is refunded if the order is cancelled, or with {@link Orders#refund}.
+   * Adds an order-level fee, such as for delivery or gift wrapping. Discounts do not apply to fees.
+   * The fee is refunded when the order is cancelled, and can also be refunded with {@link
+   * Orders#refund}.
    *
    * @param amount zero or more
    */
@@ -167,7 +173,7 @@ public final class Checkout {
   }
 
   /**
-   * Sets the application's own discount, and replaces an earlier one.
+   * Sets the order-level discount, replacing any earlier value.
    *
    * @deprecated Use {@link #addDiscount(Money)}, which keeps earlier discounts.
    */
@@ -178,7 +184,7 @@ public final class Checkout {
   }
 
   /**
-   * Sets the amount off an item, and replaces an earlier one.
+   * Sets an item's discount, replacing any earlier value.
    *
    * @deprecated Use {@link #addDiscount(ProductOptionId, Money)}, which keeps earlier discounts.
    */
@@ -189,9 +195,9 @@ public final class Checkout {
   }
 
   /**
-   * Sets the amount on top of an item, and replaces one that this method has set. If it would
-   * replace a charge that was added, such as with {@link #item(ProductOptionId, long, Money)}, the
-   * checkout is {@linkplain #validate invalid}.
+   * Sets an item's extra charge, replacing any value that this method set earlier. Replacing a
+   * charge that was added in another way, such as with {@link #item(ProductOptionId, long, Money)},
+   * makes the checkout {@linkplain #validate invalid}.
    *
    * @deprecated Use {@link #addCharge}, which keeps earlier charges.
    */
@@ -222,7 +228,7 @@ public final class Checkout {
   }
 
   /**
-   * Sets the fee on the whole order, and replaces an earlier one.
+   * Sets the order-level fee, replacing any earlier value.
    *
    * @deprecated Use {@link #addFee}, which keeps earlier fees.
    */
@@ -233,11 +239,12 @@ public final class Checkout {
   }
 
   /**
-   * Sets how much the user's balance pays at most. {@link Orders#place} takes it at once, and the
-   * rest, {@link Order#toPay}, is paid later. {@link Orders#checkout} must take the whole payment,
-   * so it is rejected with {@link RemainderUnpaid} if this amount is less.
+   * Sets the maximum amount to pay from the user's balance. {@link Orders#place} debits the balance
+   * immediately, and the remaining {@linkplain Order#toPay amount due} is paid later. {@link
+   * Orders#checkout} pays the whole order from the balance, so it is rejected with {@link
+   * RemainderUnpaid} if this limit is below the payment amount.
    *
-   * @param amount zero or more; what exceeds the payment stays in the balance
+   * @param amount zero or more; no more than the order's payment amount is debited
    */
   public Checkout fromBalance(Money amount) {
     Require.notNegative("fromBalance", Require.present("fromBalance", amount).amount());
@@ -245,9 +252,9 @@ public final class Checkout {
   }
 
   /**
-   * Sets the amount that the customer has agreed to pay: the {@link Order#paymentAmount}, after all
-   * discounts and the coupon, with all charges and fees, and including the part from the balance.
-   * If the amount differs, the order is rejected with {@link PaymentAmountChanged}.
+   * Sets the amount that the customer has agreed to pay. If the {@link Order#paymentAmount}
+   * differs, the order is rejected with {@link PaymentAmountChanged}. The payment amount includes
+   * the coupon and all discounts, charges and fees, as well as the part paid from the balance.
    *
    * @param amount zero or more
    */
@@ -257,8 +264,8 @@ public final class Checkout {
   }
 
   /**
-   * Sets the expected total before discounts, with all charges and the fee. If the total differs,
-   * the order is rejected with {@link TotalChanged}.
+   * Sets the expected total before discounts, including all charges and fees. If the actual total
+   * differs, the order is rejected with {@link TotalChanged}.
    *
    * @deprecated Use {@link #expectPayment}, which checks the amount that is charged.
    */
@@ -275,8 +282,8 @@ public final class Checkout {
   }
 
   /**
-   * Sets how long the order may stay unpaid, such as a day for a bank transfer, instead of the
-   * engine's time for all orders. Only {@link Orders#place} needs it.
+   * Sets how long this order may stay unpaid, such as a day for a bank transfer. Overrides the
+   * engine's default, and applies only to {@link Orders#place}.
    *
    * @param time at most 100 years
    */
@@ -286,8 +293,9 @@ public final class Checkout {
   }
 
   /**
-   * Checks that no call has replaced an added charge. The engine calls this method for each new
-   * order. A retry whose idempotency key already has an order returns that order instead.
+   * Checks that the deprecated {@code charge} setter has not replaced a charge that was added
+   * earlier. The engine calls this method for each new order. A retry whose idempotency key already
+   * has an order skips the check and returns that order.
    *
    * @throws InvalidArgumentException if a charge was replaced
    */
@@ -302,62 +310,65 @@ public final class Checkout {
     }
   }
 
-  /** The user who places the order. */
+  /** Returns the id of the user who places the order. */
   public UserId userId() {
     return fields.userId;
   }
 
-  /** The items, one for each option, in the order in which the options were first added. */
+  /** Returns one item per product option, in the order in which the options were first added. */
   public List<CheckoutItem> items() {
     return fields.items;
   }
 
-  /** The coupon to use, or null. */
+  /** Returns the id of the coupon to apply, or null if there is none. */
   public @Nullable IssuedCouponId issuedCouponId() {
     return fields.issuedCouponId;
   }
 
-  /** The application's own discount. */
+  /** Returns the order-level discount, excluding the coupon and item discounts. */
   public Money discount() {
     return fields.discount;
   }
 
-  /** The expected total before discount, or null. */
+  /** Returns the expected total before discounts, or null if it is not set. */
   public @Nullable Money expectedTotal() {
     return fields.expectedTotal;
   }
 
-  /** Returns the expected amount to pay, or null. */
+  /** Returns the expected payment amount, or null if it is not set. */
   public @Nullable Money expectedPayment() {
     return fields.expectedPayment;
   }
 
-  /** The external id, or null. */
+  /** Returns the application's own id for the order, or null if it is not set. */
   public @Nullable String externalId() {
     return fields.externalId;
   }
 
-  /** How long the order may stay unpaid, or null for the engine's time. */
+  /** Returns how long the order may stay unpaid, or null if the engine's default applies. */
   public @Nullable Duration payWithin() {
     return fields.payWithin;
   }
 
-  /** The amount off an item. */
+  /** Returns the discount on an item, or zero if there is none. */
   public Money discount(ProductOptionId optionId) {
     return fields.discounts.getOrDefault(optionId, Money.ZERO);
   }
 
-  /** The amount on top of an item. */
+  /** Returns the extra charge on an item, or zero if there is none. */
   public Money charge(ProductOptionId optionId) {
     return fields.charges.getOrDefault(optionId, Money.ZERO);
   }
 
-  /** The fee on the whole order. */
+  /** Returns the total of the order-level fees. */
   public Money fee() {
     return fields.fee;
   }
 
-  /** The part of the payment to take from the balance when the order is placed. */
+  /**
+   * Returns the maximum amount to debit from the balance when the order is placed, or zero if it is
+   * not set.
+   */
   public Money fromBalance() {
     return fields.fromBalance == null ? Money.ZERO : fields.fromBalance;
   }

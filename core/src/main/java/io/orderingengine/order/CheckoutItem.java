@@ -4,13 +4,13 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.check.Require;
 
 /**
- * One item of a checkout. Immutable.
+ * A product option and its quantity in a {@link Checkout}. Immutable.
  *
  * @param optionId the option to order
- * @param quantity how many units, 1 to {@link Checkout#MAX_QUANTITY}
+ * @param quantity the number of units, 1 to {@link Checkout#MAX_QUANTITY}
  */
 public record CheckoutItem(ProductOptionId optionId, long quantity) {
-  /** An item with a valid quantity. */
+  /** Creates an item and validates the quantity. */
   public CheckoutItem {
     Require.present("optionId", optionId);
     Require.within(1, Checkout.MAX_QUANTITY, "quantity", quantity);

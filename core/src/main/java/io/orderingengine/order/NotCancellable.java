@@ -3,10 +3,10 @@ package io.orderingengine.order;
 import io.orderingengine.value.Rejection;
 
 /**
- * The order cannot be cancelled, because it already is.
+ * The order is already cancelled, or it is paid and the command cancels only unpaid orders.
  *
  * @param orderId the order
- * @param status its status
+ * @param status the order's status
  */
 public record NotCancellable(OrderId orderId, OrderStatus status) implements Rejection {
   @Override

@@ -4,26 +4,32 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * The order cannot be paid: it has already been paid, or was cancelled, or has expired.
+ * The order cannot be paid, because it is already paid, was cancelled or has expired.
  *
  * @param orderId the order
- * @param status its status; PLACED if it has expired
- * @param toReturn the money paid outside the engine that the application must return to the payer,
- *     or zero. Without {@link Repayments} the engine does not remember whether it has: confirming
- *     the same payment again gives the same rejection. So return it under an idempotency key of the
- *     payment provider, made from the reference of the payment
+ * @param status the order's status; {@code PLACED} if the order has expired but is not cancelled
+ *     yet
+ * @param toReturn deprecated: the provider payment that {@code confirmPayment} rejected, or zero.
+ *     Use {@code engine.payments()} instead
  */
 public record NotPayable(OrderId orderId, OrderStatus status, Money toReturn) implements Rejection {
-  /** A rejected payment from a balance, with nothing to return. */
+  /** Creates the rejection of a balance payment, which leaves nothing to refund. */
   public NotPayable(OrderId orderId, OrderStatus status) {
     this(orderId, status, Money.ZERO);
   }
 
   /**
-   * Returns what {@link Orders#confirmPayment} has refused and the application must refund. It is
-   * zero on an engine that follows the shop's refund tracking.
+   * Returns the amount of the provider payment that {@link Orders#confirmPayment} rejected. The
+   * amount is zero if the shop tracks refunds and the engine was built without calling {@code
+   * repayments(...)}.
    *
-   * @deprecated Report payments with {@code engine.payments().record(...)}, which refuses none.
+   * <p>An engine built with {@code repayments(true)} returns the amount but also tracks the refund,
+   * so do not send it yourself. Without tracking, the application must refund the amount.
+   * Confirming the payment again returns the same rejection, so send the refund with an idempotency
+   * key derived from the payment's reference.
+   *
+   * @deprecated Use {@code engine.payments().record(...)}, which also accepts late and duplicate
+   *     payments.
    */
   @Deprecated
   @Override

@@ -3,10 +3,11 @@ package io.orderingengine.order;
 import io.orderingengine.value.Rejection;
 
 /**
- * The order cannot be refunded, because it was cancelled, or is neither paid nor accepted unpaid.
+ * The order cannot be refunded, because it is cancelled, or is unpaid and was not accepted for
+ * shipment.
  *
  * @param orderId the order
- * @param status its status
+ * @param status the order's status
  */
 public record NotRefundable(OrderId orderId, OrderStatus status) implements Rejection {
   @Override

@@ -5,11 +5,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order keeps its coupon, because it was not shipped, or has not come back whole.
+ * The coupon cannot be restored, because the order was not shipped or still has unrefunded units.
  *
  * @param orderId the order
- * @param shippedAt when it was shipped, or null
- * @param unitsLeft how many of its units were not refunded
+ * @param shippedAt when the order was shipped, or null
+ * @param unitsLeft the number of unrefunded units
  */
 public record NotReturned(OrderId orderId, @Nullable Instant shippedAt, long unitsLeft)
     implements Rejection {
@@ -26,8 +26,8 @@ public record NotReturned(OrderId orderId, @Nullable Instant shippedAt, long uni
   @Override
   public String message() {
     return shippedAt == null
-        ? "Order %s was not shipped; its coupon comes back when it is cancelled.".formatted(orderId)
-        : "Order %s has not come back whole: refund the other units (%d) first."
+        ? "Order %s was not shipped; cancel the order to restore its coupon.".formatted(orderId)
+        : "Order %s has unrefunded units (%d); refund them before restoring the coupon."
             .formatted(orderId, unitsLeft);
   }
 }

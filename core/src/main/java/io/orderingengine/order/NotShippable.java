@@ -6,7 +6,7 @@ import io.orderingengine.value.Rejection;
  * There is nothing to ship: the order is unpaid or cancelled, or all its units were refunded.
  *
  * @param orderId the order
- * @param status its status
+ * @param status the order's status
  */
 public record NotShippable(OrderId orderId, OrderStatus status) implements Rejection {
   @Override

@@ -9,33 +9,36 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order with its items and its payment. Immutable.
+ * A snapshot of an order, with its items and its payment. Immutable.
  *
- * @param id the engine's id
+ * @param id the id that the engine assigned
  * @param userId the user who placed the order
- * @param issuedCouponId the coupon that was used, or null; also null once {@link
- *     Orders#returnCoupon} has given it back
- * @param status the status
- * @param totalAmount the sum of the items at their unit prices, their charges, and the fee
- * @param discountAmount all discounts together
- * @param paymentAmount the total less the discount
+ * @param issuedCouponId the coupon that the order uses, or null if there is none or {@link
+ *     Orders#returnCoupon} has restored it
+ * @param status whether the order is placed, paid or cancelled; {@code state} is more detailed
+ * @param totalAmount the total before discounts: the items at their unit prices, plus charges and
+ *     fees
+ * @param discountAmount the total of all discounts, including the coupon
+ * @param paymentAmount the price to the customer: {@code totalAmount} minus {@code discountAmount}
  * @param externalId the application's own id for this order, or null
- * @param expiresAt when the order expires unless it is paid; null for a checkout, and for an order
- *     that was {@linkplain Orders#acceptUnpaid accepted unpaid}
- * @param version 1 for a new order, incremented with each change of the order or its payment ledger
+ * @param expiresAt the payment deadline; null if the order was paid at checkout or {@linkplain
+ *     Orders#acceptUnpaid accepted unpaid}
+ * @param version 1 for a new order, incremented on each change to the order or its payment ledger
  * @param createdAt when the order was placed
  * @param modifiedAt when the order last changed
- * @param items the items, in the order of the checkout
+ * @param items the items, in the same sequence as in the checkout
  * @param payment the payment
- * @param shippedAt when it was shipped, or null
- * @param feeAmount the fee on the whole order, such as for delivery
+ * @param shippedAt when the order was shipped, or null
+ * @param feeAmount the total of the order-level fees, such as for delivery
  * @param balanceAmount the part of the payment that came from the user's balance
- * @param otherRefunds the money refunded without units, less what was {@linkplain ReturnedItem#keep
- *     kept} of returned ones
- * @param toPay the amount due, after the balance's part and the provider payments so far. A paid
- *     order has an amount due again after a chargeback
- * @param toReturn deprecated, and zero if the shop tracks refunds: see {@code engine.payments()}
- * @param state where the order is in its life, such as awaiting shipment
+ * @param otherRefunds the amount refunded without returned units, minus the amount {@linkplain
+ *     ReturnedItem#keep withheld} from refunds for returned units
+ * @param toPay the amount due, after the balance payment and the provider payments so far. A
+ *     chargeback can make an amount due again on a paid order
+ * @param toReturn deprecated: the provider refund for a cancelled order. It can be nonzero even if
+ *     the engine sends that refund, as with {@code repayments(true)}. Use {@code engine.payments()}
+ *     instead
+ * @param state the order's lifecycle state, such as awaiting shipment
  */
 public record Order(
     OrderId id,
@@ -60,8 +63,9 @@ public record Order(
     Money toReturn,
     OrderState state) {
   /**
-   * Copies the items, and derives the state and the amounts that an older JSON text lacks. The
-   * given state only tells an expired order from a cancelled one.
+   * Creates an order with an immutable copy of the items. Derives any amounts that are missing in
+   * JSON from an earlier version. The state is also derived: the {@code state} argument only
+   * distinguishes an expired order from a cancelled order.
    */
   public Order {
     items = List.copyOf(items);
@@ -89,7 +93,7 @@ public record Order(
   }
 
   /**
-   * An order whose refunds have gone to the provider first.
+   * Creates an order, assuming that refunds went to the provider payment before the balance.
    *
    * @deprecated Use the canonical constructor.
    */
@@ -140,7 +144,7 @@ public record Order(
   }
 
   /**
-   * An order whose {@code toPay} follows from its status: zero unless it is unpaid.
+   * Creates an order and derives {@code toPay} from the status: zero unless the order is unpaid.
    *
    * @deprecated Use the canonical constructor.
    */
@@ -190,7 +194,8 @@ public record Order(
   }
 
   /**
-   * An order without a fee, with one kind of payment, and refunds of units only.
+   * Creates an order that has no fee, no split payment, and no refunds other than for returned
+   * units.
    *
    * @deprecated Use the canonical constructor.
    */
@@ -233,7 +238,7 @@ public record Order(
   }
 
   /**
-   * An order that is not shipped.
+   * Creates an order that has not been shipped.
    *
    * @deprecated Use the canonical constructor.
    */
@@ -298,7 +303,7 @@ public record Order(
   }
 
   /**
-   * Returns whether the order was placed, and neither paid nor cancelled since.
+   * Returns whether the order is placed, and neither paid nor cancelled.
    *
    * @deprecated Use {@link #state}, or {@link #toPay} to decide what to charge.
    */
@@ -318,15 +323,21 @@ public record Order(
   }
 
   /**
-   * Returns what the application must refund to the payer of a cancelled order that was paid
-   * through a provider: the provider's part of the payment, less its part of earlier refunds. It is
-   * zero for every other order, and on an engine that follows the shop's refund tracking.
+   * Returns the provider refund for a cancelled order: the amount paid through the provider, minus
+   * earlier provider refunds. Returns zero for an order that is not cancelled or has no provider
+   * payment. Who sends the refund depends on the engine's settings:
    *
-   * <p>An engine with {@code repayments(true)} tracks this refund, so do not send it yourself.
-   * Without tracking, a retried cancellation shows the same amount again, so send it under an
-   * idempotency key made from the order's id.
+   * <ul>
+   *   <li>By default, once the shop tracks refunds, the engine tracks this refund and this method
+   *       returns zero. An order that was cancelled before tracking began can still return its
+   *       amount.
+   *   <li>With {@code repayments(true)}, this method returns the amount, but the engine also tracks
+   *       the refund. Do not send this amount yourself.
+   *   <li>Without tracking, the application must send the refund. A retried cancellation returns
+   *       the same amount again, so use an idempotency key derived from the order's id.
+   * </ul>
    *
-   * @deprecated Let {@code engine.maintenance()} send what is owed.
+   * @deprecated Let {@code engine.maintenance()} send pending refunds.
    */
   @Deprecated
   @Override
@@ -334,7 +345,10 @@ public record Order(
     return toReturn;
   }
 
-  /** The money refunded so far, for units and without, at most the payment. */
+  /**
+   * Returns the total refunded so far, with or without returned units. The total never exceeds the
+   * payment amount.
+   */
   public Money refundedAmount() {
     return refunded(items, otherRefunds, paymentAmount);
   }

@@ -3,11 +3,11 @@ package io.orderingengine.order;
 import io.orderingengine.value.Rejection;
 
 /**
- * The order no longer has the version that {@link Orders#ifVersion} requires.
+ * The order's version differs from the version passed to {@link Orders#ifVersion}.
  *
  * @param orderId the order
  * @param expected the required version
- * @param actual the order's version
+ * @param actual the order's current version
  */
 public record OrderChanged(OrderId orderId, long expected, long actual) implements Rejection {
   @Override

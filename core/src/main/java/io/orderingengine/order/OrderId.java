@@ -8,12 +8,12 @@ import io.orderingengine.check.Require;
  * @param value the id as a number
  */
 public record OrderId(long value) {
-  /** Requires an id above zero. */
+  /** Creates an id. The value must be positive. */
   public OrderId {
     Require.positive("orderId", value);
   }
 
-  /** The id with this number. */
+  /** Returns the id with the given value. */
   public static OrderId of(long value) {
     return new OrderId(value);
   }
@@ -23,7 +23,7 @@ public record OrderId(long value) {
     return new OrderId(Require.number("orderId", value));
   }
 
-  /** The id as a number; {@link #of(String)} reads it. */
+  /** Returns the id as a decimal number, which {@link #of(String)} can parse. */
   @Override
   public String toString() {
     return Long.toString(value);

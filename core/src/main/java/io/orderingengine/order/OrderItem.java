@@ -6,18 +6,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One item of an order; there is one for each option. Immutable.
+ * A line item of an order. An order has one item per product option. Immutable.
  *
- * @param id the item's number, unique among all items
+ * @param id the item's id, unique among the items of all orders
  * @param optionId the option that was ordered
  * @param unitPrice the price of one unit when the order was placed
  * @param quantity the number of units
  * @param discountShare the item's part of the order's discount
  * @param refunded the number of refunded units
- * @param refundedAmount the money refunded for them
- * @param name what was ordered, such as {@code Acme Mug, red}: the brand, name and option of that
- *     time; null for orders of an engine that did not remember them
- * @param charge the amount on top of its units, such as tax
+ * @param refundedAmount the amount refunded for those units
+ * @param name the brand, product name and option at the time of the order, such as {@code Acme Mug,
+ *     red}; null if the order was placed by an earlier version that did not store names
+ * @param charge the total extra charge on the item, such as tax
  */
 public record OrderItem(
     long id,
@@ -29,13 +29,13 @@ public record OrderItem(
     Money refundedAmount,
     @Nullable String name,
     Money charge) {
-  /** An item. The charge that an older JSON text lacks is zero. */
+  /** Creates an item. A charge that is missing in JSON from an earlier version defaults to zero. */
   public OrderItem {
     charge = Objects.requireNonNullElse(charge, Money.ZERO);
   }
 
   /**
-   * An item without a charge.
+   * Creates an item without a charge.
    *
    * @deprecated Use the canonical constructor, which also takes {@code charge}.
    */
@@ -62,7 +62,7 @@ public record OrderItem(
   }
 
   /**
-   * An item without a name.
+   * Creates an item without a name or a charge.
    *
    * @deprecated Use the canonical constructor, which also takes {@code name} and {@code charge}.
    */

@@ -5,7 +5,7 @@ import io.orderingengine.value.Rejection;
 /**
  * The order does not exist, or belongs to another user.
  *
- * @param orderId the id that was given
+ * @param orderId the requested order id
  */
 public record OrderNotFound(OrderId orderId) implements Rejection {
   @Override

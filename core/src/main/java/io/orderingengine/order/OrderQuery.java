@@ -11,9 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects orders for {@link Orders#page(OrderQuery, io.orderingengine.value.PageRequest)} and
- * {@link Orders#count}. An order must meet all conditions. Each method returns a new query, in
- * which its condition replaces an earlier one of the same kind. Immutable.
+ * A filter for {@link Orders#page(OrderQuery, io.orderingengine.value.PageRequest)} and {@link
+ * Orders#count}. An order must meet all conditions. Each method returns a new query, and replaces
+ * any earlier condition of the same kind. Immutable.
  *
  * <pre>{@code
  * OrderQuery toShip = OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT);
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param states the states to include, at least one
  * @param userId the user who placed the order, or null for any
- * @param optionId an option among the order's items, or null for any
+ * @param optionId a product option that the order must contain, or null for any
  * @param couponId the coupon that the order uses, or null for all orders
  * @param since the earliest creation time, inclusive, or null
  * @param before the latest creation time, exclusive, or null
@@ -35,7 +35,8 @@ public record OrderQuery(
     @Nullable Instant since,
     @Nullable Instant before) {
   /**
-   * Copies the states, and checks the times. Prefer {@link #all}, because conditions may be added.
+   * Creates a query and validates the time range. Prefer {@link #all}, because later versions may
+   * add components.
    */
   public OrderQuery {
     Require.positive("states", Require.present("states", states).size());
@@ -73,15 +74,15 @@ public record OrderQuery(
     return new OrderQuery(states, Require.present("user", user), optionId, couponId, since, before);
   }
 
-  /** Selects the orders with an item of this option, even if its units were refunded. */
+  /** Selects the orders that contain this product option, even if its units were refunded. */
   public OrderQuery withOption(ProductOptionId option) {
     return new OrderQuery(
         states, userId, Require.present("option", option), couponId, since, before);
   }
 
   /**
-   * Selects the orders that were placed with this coupon, except those whose coupon {@link
-   * Orders#returnCoupon} has given back.
+   * Selects the orders that were placed with this coupon. Excludes orders whose coupon was restored
+   * with {@link Orders#returnCoupon}.
    */
   public OrderQuery withCoupon(CouponId coupon) {
     return new OrderQuery(

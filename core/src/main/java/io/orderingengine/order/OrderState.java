@@ -1,37 +1,40 @@
 package io.orderingengine.order;
 
 /**
- * Where an order is in its life. Each order is in exactly one state, which follows from its status,
- * its shipment and its amounts. A minor version may add states, so a {@code switch} needs a
- * default.
+ * The lifecycle state of an order. Each order is in exactly one state, which is derived from its
+ * status, shipment and amounts. A minor version may add states, so a {@code switch} needs a default
+ * case.
  */
 public enum OrderState {
   /**
-   * Placed, and cannot be shipped before it is paid. An overdue order stays in this state until the
-   * engine's maintenance expires it.
+   * The order is placed, and must be paid before it can be shipped. An overdue order stays in this
+   * state until the engine's maintenance cancels it.
    */
   AWAITING_PAYMENT,
-  /** Paid or {@linkplain Orders#acceptUnpaid accepted unpaid}, and ready to be shipped. */
+  /**
+   * The order is paid or {@linkplain Orders#acceptUnpaid accepted unpaid}, and is ready to ship.
+   */
   AWAITING_SHIPMENT,
-  /** Shipped on invoice or for payment on delivery, and not paid yet. */
+  /** The order was shipped on invoice or for payment on delivery, and is not paid yet. */
   SHIPPED_UNPAID,
-  /** Shipped and paid. A part of it may have been refunded. */
+  /** The order is shipped and paid. It may be partly refunded. */
   SHIPPED,
   /**
-   * Paid once, but an {@linkplain Order#toPay amount is due} again, such as after a chargeback. It
-   * may have been shipped.
+   * The order was paid, but an {@linkplain Order#toPay amount is due} again, for example after a
+   * chargeback. The order may have been shipped.
    */
   PAYMENT_REVERSED,
   /**
-   * Paid, and all of its units or all of its money were refunded. It may have been shipped. If only
-   * money was refunded, its units stay reserved until it is cancelled, or shipped as a gift.
+   * The order was paid, and either all units or the whole payment amount were refunded. The order
+   * may have been shipped. If only money was refunded, the units stay reserved until the order is
+   * cancelled or shipped free of charge.
    */
   REFUNDED,
-  /** Cancelled by the engine, because it was not paid in time. */
+  /** The engine cancelled the order because it was not paid in time. */
   EXPIRED,
   /**
-   * Cancelled by the shop or the customer. Orders that expired before version 6 of the tables are
-   * in this state too, because the cause was not stored.
+   * The shop or the customer cancelled the order. Orders that expired before schema version 6 are
+   * also in this state, because earlier versions did not store the cause.
    */
   CANCELLED
 }

@@ -1,11 +1,14 @@
 package io.orderingengine.order;
 
-/** The status of an order. */
+/** The basic status of an order. {@link OrderState} also reflects shipment and refunds. */
 public enum OrderStatus {
-  /** Stock and coupon are reserved, and the payment is pending. */
+  /** The stock and the coupon are reserved, and payment is pending. */
   PLACED,
-  /** Paid in full. */
+  /** The order was paid in full. */
   PAID,
-  /** Stock, coupon and money have been returned. */
+  /**
+   * The order was cancelled. Cancellation releases the stock and the coupon, and refunds the
+   * payment.
+   */
   CANCELLED
 }

@@ -25,11 +25,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Checkout and order management for the shop. For calls on behalf of a user, who must not see other
- * users' orders, use {@link #forUser}. Each command is atomic. Thread-safe.
+ * Creates and manages the orders of all users. For calls on behalf of a customer, use {@link
+ * #forUser}, which hides other users' orders. Each command is atomic. Thread-safe.
  *
- * <p>A method with an idempotency key may also be rejected with {@link KeyReused}, which is checked
- * first, or directly after {@link OrderNotFound}.
+ * <p>A method that takes an idempotency key may also be rejected with {@link KeyReused}. The key is
+ * checked before all other rejections except {@link OrderNotFound}.
  */
 public interface Orders {
   /**
@@ -47,111 +47,116 @@ public interface Orders {
    */
   Outcome<Order> checkout(Checkout checkout);
 
-  /** {@link #checkout(Checkout)} under an idempotency key. */
+  /** Runs {@link #checkout(Checkout)} with an idempotency key. */
   Outcome<Order> checkout(Checkout checkout, String key);
 
   /**
-   * {@link #checkout(Checkout)} without blocking the caller. An invalid argument is thrown at once;
-   * any later failure completes the stage, and so does a failure of {@link Checkout#validate}.
+   * Runs {@link #checkout(Checkout)} asynchronously. An invalid argument throws an exception
+   * immediately. Any later failure, including a failure of {@link Checkout#validate}, completes the
+   * returned stage exceptionally.
    *
    * @throws UnsupportedOperationException if the store joins the transaction of the calling thread
    */
   CompletionStage<Outcome<Order>> checkoutAsync(Checkout checkout);
 
-  /** {@link #checkoutAsync(Checkout)} under an idempotency key. */
+  /** Runs {@link #checkoutAsync(Checkout)} with an idempotency key. */
   CompletionStage<Outcome<Order>> checkoutAsync(Checkout checkout, String key);
 
   /**
-   * Places an order to be paid later. Stock and coupon are reserved at once. If the order is not
-   * paid in time, {@code engine.maintenance()} releases them.
+   * Places an order to be paid later, and reserves its stock and coupon immediately. If the order
+   * is not paid in time, {@code engine.maintenance()} cancels it and releases the reservations.
    *
-   * <p>Rejections: those of {@link #checkout(Checkout)} except {@link RemainderUnpaid}; {@link
-   * InsufficientBalance} only if a part is taken {@linkplain Checkout#fromBalance from the
-   * balance}.
+   * <p>Rejections: the same as for {@link #checkout(Checkout)}, except {@link RemainderUnpaid}.
+   * {@link InsufficientBalance} applies only if part of the order is paid {@linkplain
+   * Checkout#fromBalance from the balance}.
    */
   Outcome<Order> place(Checkout checkout);
 
-  /** {@link #place} under an idempotency key, which must not have been used for a checkout. */
+  /**
+   * Runs {@link #place(Checkout)} with an idempotency key. The key must not have been used for
+   * {@code checkout}.
+   */
   Outcome<Order> place(Checkout checkout, String key);
 
   /**
-   * Pays a placed order entirely from its user's balance, unless it has expired. If a provider has
-   * already paid a part, the balance pays that part too, and the provider's money becomes a pending
-   * refund. To take only the {@linkplain Order#toPay amount due}, use {@link #payFromBalance}.
+   * Pays a placed order in full from the user's balance, unless the order has expired. If the order
+   * already has a partial provider payment, the balance still pays the full amount, and the
+   * provider payment becomes a pending refund. To debit only the {@linkplain Order#toPay amount
+   * due}, use {@link #payFromBalance}.
    *
-   * <p>For a paid order whose money was taken back, such as by a chargeback, it takes the
-   * {@linkplain Order#toPay amount due}; the balance gets that back first if the money returns.
+   * <p>If a paid order has an amount due again, for example after a chargeback, this method debits
+   * only the amount due. If the chargeback is later reversed, the balance is refunded first.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotPayable}, {@link InsufficientBalance}.
    */
   Outcome<Order> pay(OrderId orderId);
 
-  /** {@link #pay(OrderId)} under an idempotency key. */
+  /** Runs {@link #pay(OrderId)} with an idempotency key. */
   Outcome<Order> pay(OrderId orderId, String key);
 
   /**
-   * Sets which part of a placed order its user's balance pays, such as points that are chosen on
-   * the payment page. It takes the place of the part that the balance has paid so far, so repeating
-   * the call changes nothing, and zero gives all back. {@link Order#toPay} is the rest; once there
-   * is none, the order is paid. A card payment for the earlier rest may still be under way, so
-   * report each payment with its amount.
+   * Sets how much of a placed order is paid from the user's balance, for example when the customer
+   * redeems points on the payment page. The amount replaces the previous balance payment: repeating
+   * the call changes nothing, and zero refunds the whole balance payment. The remainder is the
+   * {@linkplain Order#toPay amount due}, and the order becomes paid when nothing is due. A card
+   * payment for the previous amount due may still be in progress, so record each provider payment
+   * with its actual amount.
    *
-   * <p>Once the order was {@linkplain #acceptUnpaid accepted}, the part cannot be lowered. For a
-   * paid order with an amount due, the call does the same as {@link #pay}, and the amount must
-   * cover all that is due.
+   * <p>After the order is {@linkplain #acceptUnpaid accepted unpaid}, the balance payment cannot be
+   * reduced. For a paid order that has an amount due again, this method behaves like {@link #pay},
+   * and {@code amount} must cover the whole amount due.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotPayable}, {@link AlreadyAccepted}, {@link WrongPaymentAmount}, {@link InsufficientBalance},
    * {@link AmountOutOfRange}.
    *
-   * @param amount zero or more; what exceeds the payment stays in the balance
+   * @param amount zero or more; any excess over what the order needs stays in the balance
    */
   Outcome<Order> payFromBalance(OrderId orderId, Money amount);
 
   /**
-   * Records that a placed order was paid outside the engine, such as by card. No balance changes.
-   * Call it for every confirmation from the payment provider: repeating a reference for the same
-   * order changes nothing and returns the order in its current state. Expired orders can still be
-   * paid this way until {@code engine.maintenance()} cancels them.
+   * Records that a placed order was paid through a provider, such as by card. No balance changes.
+   * Call this method for every confirmation from the provider: repeating a reference for the same
+   * order changes nothing and returns the order in its current state. An expired order can still be
+   * paid this way until {@code engine.maintenance()} cancels it.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}; {@link
-   * KeyReused}, if the reference was used for another order; {@link NotPayable}, which says how
-   * much the application must return to the payer.
+   * KeyReused}, if the reference was used for another order; {@link NotPayable}, which contains the
+   * amount to refund.
    *
-   * @param reference the provider's id of a payment of all that is {@linkplain Order#toPay to pay};
-   *     1 to 255 characters, unique among all providers
+   * @param reference the provider's id of a payment that covers the whole {@linkplain Order#toPay
+   *     amount due}; 1 to 255 characters, unique across all providers
    * @deprecated Use {@code engine.payments().record(orderId, PaymentEvent.received(...))}.
    */
   @Deprecated
   Outcome<Order> confirmPayment(OrderId orderId, String reference);
 
   /**
-   * {@link #confirmPayment(OrderId, String)}, if the provider reports how much was paid. May also
-   * be rejected with {@link WrongPaymentAmount}, which is checked last. The reference is then still
-   * unused, unless the engine remembers {@link Repayments}: confirm it again when the provider
-   * reports the whole amount.
+   * Runs {@link #confirmPayment(OrderId, String)} and also checks the amount paid. May also be
+   * rejected with {@link WrongPaymentAmount}, which is checked last. Without refund tracking, that
+   * rejection leaves the reference unused, so you can confirm it again when the provider reports
+   * the full amount.
    *
-   * @param amount all that was paid under this reference, zero or more
+   * @param amount the total paid under this reference, zero or more
    * @deprecated Use {@code engine.payments().record(orderId, PaymentEvent.received(...))}.
    */
   @Deprecated
   Outcome<Order> confirmPayment(OrderId orderId, String reference, Money amount);
 
   /**
-   * Records a payment from outside the engine, whatever its amount and however late it arrives. If
-   * it is too little, the order waits for the rest until it expires; if it is enough, the order is
-   * paid. Money that is too much, too late or a second payment becomes one of the {@link
-   * Repayments} at once. So the outcome is accepted also if the money must go back, and a
-   * transaction around the call can be committed. Repeating it, or reporting less than before,
-   * changes nothing.
+   * Records a provider payment of any amount, even if it arrives late. If the payment covers the
+   * amount due, the order becomes paid; otherwise the order awaits the remainder until it expires.
+   * An overpayment, a late payment or a duplicate payment immediately becomes a refund in {@link
+   * Repayments}. The command is still accepted, so your transaction can commit. Repeating the call,
+   * or reporting a lower amount than before, changes nothing.
    *
    * <p>Rejections: {@link OrderNotFound}; {@link KeyReused}, if the reference was used for another
    * order.
    *
    * @param reference the provider's id of the payment, 1 to 255 characters, unique among all
    *     providers
-   * @param amount all that has come under this reference so far, zero or more
+   * @param amount the total received under this reference so far, zero or more
    * @throws IllegalStateException if the engine was built without {@code repayments(true)}
    * @deprecated Use {@code engine.payments().record(orderId, PaymentEvent.received(...))}.
    */
@@ -159,46 +164,50 @@ public interface Orders {
   Outcome<Order> reportPayment(OrderId orderId, String reference, Money amount);
 
   /**
-   * Refunds individual units of a paid order. Each unit returns what was paid for it, so all
-   * refunds of an order add up to its payment. The balance's part goes back at once; the provider's
-   * part becomes a refund that {@code engine.payments()} owes. The coupon stays used until the
-   * order is cancelled, or {@link #returnCoupon} gives it back. The shop can {@linkplain
-   * ReturnedItem#keep keep} a part, such as for the return label.
+   * Refunds individual units of a paid order. Each unit is refunded at the amount that was paid for
+   * it. The balance's share is credited immediately, and the provider's share becomes a pending
+   * refund in {@code engine.payments()}. The shop can {@linkplain ReturnedItem#keep withhold} part
+   * of the refund, such as for the return label. The coupon stays used until the order is cancelled
+   * or {@link #returnCoupon} restores the coupon.
    *
    * <p>If the order was {@linkplain #acceptUnpaid accepted unpaid} and is not paid yet, the refund
-   * lowers the {@linkplain Order#toPay amount due} instead. Once nothing is due, the order is paid.
+   * reduces the {@linkplain Order#toPay amount due} instead. The order becomes paid when nothing is
+   * due. An order's refunds never exceed its payment amount.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotRefundable}, {@link TooManyReturned}, {@link AmountOutOfRange}.
    *
-   * @param items at least one
+   * @param items the units to refund; must not be empty
    */
   Outcome<Refund> refundItems(OrderId orderId, List<ReturnedItem> items);
 
   /**
-   * {@link #refundItems(OrderId, List)} under an idempotency key. Always use a key if the
-   * application returns the money: after a crash, a retry returns the same {@link Refund}.
+   * Runs {@link #refundItems(OrderId, List)} with an idempotency key. Always use a key if the
+   * application sends provider refunds itself, so that a retry after a crash returns the same
+   * {@link Refund}.
    */
   Outcome<Refund> refundItems(OrderId orderId, List<ReturnedItem> items, String key);
 
   /**
-   * Refunds an amount of a paid order without taking back units, such as the fee, or as a gesture
-   * of goodwill. If units come back later, all refunds together are at most the payment. Like
-   * {@link #refundItems}, it lowers the amount due of an order that was accepted unpaid.
+   * Refunds an amount of a paid order without returning any units, such as the delivery fee or a
+   * goodwill credit. Even if units are returned later, the order's refunds never exceed its payment
+   * amount. For an order that was accepted unpaid, the refund reduces the amount due, as with
+   * {@link #refundItems}.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotRefundable}, {@link TooMuchRefunded}, {@link AmountOutOfRange}.
    *
-   * @param amount above zero
+   * @param amount the amount to refund; must be positive
    */
   Outcome<Refund> refund(OrderId orderId, Money amount);
 
-  /** {@link #refund(OrderId, Money)} under an idempotency key. */
+  /** Runs {@link #refund(OrderId, Money)} with an idempotency key. */
   Outcome<Refund> refund(OrderId orderId, Money amount, String key);
 
   /**
-   * Cancels an order, paid or not, and returns its stock, its coupon and the money that is not
-   * refunded yet. The provider's part becomes a refund that {@code engine.payments()} owes.
+   * Cancels a paid or unpaid order. Restocks the units, restores the coupon, and refunds any
+   * payment that is not refunded yet. The provider's share becomes a pending refund in {@code
+   * engine.payments()}.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotCancellable}, {@link AlreadyShipped}, {@link AmountOutOfRange}.
@@ -206,15 +215,16 @@ public interface Orders {
   Outcome<Order> cancel(OrderId orderId);
 
   /**
-   * {@link #cancel(OrderId)} under an idempotency key. Always use a key if the application returns
-   * the money: after a crash, a retry returns the order again.
+   * Runs {@link #cancel(OrderId)} with an idempotency key. Always use a key if the application
+   * sends provider refunds itself, so that a retry after a crash returns the cancelled order
+   * instead of a rejection.
    */
   Outcome<Order> cancel(OrderId orderId, String key);
 
   /**
-   * Cancels an order if it is still unpaid, for example because the customer has abandoned it. If
-   * it was paid in the meantime, the order stays paid; a partial payment becomes a pending refund.
-   * Do not call it when a card is declined, if the customer can try another one.
+   * Cancels an order only if it is still unpaid, for example because the customer abandoned it. A
+   * partial provider payment becomes a pending refund. An order that was paid in the meantime stays
+   * paid. Do not call this method for a declined card if the customer can try another card.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotCancellable}, {@link AlreadyShipped}, {@link AmountOutOfRange}.
@@ -225,11 +235,11 @@ public interface Orders {
   Outcome<Order> cancelUnpaid(OrderId orderId);
 
   /**
-   * Accepts a placed order that is paid after it was shipped: on delivery, by invoice, or by a card
-   * that is charged when the parcel leaves. It does not expire any more, and {@linkplain
-   * OrderState#AWAITING_SHIPMENT awaits shipment}. Pay it as any other; if the customer refuses the
-   * parcel, {@link #returnUnpaid} takes all of it back. For an order that is paid or was accepted
-   * before, the call changes nothing.
+   * Accepts a placed order for shipment before payment: for cash on delivery, an invoice, or a card
+   * that is charged on dispatch. The order no longer expires, and {@linkplain
+   * OrderState#AWAITING_SHIPMENT awaits shipment}. Record its payment as for any other order. If
+   * the customer refuses the parcel, call {@link #returnUnpaid}. This method changes nothing if the
+   * order is already paid or accepted.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotPayable}.
@@ -237,9 +247,9 @@ public interface Orders {
   Outcome<Order> acceptUnpaid(OrderId orderId);
 
   /**
-   * Records that an order was shipped, which is paid or was {@linkplain #acceptUnpaid accepted
-   * unpaid}. From now on a paid order cannot be cancelled; {@link #refundItems} takes back what is
-   * returned. Shipping it again changes nothing.
+   * Marks an order as shipped. The order must be paid or {@linkplain #acceptUnpaid accepted
+   * unpaid}. A paid order cannot be cancelled after shipment; use {@link #refundItems} for returns.
+   * Repeating the call changes nothing.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotShippable}.
@@ -247,9 +257,9 @@ public interface Orders {
   Outcome<Order> ship(OrderId orderId);
 
   /**
-   * Takes back a parcel that was shipped before it was paid, because the customer has refused it.
-   * The order is cancelled, and its stock, its coupon and what the balance has paid come back. If a
-   * payment has arrived in the meantime, the order stays paid.
+   * Cancels an order that was shipped unpaid, for example because the customer refused the parcel.
+   * Restocks the units, restores the coupon, and refunds any balance payment. An order that was
+   * paid in the meantime stays paid.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotCancellable}, {@link AmountOutOfRange}.
@@ -257,10 +267,10 @@ public interface Orders {
   Outcome<Order> returnUnpaid(OrderId orderId);
 
   /**
-   * Gives the customer back the coupon of a shipped order, once all units were {@linkplain
-   * #refundItems refunded}. The customer can use it until it expires, and the order no longer names
-   * it. Repeating the call changes nothing, even if the coupon was used again since. An order
-   * without a coupon stays as it is.
+   * Restores the coupon of a shipped order after all units were {@linkplain #refundItems refunded}.
+   * The customer can use the coupon again until it expires, and {@link Order#issuedCouponId}
+   * becomes null. Repeating the call changes nothing, even if the coupon has since been used again.
+   * An order without a coupon is left unchanged.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotReturned}.
@@ -268,9 +278,9 @@ public interface Orders {
   Outcome<Order> returnCoupon(OrderId orderId);
 
   /**
-   * Cancels placed orders that were not paid in time, oldest first. Call it every few minutes, from
-   * any number of processes. It commits in batches of up to 100: if a call fails, earlier batches
-   * stay cancelled. Inside a transaction of the application it cancels one batch.
+   * Cancels placed orders that were not paid in time, oldest first. Call this method every few
+   * minutes, from any number of processes. It commits in batches of up to 100 orders, so earlier
+   * batches stay cancelled if the call fails. Inside your transaction, it cancels only one batch.
    *
    * @param max the maximum number of orders to cancel, 1 to 1,000
    * @return the number of cancelled orders; call again until it is 0
@@ -280,16 +290,19 @@ public interface Orders {
   @CanIgnoreReturnValue
   int expireUnpaid(int max);
 
-  /** The order with this id. */
+  /** Returns the order with the given id, if it exists. */
   Optional<Order> find(OrderId orderId);
 
-  /** The order with this external id. */
+  /**
+   * Returns the order with the given {@linkplain Checkout#externalId(String) external id}, if it
+   * exists.
+   */
   Optional<Order> findByExternalId(String externalId);
 
   /**
-   * Returns the order for which any event of this provider payment was recorded, even if the
-   * payment was too small, late or a duplicate. It does not find a payment that the deprecated
-   * {@code confirmPayment} has rejected.
+   * Returns the order that a provider payment belongs to. Any recorded event links the payment to
+   * its order, even if the payment was too small, late or a duplicate. Payments that the deprecated
+   * {@code confirmPayment} rejected are not found.
    *
    * @param reference the provider's id of the payment, 1 to 255 characters
    */
@@ -306,18 +319,19 @@ public interface Orders {
   /**
    * Returns one page of the orders that match a query, ordered by creation time.
    *
-   * <p>Indexes find the orders of a user, an option or a coupon, and those that await payment or
-   * shipment. A query for another state alone, if few orders are in it, may scan all paid or all
-   * cancelled orders of its time range.
+   * <p>Queries by user, product option or coupon use an index, as do queries for orders that await
+   * payment or shipment. A query that filters only by another state may scan all paid or all
+   * cancelled orders in its time range if few orders match.
    */
   default Page<Order> page(OrderQuery query, PageRequest request) {
     throw new UnsupportedOperationException("these orders cannot be queried");
   }
 
   /**
-   * Counts the orders that match a query, up to a limit. It reads each order that it counts.
+   * Counts the orders that match a query, up to a limit. The store reads every order that it
+   * counts.
    *
-   * @param max the number at which to stop, 1 to 100,000
+   * @param max the count at which to stop, 1 to 100,000
    * @return the number of orders, or {@code max} if there are at least that many
    */
   default int count(OrderQuery query, int max) {
@@ -325,10 +339,11 @@ public interface Orders {
   }
 
   /**
-   * Returns a view whose commands change an order only if it has this {@linkplain Order#version
-   * version}, such as the one that an operator was shown. Otherwise they are rejected with {@link
-   * OrderChanged}, which is checked after {@link OrderNotFound} and the idempotency key. The view
-   * cannot place orders: it throws an {@link IllegalStateException}.
+   * Returns a view that adds an optimistic check to each command. A command changes an order only
+   * if the order still has the given {@linkplain Order#version version}, such as the version shown
+   * to an operator. Otherwise the command is rejected with {@link OrderChanged}, which is checked
+   * after {@link OrderNotFound} and the idempotency key. Placing an order through the view throws
+   * an {@link IllegalStateException}.
    *
    * <pre>{@code
    * engine.orders().ifVersion(shown.version()).withReason("ticket 4711").cancel(shown.id());
@@ -339,8 +354,8 @@ public interface Orders {
   }
 
   /**
-   * Returns a view whose commands store a reason with their change, such as the operator and a
-   * ticket. A command that changes nothing stores no reason.
+   * Returns a view that records {@code reason} with each change, such as an operator's name and a
+   * ticket number. A command that changes nothing records no reason.
    *
    * @param reason 1 to 255 characters
    */
@@ -349,22 +364,23 @@ public interface Orders {
   }
 
   /**
-   * Returns a view in which {@link #cancel} and {@link #returnUnpaid} do not put the order's units
-   * back into stock, because they are missing or damaged. For refunds, each {@link ReturnedItem}
-   * decides that itself.
+   * Returns a view in which {@link #cancel} and {@link #returnUnpaid} do not restock the order's
+   * units. Use it when the units are missing or damaged. For refunds, each {@link ReturnedItem}
+   * specifies whether to restock.
    *
-   * <p>While an option has a {@linkplain io.orderingengine.catalog.StockLevel#shortage shortage},
-   * these units are taken to be the missing ones. If others were damaged too, count again.
+   * <p>If a product option has a {@linkplain io.orderingengine.catalog.StockLevel#shortage
+   * shortage}, the engine assumes that the cancelled units are the missing units. If other units
+   * were damaged too, count the stock again.
    */
   default Orders withoutRestocking() {
     throw new UnsupportedOperationException("these orders always restock");
   }
 
-  /** Returns the reasons that were stored with an order's changes, oldest first. */
+  /** Returns the reasons recorded for an order with {@link #withReason}, oldest first. */
   default List<OrderReason> reasons(OrderId orderId) {
     throw new UnsupportedOperationException("these orders cannot store reasons");
   }
 
-  /** Returns the orders of one user, for calls on behalf of that user. */
+  /** Returns a view that is restricted to one user's orders, for calls on behalf of that user. */
   UserOrders forUser(UserId userId);
 }

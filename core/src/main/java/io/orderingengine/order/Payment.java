@@ -5,13 +5,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The payment of an order. Immutable.
+ * The payment summary of an order. Immutable.
  *
- * @param id the payment's number, unique among all payments
+ * @param id the payment's id, unique among all payments
  * @param status the status
  * @param amount the amount to pay
- * @param paidAt when it was paid, or null
- * @param reference the reference of the payment if it was made outside the engine, otherwise null
+ * @param paidAt when the order was paid, or null
+ * @param reference the provider's id of the payment, or null if the order was not paid through a
+ *     provider
  */
 public record Payment(
     long id,

@@ -4,10 +4,10 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * The amount to pay differs from the expected one, because a price or a discount has changed.
+ * The payment amount differs from the expected amount, because a price or a discount has changed.
  *
- * @param expected the amount given to {@link Checkout#expectPayment}
- * @param actual the amount to pay now, after all discounts
+ * @param expected the amount passed to {@link Checkout#expectPayment}
+ * @param actual the current payment amount, after all discounts
  */
 public record PaymentAmountChanged(Money expected, Money actual) implements Rejection {
   @Override

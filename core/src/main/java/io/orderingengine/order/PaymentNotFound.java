@@ -3,10 +3,10 @@ package io.orderingengine.order;
 import io.orderingengine.value.Rejection;
 
 /**
- * No payment was reported under this reference. Have the payment provider repeat its message: the
- * report of a refund can arrive before the report of its payment.
+ * No payment was recorded with this reference. A refund's webhook can arrive before the payment's
+ * webhook, so let the provider retry the webhook.
  *
- * @param reference the reference
+ * @param reference the provider's id of the payment
  * @deprecated Only {@link Repayments} returns this rejection. Use {@code
  *     engine.payments().record(...)}, which accepts events in any order.
  */

@@ -2,9 +2,9 @@ package io.orderingengine.order;
 
 /** The status of a payment. */
 public enum PaymentStatus {
-  /** Not paid yet. */
+  /** The order is not paid yet. */
   PENDING,
-  /** Paid. */
+  /** The order is paid. */
   PAID,
   /** The order was cancelled before it was paid. */
   CANCELLED,

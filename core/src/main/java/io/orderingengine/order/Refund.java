@@ -6,19 +6,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund for a part of an order. Immutable.
+ * A refund of some units of an order, or of an amount. Immutable.
  *
- * @param id the refund's number, unique among all refunds
+ * @param id the refund's id, unique among all refunds
  * @param orderId the order
- * @param amount the money that goes back: for units their price and charge, less their share of the
- *     discount
+ * @param amount the refunded amount. For returned units, this is their price plus their charges,
+ *     minus their share of the discount and any amount withheld
  * @param reference the provider's id of the order's payment, or null if the order was paid from the
- *     balance or not yet
+ *     balance or is not paid yet
  * @param createdAt when the refund was made
- * @param toBalance the part of the amount that went back to the user's balance
- * @param deducted the part of the amount that lowered the amount due, because the order was not
+ * @param toBalance the part of the amount that was credited to the user's balance
+ * @param deducted the part of the amount that reduced the amount due, because the order was not
  *     paid yet
- * @param toReturn deprecated, and zero if the shop tracks refunds: see {@code engine.payments()}
+ * @param toReturn deprecated: the part of the amount that is refunded through the provider. It can
+ *     be nonzero even if the engine sends that refund, as with {@code repayments(true)}. Use {@code
+ *     engine.payments()} instead
  */
 public record Refund(
     long id,
@@ -29,7 +31,10 @@ public record Refund(
     Money toBalance,
     Money deducted,
     Money toReturn) {
-  /** A refund. An older JSON text lacks the part, because all went one way. */
+  /**
+   * Creates a refund. Derives any amounts that are missing in JSON from an earlier version, in
+   * which a refund went entirely to the balance or entirely to the provider.
+   */
   public Refund {
     toBalance = Objects.requireNonNullElse(toBalance, reference == null ? amount : Money.ZERO);
     deducted = Objects.requireNonNullElse(deducted, Money.ZERO);
@@ -37,7 +42,7 @@ public record Refund(
   }
 
   /**
-   * A refund of a paid order.
+   * Creates a refund of a paid order.
    *
    * @deprecated Use the canonical constructor, which also takes {@code deducted} and {@code
    *     toReturn}.
@@ -55,7 +60,8 @@ public record Refund(
   }
 
   /**
-   * A refund that went one way: to the balance if it has no reference.
+   * Creates a refund that goes entirely to the provider, or entirely to the balance if {@code
+   * reference} is null.
    *
    * @deprecated Use the canonical constructor, which also takes {@code toBalance}, {@code deducted}
    *     and {@code toReturn}.
@@ -67,11 +73,19 @@ public record Refund(
   }
 
   /**
-   * Returns the part of the amount that goes back through the provider. It is zero on an engine
-   * that follows the shop's refund tracking. Without tracking, send it under an idempotency key
-   * made from the refund's id.
+   * Returns the part of the amount that is refunded through the provider. Who sends the refund
+   * depends on the engine's settings:
    *
-   * @deprecated Let {@code engine.maintenance()} send what is owed.
+   * <ul>
+   *   <li>By default, once the shop tracks refunds, the engine tracks this refund and this method
+   *       returns zero.
+   *   <li>With {@code repayments(true)}, this method returns the amount, but the engine also tracks
+   *       the refund. Do not send this amount yourself.
+   *   <li>Without tracking, the application must send the refund, with an idempotency key derived
+   *       from the refund's id.
+   * </ul>
+   *
+   * @deprecated Let {@code engine.maintenance()} send pending refunds.
    */
   @Deprecated
   @Override

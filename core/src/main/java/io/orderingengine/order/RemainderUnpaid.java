@@ -4,10 +4,11 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * A checkout pays everything from the balance, but its cart allows only a part.
+ * A checkout must be paid in full from the balance, but the cart limits the balance payment to a
+ * lower amount.
  *
- * @param required the order's payment
- * @param fromBalance the amount given to {@link Checkout#fromBalance(Money)}
+ * @param required the order's payment amount
+ * @param fromBalance the limit passed to {@link Checkout#fromBalance(Money)}
  */
 public record RemainderUnpaid(Money required, Money fromBalance) implements Rejection {
   @Override

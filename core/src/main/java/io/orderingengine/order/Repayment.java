@@ -6,21 +6,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Money that the application must return to a payer outside the engine. Immutable.
+ * A provider refund that the application must send. Immutable.
  *
- * @param id the repayment's number, unique among all repayments
+ * @param id the repayment's id, unique among all repayments
  * @param orderId the order
- * @param reason why it is owed
- * @param reference the reference of the payment through which the money goes back
- * @param amount the money to return
- * @param createdAt since when it is owed
- * @param doneAt when it stopped being due, or null. It is also set if the repayment has failed or
- *     was withdrawn: only {@code status} tells whether money went back
- * @param key the idempotency key for the payment provider: 36 characters that no other shop has. It
- *     is the same each time that this repayment is tried
- * @param failedAt when it failed or was withdrawn because the money went back in another way, or
- *     null
- * @param status what has happened to it
+ * @param reason why the refund is owed
+ * @param reference the provider's id of the payment to refund
+ * @param amount the amount to refund
+ * @param createdAt when the refund became due
+ * @param doneAt when the refund stopped being due, or null. Also set for a failed or withdrawn
+ *     repayment, so check {@code status} to see whether money was refunded
+ * @param key the idempotency key for the payment provider: 36 characters, unique across shops, and
+ *     the same for every attempt
+ * @param failedAt when the repayment failed, or was withdrawn because the money was refunded in
+ *     another way; otherwise null
+ * @param status the repayment's status
  * @deprecated Use {@code PendingRefund} and {@code RecordedPaymentEvent}, which {@code
  *     engine.payments()} returns.
  */
@@ -36,7 +36,9 @@ public record Repayment(
     String key,
     @Nullable Instant failedAt,
     RepaymentStatus status) {
-  /** A repayment. Those of earlier versions have a key that follows from their id. */
+  /**
+   * Creates a repayment. If the key is missing, as in earlier versions, it is derived from the id.
+   */
   public Repayment {
     key = Objects.requireNonNullElse(key, "repayment-" + id);
     if (status == null) {
@@ -45,7 +47,7 @@ public record Repayment(
     }
   }
 
-  /** A repayment whose status follows from its times. */
+  /** Creates a repayment and derives its status from the timestamps. */
   @SuppressWarnings("NullAway") // the last values follow from the others
   public Repayment(
       long id,
@@ -60,7 +62,7 @@ public record Repayment(
     this(id, orderId, reason, reference, amount, createdAt, doneAt, key, failedAt, null);
   }
 
-  /** A repayment of an earlier version. */
+  /** Creates a repayment and derives its key from the id, as earlier versions did. */
   public Repayment(
       long id,
       OrderId orderId,

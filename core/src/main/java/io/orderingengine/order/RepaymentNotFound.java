@@ -5,7 +5,7 @@ import io.orderingengine.value.Rejection;
 /**
  * The repayment does not exist.
  *
- * @param repaymentId the id that was given
+ * @param repaymentId the requested repayment id
  * @deprecated Only {@link Repayments} returns this rejection. {@code engine.payments()} returns
  *     {@code RefundNotPending}.
  */

@@ -1,16 +1,19 @@
 package io.orderingengine.order;
 
 /**
- * Why money must be returned outside the engine. New features may add reasons, so a {@code switch}
- * needs a default.
+ * The reason for a provider refund. Later versions may add reasons, so a {@code switch} needs a
+ * default case.
  */
 public enum RepaymentReason {
-  /** A part of the order was refunded. */
+  /** Units or an amount of the order were refunded. */
   REFUND,
   /** The order was cancelled. */
   CANCELLATION,
-  /** More was paid than was due, or too late, or a second time. */
+  /** The payment was an overpayment, arrived too late, or was a duplicate. */
   UNUSABLE_PAYMENT,
-  /** The money went back although it was not due: by hand, in a dispute, or the like. */
+  /**
+   * Money that the shop did not owe was returned to the payer, for example manually or by a
+   * chargeback.
+   */
   RETURNED_ELSEWHERE
 }

@@ -1,7 +1,7 @@
 package io.orderingengine.order;
 
 /**
- * What has happened to a {@link Repayment}.
+ * The status of a {@link Repayment}.
  *
  * @deprecated Use {@code PendingRefund.Status}, and {@code engine.payments().history(...)} for
  *     refunds that have ended.
@@ -10,9 +10,9 @@ package io.orderingengine.order;
 public enum RepaymentStatus {
   /** The money is still owed. */
   DUE,
-  /** The money has gone back to the payer. */
+  /** The money was refunded to the payer. */
   DONE,
-  /** The refund has failed, or the chargeback was reversed: the shop has the money. */
+  /** The refund failed or the chargeback was reversed, so the shop has the money. */
   FAILED,
   /** The money is no longer owed, or other repayments have replaced this one. */
   WITHDRAWN

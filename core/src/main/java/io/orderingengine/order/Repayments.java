@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * Money that the application must return outside the engine, such as to a card. Each repayment is
- * written together with what causes it, once, and stays due until the application reports it done:
+ * The provider refunds that the application must send, such as to a card. Each repayment is stored
+ * once, in the same transaction as the change that caused it, and stays due until the application
+ * marks it as done:
  *
  * <pre>{@code
  * for (Repayment due : engine.repayments().due(PageRequest.oldestFirst(100)).items()) {
@@ -21,31 +22,32 @@ import java.util.concurrent.Callable;
  * }
  * }</pre>
  *
- * <p>If the application crashes between the two calls, the repayment is still due, and the provider
- * recognises its key. So several processes may do this at once. Thread-safe.
+ * <p>If the application crashes between the two calls, the repayment stays due, and the idempotency
+ * key prevents a duplicate refund. For the same reason, several processes may run this loop
+ * concurrently. Thread-safe.
  *
- * @deprecated Use {@code engine.payments()}, which tells refunds from chargebacks and sends each
- *     refund exactly once.
+ * @deprecated Use {@code engine.payments()}, which distinguishes refunds from chargebacks and sends
+ *     each refund exactly once.
  */
 @Deprecated
 public interface Repayments {
-  /** One page of the money to return, ordered by the time since when it is owed. */
+  /** Returns one page of the due repayments, ordered by when they became due. */
   Page<Repayment> due(PageRequest request);
 
   /**
-   * Reserves a repayment for the caller, so that only one process at a time sends it. That is
-   * needed only if the provider knows no idempotency keys. Call it outside of your transactions: a
-   * rollback would undo the claim.
+   * Claims a repayment, so that only one process at a time sends it. A claim is needed only if the
+   * provider does not support idempotency keys. Call this method outside your transaction, because
+   * a rollback would undo the claim.
    *
-   * @param time for how long nobody can claim it again: longer than a refund can take
-   * @return false if it is not due, or somebody has claimed it
+   * @param time how long the claim lasts; must be longer than a refund can take
+   * @return false if the repayment is not due or is already claimed
    */
   boolean claim(long repaymentId, Duration time);
 
   /**
-   * Calls the provider for a repayment that is still due. Until the call ends, all processes reject
-   * a manual refund with {@code RefundInProgress}. It excludes no other sender: use {@link #claim}
-   * for that. Call it outside of your transactions.
+   * Runs {@code send} for a repayment that is still due. Until the call ends, all processes reject
+   * a manual refund with {@code RefundInProgress}. This method does not block other senders; use
+   * {@link #claim} for that. Call it outside your transaction.
    *
    * @param time how long manual refunds stay blocked if the process dies
    * @param send sends the refund, and records it with {@link #done}
@@ -56,45 +58,45 @@ public interface Repayments {
   }
 
   /**
-   * Records that the money was returned, also if the repayment was withdrawn while you were sending
-   * it. Repeating it changes nothing.
+   * Records that the refund was sent, even if the repayment was withdrawn in the meantime.
+   * Repeating the call changes nothing.
    *
    * <p>Rejections: {@link RepaymentNotFound}.
    */
   Outcome<Repayment> done(long repaymentId);
 
   /**
-   * Records that money of a payment went back, as the payment provider reports it: after {@link
-   * #done} or before it, or because somebody has returned it without the engine, or in a dispute.
-   * What is still due changes with it. Repeating it changes nothing.
+   * Records a refund or chargeback that the provider reports, and adjusts the due repayments. The
+   * report may arrive before or after {@link #done}, or concern a refund that was made outside the
+   * engine. Repeating the call changes nothing.
    *
    * <p>Rejections: {@link PaymentNotFound}.
    *
-   * @param reference the payment
-   * @param movement what the provider calls this refund or dispute, unique for the payment; 1 to
+   * @param reference the provider's id of the payment
+   * @param movement the provider's id of the refund or chargeback, unique within the payment; 1 to
    *     255 characters
-   * @param amount the money that went back, above zero
-   * @return the order, whose {@link Order#toPay()} says what it lacks now
+   * @param amount the amount refunded or charged back; must be positive
+   * @return the order, with the new amount due in {@link Order#toPay()}
    */
   Outcome<Order> returned(String reference, String movement, Money amount);
 
   /**
-   * Records that money came back to the shop after all: a refund has failed, or a dispute was won.
-   * If the customer must still get it, it is due again, as a new repayment. Repeating the call
-   * changes nothing. Nor does a late call of {@link #returned} for the same movement.
+   * Records a failed refund or a reversed chargeback. If the shop still owes the money, a new
+   * repayment becomes due. Repeating the call changes nothing, and neither does a late call to
+   * {@link #returned} with the same {@code movement}.
    *
    * <p>Rejections: {@link PaymentNotFound}.
    *
-   * @param reference the payment
-   * @param movement what the provider calls the refund or dispute
-   * @param amount the money that came back, above zero; less than went back if a dispute is won in
-   *     part
+   * @param reference the provider's id of the payment
+   * @param movement the provider's id of the refund or chargeback
+   * @param amount the amount returned to the shop; must be positive, and is less than the
+   *     chargeback if a dispute was won in part
    */
   Outcome<Order> failed(String reference, String movement, Money amount);
 
   /**
-   * The repayment that a payment needs next: the oldest one that is due. Send each after the one
-   * before it is done, because providers do not say which one a refund was for.
+   * Returns the oldest due repayment of a payment. Send a payment's repayments one at a time,
+   * because providers do not report which repayment a refund belongs to.
    */
   default Optional<Repayment> next(String reference) {
     return findByReference(reference).stream()
@@ -102,9 +104,9 @@ public interface Repayments {
         .min(Comparator.comparing(Repayment::createdAt).thenComparing(Repayment::id));
   }
 
-  /** The repayments of an order, done or not, the oldest first. */
+  /** Returns all repayments of an order in any status, oldest first. */
   List<Repayment> of(OrderId orderId);
 
-  /** The repayments of a payment, done or not, the oldest first. */
+  /** Returns all repayments of a provider payment in any status, oldest first. */
   List<Repayment> findByReference(String reference);
 }

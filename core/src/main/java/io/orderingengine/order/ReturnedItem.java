@@ -6,15 +6,15 @@ import io.orderingengine.value.Money;
 import java.util.Objects;
 
 /**
- * Units of an order to refund. Immutable.
+ * The units of one order item to refund. Immutable.
  *
  * @param optionId the option that was ordered
  * @param quantity the number of units, at least 1
- * @param restocked whether they can be sold again
- * @param kept what the shop keeps of the money that they bring back
+ * @param restocked whether the units are returned to stock
+ * @param kept the amount that the shop withholds from the refund for these units
  */
 public record ReturnedItem(ProductOptionId optionId, long quantity, boolean restocked, Money kept) {
-  /** A checked item. Without an amount, the shop keeps nothing. */
+  /** Creates and validates a returned item. If {@code kept} is null, nothing is withheld. */
   public ReturnedItem {
     Require.present("optionId", optionId);
     Require.within(1, Checkout.MAX_QUANTITY, "quantity", quantity);
@@ -23,7 +23,7 @@ public record ReturnedItem(ProductOptionId optionId, long quantity, boolean rest
   }
 
   /**
-   * Units that bring back all of their money.
+   * Creates a returned item that is refunded in full.
    *
    * @deprecated Use {@link #toStock} or {@link #discarded}.
    */
@@ -32,23 +32,23 @@ public record ReturnedItem(ProductOptionId optionId, long quantity, boolean rest
     this(optionId, quantity, restocked, Money.ZERO);
   }
 
-  /** Units that go back into stock. */
+  /** Creates a returned item whose units are restocked. */
   public static ReturnedItem toStock(ProductOptionId optionId, long quantity) {
     return new ReturnedItem(optionId, quantity, true);
   }
 
-  /** Units that are lost or damaged. */
+  /** Creates a returned item whose units are not restocked, because they are lost or damaged. */
   public static ReturnedItem discarded(ProductOptionId optionId, long quantity) {
     return new ReturnedItem(optionId, quantity, false);
   }
 
   /**
-   * Sets the part of the refund that the shop withholds, such as for the return label, restocking
-   * or wear. A later {@link Orders#refund} can give it back. So does {@link Orders#cancel}, which
-   * is possible only before the order is shipped.
+   * Returns a copy that withholds part of the refund, such as for the return label, a restocking
+   * fee or wear. A later {@link Orders#refund} can refund the withheld amount. {@link
+   * Orders#cancel} also refunds it, but is possible only before shipment.
    *
-   * @param amount zero or more, for all of these units together; if they are worth less, the shop
-   *     keeps all of their money
+   * @param amount the total to withhold for these units, zero or more; capped at the refund for
+   *     these units
    */
   public ReturnedItem keep(Money amount) {
     return new ReturnedItem(optionId, quantity, restocked, Require.present("amount", amount));

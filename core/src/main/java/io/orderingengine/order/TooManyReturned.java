@@ -4,7 +4,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.value.Rejection;
 
 /**
- * More units were returned than can still be refunded.
+ * The number of returned units exceeds the number that can still be refunded.
  *
  * @param orderId the order
  * @param optionId the option

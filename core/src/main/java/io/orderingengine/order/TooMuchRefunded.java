@@ -4,10 +4,10 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * More money was to be refunded than is left of the payment.
+ * The requested refund exceeds the amount that can still be refunded.
  *
  * @param orderId the order
- * @param requested the money to refund
+ * @param requested the requested refund amount
  * @param refundable the part of the payment that has not been refunded yet
  */
 public record TooMuchRefunded(OrderId orderId, Money requested, Money refundable)

@@ -4,10 +4,10 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * The total differs from the expected one, because prices have changed.
+ * The total before discounts differs from the expected total, because prices have changed.
  *
- * @param expected the total given to {@link Checkout#expectTotal}
- * @param actual the total now, before discount
+ * @param expected the total passed to the deprecated {@code Checkout.expectTotal}
+ * @param actual the current total, before discounts
  */
 public record TotalChanged(Money expected, Money actual) implements Rejection {
   @Override

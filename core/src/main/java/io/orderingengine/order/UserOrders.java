@@ -8,43 +8,43 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The orders of one user. Orders of other users are rejected with {@link OrderNotFound}. The
- * commands work like those of {@link Orders}. Thread-safe.
+ * A view of {@link Orders} that is restricted to one user. A command on another user's order is
+ * rejected with {@link OrderNotFound}. Thread-safe.
  */
 public interface UserOrders {
   /** Pays a placed order from the user's balance; see {@link Orders#pay(OrderId)}. */
   Outcome<Order> pay(OrderId orderId);
 
-  /** {@link #pay(OrderId)} under an idempotency key. */
+  /** Runs {@link #pay(OrderId)} with an idempotency key. */
   Outcome<Order> pay(OrderId orderId, String key);
 
-  /** {@link #pay(OrderId)} without blocking the caller; see {@link Orders#checkoutAsync}. */
+  /** Runs {@link #pay(OrderId)} asynchronously; see {@link Orders#checkoutAsync}. */
   CompletionStage<Outcome<Order>> payAsync(OrderId orderId);
 
-  /** {@link #payAsync(OrderId)} under an idempotency key. */
+  /** Runs {@link #payAsync(OrderId)} with an idempotency key. */
   CompletionStage<Outcome<Order>> payAsync(OrderId orderId, String key);
 
-  /** Sets which part the balance pays; see {@link Orders#payFromBalance}. */
+  /** Sets how much of an order is paid from the balance; see {@link Orders#payFromBalance}. */
   Outcome<Order> payFromBalance(OrderId orderId, Money amount);
 
   /** Cancels an order; see {@link Orders#cancel(OrderId)}. */
   Outcome<Order> cancel(OrderId orderId);
 
-  /** {@link #cancel(OrderId)} under an idempotency key. */
+  /** Runs {@link #cancel(OrderId)} with an idempotency key. */
   Outcome<Order> cancel(OrderId orderId, String key);
 
-  /** The order with this id. */
+  /** Returns the order with the given id, if it exists and belongs to the user. */
   Optional<Order> find(OrderId orderId);
 
   /**
-   * The order that was checked out or placed under this idempotency key. An empty result does not
-   * prove that a checkout has failed, because its commit may still be under way: to find out,
-   * repeat the checkout with the same key.
+   * Returns the order that was checked out or placed with this idempotency key. An empty result
+   * does not prove that the checkout failed, because its commit may still be in progress. To get a
+   * definite result, retry the checkout with the same key.
    */
   Optional<Order> findByKey(String key);
 
   /**
-   * Returns one page of the orders, ordered by creation time.
+   * Returns one page of the user's orders, ordered by creation time.
    *
    * @deprecated Use {@code orders().page(OrderQuery.all().ofUser(userId), request)}.
    */

@@ -4,13 +4,14 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * A payment does not match the amount due, which stays due.
+ * The payment does not match the amount due. The amount due is unchanged.
  *
  * @param orderId the order
- * @param due what has to be paid
- * @param paid what was offered from the balance, which is not taken; or what a deprecated payment
- *     call has refused. With refund tracking, that is a pending refund. Otherwise the application
- *     must refund it, unless the rest is paid under the same reference
+ * @param due the amount due
+ * @param paid the amount offered from the balance, which is not debited, or the provider payment
+ *     that the deprecated {@code confirmPayment} rejected. With refund tracking, a rejected
+ *     provider payment becomes a pending refund. Without tracking, the application must refund it,
+ *     unless the remainder is paid under the same reference
  */
 public record WrongPaymentAmount(OrderId orderId, Money due, Money paid) implements Rejection {
   @Override

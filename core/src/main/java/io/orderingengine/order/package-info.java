@@ -1,4 +1,22 @@
-/** Orders, their items and their payments. */
+/**
+ * Orders and their lifecycle: checkout, payment from a prepaid balance, shipment, cancellation and
+ * refunds.
+ *
+ * <p>Describe the cart with a {@link io.orderingengine.order.Checkout}, and pass it to {@link
+ * io.orderingengine.order.Orders}. The {@code checkout} method creates an order and pays it from
+ * the user's balance. The {@code place} method creates an order that is paid later, for example by
+ * card through {@link io.orderingengine.payment.Payments}.
+ *
+ * <pre>{@code
+ * Checkout cart = Checkout.by(userId).item(optionId, 2).addFee(Money.of(500));
+ * Order order = engine.orders().checkout(cart, "cart-17").orElseThrow();
+ * engine.orders().ship(order.id()).orElseThrow();
+ *
+ * // The customer returns one unit.
+ * List<ReturnedItem> returned = List.of(ReturnedItem.toStock(optionId, 1));
+ * Refund refund = engine.orders().refundItems(order.id(), returned, "return-4").orElseThrow();
+ * }</pre>
+ */
 @CheckReturnValue
 @NullMarked
 package io.orderingengine.order;

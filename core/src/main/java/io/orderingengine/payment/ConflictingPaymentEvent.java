@@ -4,7 +4,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * An event with the same identity was recorded with another amount.
+ * The same payment event was already recorded with a different amount.
  *
  * @param event the event that was rejected
  * @param recordedAmount the amount in the ledger

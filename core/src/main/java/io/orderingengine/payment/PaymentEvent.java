@@ -5,34 +5,38 @@ import io.orderingengine.value.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fact about a payment, as its provider reports it. Its identity is the type, the payment and the
- * id. A refund and its failure share the id, and must agree on the amount. Immutable.
+ * An event that a payment provider reports, usually by webhook: a payment, a refund or a
+ * chargeback. An event is identified by its {@code type}, {@code paymentId} and {@code id}. A
+ * refund and its failure have the same id, and must have the same amount. Immutable.
  *
- * @param type what has happened
+ * @param type the type of event
  * @param paymentId the provider's id of the payment: 1 to 255 characters, unique among all
  *     providers
  * @param id the provider's id of the refund or chargeback, 1 to 255 characters; for {@code
  *     RECEIVED} the payment's id
- * @param amount above zero; for {@code RECEIVED} zero or more
+ * @param amount the amount; must be positive, except that {@code RECEIVED} allows zero
  * @param refundKey the {@link RefundRequest#key} that caused a refund, or null
  */
 public record PaymentEvent(
     Type type, String paymentId, String id, Money amount, @Nullable String refundKey) {
-  /** The kinds of events. */
+  /** The type of a payment event. */
   public enum Type {
-    /** Money has arrived. */
+    /** The shop received a payment. */
     RECEIVED,
-    /** Money was refunded, by the engine or by anyone else. */
+    /** The payment was refunded in full or in part, by the engine or outside it. */
     REFUNDED,
-    /** A refund has failed, so the shop has its money again. */
+    /** A refund failed, so the shop still has the money. */
     REFUND_FAILED,
-    /** Money was taken back: a chargeback, a voided or failed capture, a reversed debit. */
+    /**
+     * The payment was reversed in full or in part, by a chargeback, a voided or failed capture, or
+     * a returned direct debit.
+     */
     REVERSED,
-    /** Money that was taken back has returned. */
+    /** Reversed funds were returned to the shop, for example after it won a dispute. */
     REINSTATED
   }
 
-  /** Checks the components. */
+  /** Creates and validates an event. */
   public PaymentEvent {
     Require.present("type", type);
     Require.text("paymentId", paymentId, Require.TEXT);
@@ -44,36 +48,40 @@ public record PaymentEvent(
   }
 
   /**
-   * Returns the event for money that has arrived.
+   * Creates an event for a received payment.
    *
-   * @param total all that this payment has received so far; the largest total counts
+   * @param total the cumulative amount received for this payment. If several totals are recorded,
+   *     the largest applies
    */
   public static PaymentEvent received(String paymentId, Money total) {
     return new PaymentEvent(Type.RECEIVED, paymentId, paymentId, total, null);
   }
 
-  /** Returns the event for a refund, also for one that the provider lists as pending. */
+  /** Creates an event for a refund. Also use it for a refund that the provider lists as pending. */
   public static PaymentEvent refunded(String paymentId, String refundId, Money amount) {
     return new PaymentEvent(Type.REFUNDED, paymentId, refundId, amount, null);
   }
 
-  /** Returns the event for a refund that does not count, even if it is reported again later. */
+  /**
+   * Creates an event for a failed refund. The refund no longer counts, even if its {@link
+   * #refunded} event is recorded later.
+   */
   public static PaymentEvent refundFailed(String paymentId, String refundId, Money amount) {
     return new PaymentEvent(Type.REFUND_FAILED, paymentId, refundId, amount, null);
   }
 
   /**
-   * Returns the event for money that was taken back.
+   * Creates an event for a chargeback or another reversal of a payment.
    *
-   * @param id unique among the payment's reversals. If the provider gives a second chargeback the
-   *     id of the first, append its event type
+   * @param id the reversal's id, unique within the payment. If the provider reuses an id for a
+   *     second chargeback, append the provider's event type to the id
    */
   public static PaymentEvent reversed(String paymentId, String id, Money amount) {
     return new PaymentEvent(Type.REVERSED, paymentId, id, amount, null);
   }
 
   /**
-   * Returns the event for reversed money that has returned, in whole or in part.
+   * Creates an event for reversed funds that were returned to the shop, in full or in part.
    *
    * @param id unique among the payment's reinstatements; it may equal the id of the reversal
    */
@@ -82,9 +90,9 @@ public record PaymentEvent(
   }
 
   /**
-   * Returns this refund event with the key of the request that caused it. Pass it if the provider
-   * echoes the key, such as in metadata: the event then resolves an attempt whose response was
-   * lost.
+   * Returns a copy of this refund event with the {@linkplain RefundRequest#key idempotency key} of
+   * the request that caused it. Set the key if the provider echoes it, for example in metadata. The
+   * engine can then match the event to a refund attempt whose response was lost.
    *
    * @param key the key, or null if the provider reports none. An unknown key is ignored
    */

@@ -4,10 +4,10 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.value.Rejection;
 
 /**
- * The payment was already recorded for another order.
+ * The provider payment was already recorded for another order.
  *
  * @param paymentId the provider's id of the payment
- * @param orderId the order that has it
+ * @param orderId the order that the payment belongs to
  */
 public record PaymentOfAnotherOrder(String paymentId, OrderId orderId) implements Rejection {
   @Override

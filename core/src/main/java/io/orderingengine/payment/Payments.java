@@ -11,28 +11,30 @@ import io.orderingengine.value.PageRequest;
 import java.util.List;
 
 /**
- * The ledger of each order's provider payments. Record every event that the provider reports:
+ * The ledger of each order's provider payments. Record every event that the payment provider
+ * reports by webhook:
  *
  * <pre>{@code
  * engine.payments().record(orderId, PaymentEvent.received("pi_1", total)).orElseThrow();
  * engine.payments().record(orderId, PaymentEvent.refunded("pi_1", "re_1", amount)).orElseThrow();
  * }</pre>
  *
- * <p>A payment holds what it has received, less its refunds and chargebacks. If an order holds less
- * than the shop may keep, the difference is {@linkplain Order#toPay due} from the customer. If it
- * holds more, the difference is a {@link PendingRefund}, which {@code engine.maintenance()} sends
- * through the {@link RefundHandler}. Both amounts depend only on the set of events, so webhooks may
- * arrive twice and in any order. Thread-safe.
+ * <p>A payment's net amount is the amount received, minus refunds and chargebacks. The engine
+ * compares an order's net payments with the amount that the shop is entitled to. A shortfall is the
+ * customer's {@linkplain Order#toPay amount due}. An excess becomes a {@link PendingRefund}, which
+ * {@code engine.maintenance()} sends through the {@link RefundHandler}. Both amounts depend only on
+ * the set of recorded events, so webhooks may arrive more than once and in any order. Thread-safe.
  *
- * <p>The first recorded event turns on refund tracking for all engines of the shop. All methods but
- * {@link #history} throw an {@link IllegalStateException} if the engine was built with {@code
- * repayments(false)}, or if the shop has provider payments whose refunds were never tracked.
+ * <p>The first recorded event enables refund tracking for all engines of the shop. All methods
+ * except {@link #history} throw an {@link IllegalStateException} if the engine was built with
+ * {@code repayments(false)}, or if the shop has provider payments but has never enabled refund
+ * tracking.
  */
 public interface Payments {
   /**
-   * Records an event. A placed order becomes paid once it holds enough. Money that is too much or
-   * arrives after a cancellation becomes a pending refund; the event is still accepted. Repeating
-   * an event changes nothing.
+   * Records a payment event. A placed order becomes paid when its payments cover the amount due. An
+   * overpayment, or a payment for a cancelled order, is accepted and becomes a pending refund.
+   * Recording the same event again changes nothing.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * PaymentOfAnotherOrder}, {@link ConflictingPaymentEvent}, {@link AmountOutOfRange}.
@@ -40,23 +42,24 @@ public interface Payments {
   Outcome<Order> record(OrderId orderId, PaymentEvent event);
 
   /**
-   * Returns an order's events, oldest first. A payment has one {@code RECEIVED} event, with its
-   * largest total. Money that was returned through the deprecated calls appears as a refund.
+   * Returns an order's payment events, oldest first. Each payment has one {@code RECEIVED} event,
+   * with the largest recorded total. Refunds and chargebacks that were recorded through the
+   * deprecated API both appear as refunds.
    */
   List<RecordedPaymentEvent> history(OrderId orderId);
 
-  /** Returns the refunds that are owed for an order, oldest first. */
+  /** Returns an order's pending refunds, oldest first. */
   List<PendingRefund> pendingRefunds(OrderId orderId);
 
-  /** Returns one page of all refunds that are owed, ordered by the time since when they are. */
+  /** Returns one page of the pending refunds of all orders, ordered by creation time. */
   Page<PendingRefund> pendingRefunds(PageRequest request);
 
   /**
-   * Sends pending refunds through the handler, on the calling thread. Call it every minute, from
-   * any number of processes: an order has at most one attempt in flight. If the handler throws, the
-   * error is stored with the refund, and a later call tries again. The pause doubles each time, and
-   * after ten attempts the refund {@linkplain PendingRefund.Status#NEEDS_OPERATOR needs an
-   * operator}.
+   * Sends pending refunds through the handler, on the calling thread. Call this method every
+   * minute, from any number of processes; each order has at most one attempt in flight. If the
+   * handler throws an exception, the engine stores the error with the refund, and a later call
+   * retries. The delay doubles after each attempt. After ten attempts, the refund {@linkplain
+   * PendingRefund.Status#NEEDS_OPERATOR needs an operator}.
    *
    * @param max the maximum number of attempts, 1 to 1,000
    * @return the number of attempts, successful or not; call again if it equals {@code max}
@@ -69,32 +72,35 @@ public interface Payments {
   int sendRefunds(RefundHandler handler, int max);
 
   /**
-   * Lets the maintenance try a refund as soon as the {@link RefundHandler#lease} of the last
-   * attempt has ended. If the refund needs an operator and the provider cannot list its events,
-   * first check that earlier attempts for the order moved no money, or record their refunds.
+   * Schedules another attempt to send a pending refund. Maintenance makes the attempt as soon as
+   * the previous attempt's {@linkplain RefundHandler#lease lease} has expired.
+   *
+   * <p>If the refund needs an operator and the handler cannot {@linkplain RefundHandler#events list
+   * the provider's events}, first check with the provider whether an earlier attempt for the order
+   * succeeded. Record any such refund before you retry.
    *
    * <p>Rejections: {@link RefundNotPending}, {@link RefundInProgress}.
    */
   Outcome<Order> retryRefund(long refundId);
 
   /**
-   * Records that an operator has paid a refund without the provider, such as by bank transfer.
-   * Repeating the call changes nothing. A refund made in the provider's dashboard needs no such
-   * call, because its webhook records it.
+   * Records that an operator paid a pending refund outside the provider, such as by bank transfer.
+   * Repeating the call changes nothing. Do not use this method for a refund made in the provider's
+   * dashboard, because the provider's webhook reports that refund.
    *
    * <p>Rejections: {@link RefundNotPending}, {@link RefundInProgress}.
    */
   Outcome<Order> recordManualRefund(long refundId);
 
   /**
-   * Returns a view whose commands change an order only if it has this version, like {@link
-   * io.orderingengine.order.Orders#ifVersion}. Use it for what an operator enters, not for
-   * webhooks.
+   * Returns a view whose commands change an order only if it has the given version; see {@link
+   * io.orderingengine.order.Orders#ifVersion}. Use this optimistic check for operator actions, not
+   * for webhooks.
    */
   Payments ifVersion(long version);
 
   /**
-   * Returns a view whose commands store a reason with their change, like {@link
+   * Returns a view that records {@code reason} with each change; see {@link
    * io.orderingengine.order.Orders#withReason}.
    *
    * @param reason 1 to 255 characters

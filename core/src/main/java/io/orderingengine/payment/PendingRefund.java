@@ -7,16 +7,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Money that the shop owes a payer. If the amount owed changes, another pending refund may replace
- * this one. Immutable.
+ * A provider refund that the shop owes and has not yet completed. If the amount owed changes, a new
+ * pending refund may replace this one. Immutable.
  *
- * @param id unique among all pending refunds
+ * @param id the id, unique among all pending refunds
  * @param orderId the order
- * @param paymentId the payment through which the money goes back
- * @param amount the amount
- * @param reason why it is owed
- * @param createdAt since when it is owed
- * @param status whether it is being sent
+ * @param paymentId the provider's id of the payment to refund
+ * @param amount the amount to refund
+ * @param reason why the refund is owed
+ * @param createdAt when the refund became due
+ * @param status whether the refund is waiting, is being sent or needs an operator
  * @param lastError why the last attempt failed, or null
  */
 public record PendingRefund(
@@ -28,15 +28,15 @@ public record PendingRefund(
     Instant createdAt,
     Status status,
     @Nullable String lastError) {
-  /** The states of a pending refund. */
+  /** The status of a pending refund. */
   public enum Status {
-    /** It waits for its first attempt, or for the next one after a failure. */
+    /** The refund is waiting for its first attempt, or for a retry after a failure. */
     WAITING,
-    /** An attempt is in flight. */
+    /** The refund is being sent to the provider. */
     SENDING,
     /**
-     * The engine has stopped trying: see {@link Payments#retryRefund} and {@link
-     * Payments#recordManualRefund}.
+     * The engine has stopped retrying. Resolve the refund with {@link Payments#retryRefund} or
+     * {@link Payments#recordManualRefund}.
      */
     NEEDS_OPERATOR
   }

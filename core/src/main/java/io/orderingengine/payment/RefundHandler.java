@@ -5,17 +5,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sends refunds to a payment provider. Pass it to {@code refundHandler} of the engine's builder.
- * The maintenance sends one refund at a time, so set timeouts on the calls to the provider.
+ * Sends refunds to a payment provider. Register the handler with {@link
+ * io.orderingengine.OrderingEngineBuilder#refundHandler}. Maintenance sends one refund at a time,
+ * so set timeouts on all calls to the provider.
  *
- * <p>If an attempt throws, the refund may still have been made. Implement {@link #events} so that
- * the engine can find out. If the provider cannot list events, the engine repeats the attempt only
- * under its own key and within the {@link #keyLifetime}, and then waits for an operator.
+ * <p>An attempt that throws an exception may still have succeeded at the provider. Implement {@link
+ * #events} so that the engine can check. Without that method, the engine retries only with the same
+ * idempotency key and within the {@link #keyLifetime}; after that, the refund needs an operator.
  */
 @FunctionalInterface
 public interface RefundHandler {
   /**
-   * Makes a refund, with the request's key as the provider's idempotency key.
+   * Sends a refund to the provider. Pass {@link RefundRequest#key} as the provider's idempotency
+   * key.
    *
    * @return the provider's id of the refund, as its webhooks report it
    * @throws Exception if the refund was refused or its outcome is unknown
@@ -23,25 +25,28 @@ public interface RefundHandler {
   String refund(RefundRequest request) throws Exception;
 
   /**
-   * Lists all events of a payment, including pending refunds. The engine records them before each
-   * attempt. By default it returns an empty optional, which means that the provider cannot list
-   * them.
+   * Returns all events of a payment from the provider, including refunds that the provider lists as
+   * pending. The engine records these events before each refund attempt. The default implementation
+   * returns an empty optional, which means that the provider cannot list events.
    *
-   * @throws Exception if the provider cannot be asked now; then no money is sent
+   * @throws Exception if the provider is unavailable; the engine then skips sending the refund
    */
   default Optional<List<PaymentEvent>> events(String paymentId) throws Exception {
     return Optional.empty();
   }
 
-  /** Returns how long the provider keeps idempotency keys at least. By default it keeps none. */
+  /**
+   * Returns the minimum time for which the provider retains idempotency keys. The default is zero,
+   * which means that the provider does not support them.
+   */
   default Duration keyLifetime() {
     return Duration.ZERO;
   }
 
   /**
-   * Returns how long an attempt blocks the next one for its order, unless it succeeds: by default
-   * five minutes. It must exceed the time that the provider may work on a request, plus the
-   * engine's command timeout and the difference between the clocks of your servers.
+   * Returns how long a refund attempt that has not succeeded blocks further attempts for the same
+   * order. The default is five minutes. The lease must exceed the sum of the provider's maximum
+   * processing time, the engine's command timeout, and the clock skew between your servers.
    */
   default Duration lease() {
     return Duration.ofMinutes(5);

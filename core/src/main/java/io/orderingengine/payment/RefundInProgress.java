@@ -5,10 +5,10 @@ import io.orderingengine.value.Rejection;
 import java.time.Instant;
 
 /**
- * A refund of the order is being sent to the provider.
+ * A refund for the order is currently being sent to the provider.
  *
  * @param orderId the order
- * @param until when the attempt counts as failed at the latest
+ * @param until when the attempt's lease expires; an unfinished attempt then counts as failed
  */
 public record RefundInProgress(OrderId orderId, Instant until) implements Rejection {
   @Override

@@ -3,9 +3,9 @@ package io.orderingengine.payment;
 import io.orderingengine.value.Rejection;
 
 /**
- * The refund does not exist, was sent, or is no longer owed in this amount.
+ * The pending refund does not exist, was already sent, or is no longer owed in this amount.
  *
- * @param refundId the id that was given
+ * @param refundId the requested refund id
  */
 public record RefundNotPending(long refundId) implements Rejection {
   @Override

@@ -5,14 +5,15 @@ import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.value.Money;
 
 /**
- * One attempt to refund money through a provider. Immutable.
+ * A request to a {@link RefundHandler} to send one refund to the provider. Immutable.
  *
  * @param orderId the order
  * @param paymentId the provider's id of the payment
- * @param amount the amount, never more than the payment holds
- * @param reason why it is owed
- * @param key the idempotency key for the provider, at most 36 characters. A repeated attempt has
- *     the same key and the same amount
+ * @param amount the amount to refund; never more than the payment's amount after earlier refunds
+ *     and chargebacks
+ * @param reason why the refund is owed
+ * @param key the idempotency key for the provider, at most 36 characters. A retry of this request
+ *     has the same key and the same amount
  */
 public record RefundRequest(
     OrderId orderId, String paymentId, Money amount, RepaymentReason reason, String key) {}

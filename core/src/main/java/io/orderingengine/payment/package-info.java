@@ -1,6 +1,23 @@
 /**
- * Payments through a provider: a ledger for each order, and the refunds that the shop owes. Start
- * with {@link io.orderingengine.payment.Payments}.
+ * Provider payments, such as card payments: a ledger of payment events for each order, and the
+ * refunds that the shop owes.
+ *
+ * <p>Convert each webhook from the payment provider to a {@link
+ * io.orderingengine.payment.PaymentEvent}, and record it with {@link
+ * io.orderingengine.payment.Payments}. To send refunds, implement a {@link
+ * io.orderingengine.payment.RefundHandler}.
+ *
+ * <pre>{@code
+ * // "provider" is the application's client for the payment provider.
+ * RefundHandler refunds =
+ *     request -> provider.refund(request.paymentId(), request.amount(), request.key());
+ * OrderingEngine engine = OrderingEngine.builder().store(store).refundHandler(refunds).build();
+ * engine.maintenance().start(); // sends pending refunds
+ *
+ * // In the webhook endpoint. Duplicate and out-of-order webhooks are safe.
+ * PaymentEvent payment = PaymentEvent.received("pi_1", Money.of(8_000));
+ * Order order = engine.payments().record(orderId, payment).orElseThrow();
+ * }</pre>
  */
 @NullMarked
 @CheckReturnValue
