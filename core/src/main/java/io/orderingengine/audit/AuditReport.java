@@ -9,12 +9,12 @@ import java.util.List;
  * @param drifts the inconsistent values found, at most 1,000
  */
 public record AuditReport(long rows, List<Drift> drifts) {
-  /** A report with a copy of the drifts. */
+  /** Creates a report with an immutable copy of the drifts. */
   public AuditReport {
     drifts = List.copyOf(drifts);
   }
 
-  /** Whether no drift was found. */
+  /** Returns whether the audit found no inconsistencies. */
   public boolean isClean() {
     return drifts.isEmpty();
   }

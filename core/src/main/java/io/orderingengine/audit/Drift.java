@@ -9,7 +9,7 @@ package io.orderingengine.audit;
  * @param expected the value computed from other rows
  */
 public record Drift(String subject, long id, long actual, long expected) {
-  /** The drift as a sentence. */
+  /** Returns a human-readable description of the inconsistency. */
   @Override
   public String toString() {
     return "%s %d is %d, but the other rows add up to %d".formatted(subject, id, actual, expected);

@@ -5,7 +5,8 @@ import io.orderingengine.value.Money;
 import java.time.Instant;
 
 /**
- * A user's prepaid balance: the sum of its history, never negative. Immutable.
+ * A user's prepaid balance. The amount is the sum of the history entries and is never negative.
+ * Immutable.
  *
  * @param userId the owner of the balance
  * @param amount the money that can be spent

@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One entry in the history of a balance. Entries are never changed or removed. Immutable.
  *
- * @param id the entry's number, unique among all entries
- * @param type why the balance changed
- * @param amount the amount added; negative if money was taken out
+ * @param id the entry's id, unique across all balances
+ * @param type the type of change
+ * @param amount the change in the balance: positive for a credit, negative for a debit
  * @param issuedCouponId the coupon used by the order that was paid, or null
  * @param createdAt when the balance changed
- * @param orderId the order that was paid or refunded; null for other entries, and for those of an
- *     engine that did not remember it
- * @param reason why it was changed by hand, if {@link Balances#withReason} has said so; or null
+ * @param orderId the order that was paid or refunded; null for other entries, and for entries
+ *     written by an engine version that did not store the order id
+ * @param reason the text passed to {@link Balances#withReason} for a manual change, or null
  */
 public record BalanceEntry(
     long id,
@@ -27,7 +27,7 @@ public record BalanceEntry(
     @Nullable OrderId orderId,
     @Nullable String reason) {
   /**
-   * An entry without a reason.
+   * Creates an entry without a reason.
    *
    * @deprecated Use the canonical constructor, which also takes {@code reason}.
    */
@@ -43,7 +43,7 @@ public record BalanceEntry(
   }
 
   /**
-   * An entry that belongs to no order.
+   * Creates an entry without an order or a reason.
    *
    * @deprecated Use the canonical constructor, which also takes {@code orderId} and {@code reason}.
    */

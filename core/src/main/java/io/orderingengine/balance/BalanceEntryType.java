@@ -1,13 +1,13 @@
 package io.orderingengine.balance;
 
-/** Why a balance changed. */
+/** The type of a change to a balance. */
 public enum BalanceEntryType {
   /** Money was added, or the balance was opened. */
   TOP_UP,
   /** An order was paid; the amount is zero or negative. */
   USE,
-  /** A paid order was cancelled or refunded, and its money returned. */
+  /** A paid order was cancelled or refunded, and the amount was credited to the balance. */
   REFUND,
-  /** Money was taken out; the amount is negative. */
+  /** Money was withdrawn; the amount is negative. */
   WITHDRAWAL
 }

@@ -10,7 +10,7 @@ import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.Optional;
 
-/** The users' prepaid balances and their history. Thread-safe. */
+/** Manages users' prepaid balances and their history. Thread-safe. */
 public interface Balances {
   /**
    * Adds money to a user's balance.
@@ -22,8 +22,8 @@ public interface Balances {
   Outcome<Balance> topUp(UserId userId, Money amount);
 
   /**
-   * {@link #topUp(UserId, Money)} under an idempotency key. May also be rejected with {@link
-   * KeyReused}, which is checked first.
+   * Adds money like {@link #topUp(UserId, Money)}, with an idempotency key. May also be rejected
+   * with {@link KeyReused}, which is checked first.
    */
   Outcome<Balance> topUp(UserId userId, Money amount, String key);
 
@@ -36,20 +36,20 @@ public interface Balances {
    */
   Outcome<Balance> withdraw(UserId userId, Money amount);
 
-  /** {@link #withdraw(UserId, Money)} under an idempotency key. */
+  /** Withdraws money like {@link #withdraw(UserId, Money)}, with an idempotency key. */
   Outcome<Balance> withdraw(UserId userId, Money amount, String key);
 
   /**
-   * The same balances, whose changes keep this reason in their history, such as {@code refund of
-   * ticket 4711}.
+   * Returns a view that records {@code reason} on each history entry it writes. An example is
+   * {@code refund of ticket 4711}.
    *
    * @param reason 1 to 255 characters
    */
   Balances withReason(String reason);
 
-  /** The balance of a user. */
+  /** Returns a user's balance, or empty if the user does not exist. */
   Optional<Balance> find(UserId userId);
 
-  /** One page of a balance's history; empty for an unknown user. */
+  /** Returns one page of a user's balance history. The page is empty if the user does not exist. */
   Page<BalanceEntry> history(UserId userId, PageRequest request);
 }

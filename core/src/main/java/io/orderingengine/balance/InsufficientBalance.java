@@ -5,11 +5,11 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * The balance is smaller than the amount to pay.
+ * The user's balance is less than the amount to pay or withdraw.
  *
  * @param userId the owner of the balance
- * @param required the amount to pay
- * @param available the balance
+ * @param required the amount to pay or withdraw
+ * @param available the current balance
  */
 public record InsufficientBalance(UserId userId, Money required, Money available)
     implements Rejection {

@@ -1,9 +1,9 @@
 package io.orderingengine.catalog;
 
 /**
- * A best-selling product.
+ * A product and its units sold, as listed in a best-seller ranking.
  *
- * @param product the product when the units were counted
- * @param units the units ordered of all its options, without those cancelled or refunded
+ * @param product the product as it was when the ranking was computed
+ * @param units the units ordered across all options, excluding cancelled and refunded units
  */
 public record BestSeller(Product product, long units) {}

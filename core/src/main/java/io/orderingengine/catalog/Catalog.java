@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The products of the shop, their options, prices and stocks. Thread-safe.
+ * Manages products and their options, prices and stock. Thread-safe.
  *
  * <p>A method with an idempotency key may also be rejected with {@link KeyReused}, which is checked
  * first.
@@ -30,11 +30,11 @@ public interface Catalog {
    */
   Outcome<Product> add(NewProduct product);
 
-  /** {@link #add(NewProduct)} under an idempotency key. */
+  /** Adds a product like {@link #add(NewProduct)}, with an idempotency key. */
   Outcome<Product> add(NewProduct product, String key);
 
   /**
-   * Renames a product. Existing orders keep the name under which it was ordered.
+   * Renames a product. Existing orders keep the name that the product had when it was ordered.
    *
    * <p>Rejections: {@link ProductNotFound}.
    *
@@ -42,12 +42,12 @@ public interface Catalog {
    */
   Outcome<Product> rename(ProductId id, String name);
 
-  /** Changes the brand of a product, like {@link #rename}. */
+  /** Changes the brand of a product. The rules of {@link #rename} apply. */
   Outcome<Product> changeBrand(ProductId id, String brand);
 
   /**
-   * Changes the text that distinguishes an option. Existing orders keep the name under which it was
-   * ordered.
+   * Changes an option's value, such as {@code red, 43}. Existing orders keep the name that the
+   * option had when it was ordered.
    *
    * <p>Rejections: {@link ProductOptionNotFound}.
    *
@@ -58,11 +58,13 @@ public interface Catalog {
   /** Adds an option to a product. Rejections: {@link ProductNotFound}, {@link ExternalIdTaken}. */
   Outcome<ProductOption> addOption(ProductId productId, NewProductOption option);
 
-  /** {@link #addOption(ProductId, NewProductOption)} under an idempotency key. */
+  /**
+   * Adds an option like {@link #addOption(ProductId, NewProductOption)}, with an idempotency key.
+   */
   Outcome<ProductOption> addOption(ProductId productId, NewProductOption option, String key);
 
   /**
-   * Sets the price of one unit. Existing orders keep the price at which they were placed.
+   * Sets an option's unit price. Existing orders keep the price at which they were placed.
    *
    * <p>Rejections: {@link ProductOptionNotFound}.
    *
@@ -71,7 +73,7 @@ public interface Catalog {
   Outcome<ProductOption> changePrice(ProductOptionId id, Money price);
 
   /**
-   * {@link #changePrice(ProductOptionId, Money)} under an idempotency key.
+   * Sets the price like {@link #changePrice(ProductOptionId, Money)}, with an idempotency key.
    *
    * @deprecated Setting a price is idempotent. Use {@link #compareAndSetPrice} if a late retry must
    *     not overwrite a newer price.
@@ -80,7 +82,7 @@ public interface Catalog {
   Outcome<ProductOption> changePrice(ProductOptionId id, Money price, String key);
 
   /**
-   * Sets the price of one unit if the option still has the price that the caller saw.
+   * Sets an option's unit price if the current price equals {@code expected}.
    *
    * <p>Rejections: {@link ProductOptionNotFound}, {@link PriceChanged}.
    *
@@ -88,11 +90,12 @@ public interface Catalog {
    */
   default Outcome<ProductOption> compareAndSetPrice(
       ProductOptionId id, Money expected, Money price) {
-    throw new UnsupportedOperationException("this catalog has no conditional commands");
+    throw new UnsupportedOperationException(
+        "this Catalog does not support compare-and-set commands");
   }
 
   /**
-   * Adds units to the stock, or removes some. Added units first cover a {@linkplain
+   * Increases or decreases an option's stock. Added units first cover any {@linkplain
    * StockLevel#shortage shortage}.
    *
    * <p>Rejections: {@link ProductOptionNotFound}, {@link OutOfStock} if the stock would fall below
@@ -102,60 +105,69 @@ public interface Catalog {
    */
   Outcome<ProductOption> adjustStock(ProductOptionId id, long units);
 
-  /** {@link #adjustStock(ProductOptionId, long)} under an idempotency key. */
+  /**
+   * Adjusts the stock like {@link #adjustStock(ProductOptionId, long)}, with an idempotency key.
+   */
   Outcome<ProductOption> adjustStock(ProductOptionId id, long units, String key);
 
   /**
-   * Sets the units on the shelf, including those that unshipped orders have reserved. The rest can
-   * be sold. It is safe while orders are placed and cancelled, and if two callers set the same
-   * count at once. The shop must record its shipments, because units count as reserved until then.
+   * Sets the stock on hand, for example after a stock count. The stock on hand includes the units
+   * reserved by unshipped orders; the remaining units are available for sale. The application must
+   * record shipments, because units stay reserved until their order is shipped.
    *
-   * <p>If orders have reserved more units than were counted, nothing can be sold, and the result
-   * has a {@linkplain StockLevel#shortage shortage}. Units that arrive, or that cancelled and
-   * expired orders give back, cover the shortage before they go on sale.
+   * <p>This method is safe to call while orders are being placed and cancelled, and when two
+   * callers set the same count concurrently.
+   *
+   * <p>If more units are reserved than were counted, no units are available and the result has a
+   * {@linkplain StockLevel#shortage shortage}. Units that are added later, or released by cancelled
+   * and expired orders, cover the shortage before they go on sale.
    *
    * <p>Rejections: {@link ProductOptionNotFound}.
    *
    * @param units 0 to {@link NewProductOption#MAX_STOCK}
    */
   default Outcome<StockLevel> setStockOnHand(ProductOptionId id, long units) {
-    throw new UnsupportedOperationException("this catalog cannot count reserved units");
-  }
-
-  /** Returns an option's units on hand, and how many of them are reserved and available. */
-  default Optional<StockLevel> stockLevel(ProductOptionId id) {
-    throw new UnsupportedOperationException("this catalog cannot count reserved units");
+    throw new UnsupportedOperationException("this Catalog does not support stock levels");
   }
 
   /**
-   * Sets the units that can be sold, if the option still has the {@linkplain ProductOption#stock
-   * stock} that the caller saw. An order that is placed during the call is subtracted from the new
-   * stock. A stock above zero ends a {@linkplain StockLevel#shortage shortage}.
+   * Returns an option's on-hand, reserved and available units, or empty if the option does not
+   * exist.
+   */
+  default Optional<StockLevel> stockLevel(ProductOptionId id) {
+    throw new UnsupportedOperationException("this Catalog does not support stock levels");
+  }
+
+  /**
+   * Sets the units available for sale if the option's current {@linkplain ProductOption#stock
+   * stock} equals {@code expected}. Units ordered during the call are subtracted from the new
+   * stock. Setting a stock above zero clears any {@linkplain StockLevel#shortage shortage}.
    *
    * <p>Rejections: {@link ProductOptionNotFound}, {@link StockChanged}.
    *
    * @param units 0 to {@link NewProductOption#MAX_STOCK}
    */
   default Outcome<ProductOption> compareAndSetStock(ProductOptionId id, long expected, long units) {
-    throw new UnsupportedOperationException("this catalog has no conditional commands");
+    throw new UnsupportedOperationException(
+        "this Catalog does not support compare-and-set commands");
   }
 
   /**
-   * Sets the units that can be sold, which excludes those in unshipped orders. Orders that are
-   * placed at the same time are subtracted from the new stock. If two callers set the same count at
-   * once, the difference is added only once.
+   * Sets the units available for sale, which excludes units in unshipped orders. Units ordered
+   * during the call are subtracted from the new stock. If two callers set the same count
+   * concurrently, the difference is applied only once.
    *
    * <p>Rejections: {@link ProductOptionNotFound}.
    *
    * @param units 0 to {@link NewProductOption#MAX_STOCK}
-   * @deprecated Use {@link #setStockOnHand} for a count of the shelf, or {@link
-   *     #compareAndSetStock} to correct a stock that was shown.
+   * @deprecated Use {@link #setStockOnHand} for a stock count, or {@link #compareAndSetStock} to
+   *     correct a stock value that was read earlier.
    */
   @Deprecated
   Outcome<ProductOption> setStock(ProductOptionId id, long units);
 
   /**
-   * {@link #setStock(ProductOptionId, long)} under an idempotency key.
+   * Sets the stock like {@link #setStock(ProductOptionId, long)}, with an idempotency key.
    *
    * @deprecated Use {@link #setStockOnHand} or {@link #compareAndSetStock}.
    */
@@ -163,16 +175,16 @@ public interface Catalog {
   Outcome<ProductOption> setStock(ProductOptionId id, long units, String key);
 
   /**
-   * The same catalog, whose changes of stocks keep this reason in their history, such as {@code
-   * broken in the warehouse}.
+   * Returns a view of this catalog that records {@code reason} on each stock history entry it
+   * writes. An example is {@code broken in the warehouse}.
    *
    * @param reason 1 to 255 characters
    */
   Catalog withReason(String reason);
 
   /**
-   * One page of the history of a stock: orders, returns, and changes by hand. Empty for an unknown
-   * option.
+   * Returns one page of an option's stock history: orders, returns and manual adjustments. The page
+   * is empty if the option does not exist.
    */
   Page<StockEntry> stockHistory(ProductOptionId id, PageRequest request);
 
@@ -180,7 +192,8 @@ public interface Catalog {
   Outcome<ProductOption> setForSale(ProductOptionId id, boolean forSale);
 
   /**
-   * {@link #setForSale(ProductOptionId, boolean)} under an idempotency key.
+   * Puts an option on or off sale like {@link #setForSale(ProductOptionId, boolean)}, with an
+   * idempotency key.
    *
    * @deprecated Use {@link #setForSale(ProductOptionId, boolean)}, which is idempotent.
    */
@@ -188,52 +201,55 @@ public interface Catalog {
   Outcome<ProductOption> setForSale(ProductOptionId id, boolean forSale, String key);
 
   /**
-   * Limits how many units of these options, such as all sizes of a shoe, each customer can buy
-   * together, in all orders. Cancelled, expired and refunded units do not count. It replaces the
-   * limits that the options had.
+   * Sets a per-customer purchase limit that the given options share, such as all sizes of a shoe.
+   * The limit applies to the sum of these options across all of a customer's orders, excluding
+   * cancelled, expired and refunded units. It replaces the options' previous limits.
    *
-   * <p>What a customer bought before counts if the same options had a limit at that time; otherwise
-   * it may not count. If an option is to join or leave others that share a limit, call this again
-   * for all of them.
+   * <p>Earlier purchases count if the same options had a limit at the time; otherwise they might
+   * not count. To add an option to a shared limit or remove one, call this method again with the
+   * complete new set of options.
    *
    * <p>Rejections: {@link ProductOptionNotFound}.
    *
-   * @param options 1 to 1,000 options, of any products
+   * @param options 1 to 1,000 options, which may belong to different products
    * @param units at least 1
    */
   Outcome<List<ProductOption>> limitPerCustomer(Collection<ProductOptionId> options, long units);
 
-  /** Lifts the limits for each customer. Rejections: {@link ProductOptionNotFound}. */
+  /**
+   * Removes the per-customer limit from the given options. Rejections: {@link
+   * ProductOptionNotFound}.
+   */
   Outcome<List<ProductOption>> liftLimit(Collection<ProductOptionId> options);
 
-  /** The product with this id. */
+  /** Returns the product with the given id, or empty if there is none. */
   Optional<Product> find(ProductId id);
 
-  /** The option with this id. */
+  /** Returns the option with the given id, or empty if there is none. */
   Optional<ProductOption> findOption(ProductOptionId id);
 
   /**
-   * Returns the options with these ids, in the order of the ids, with one query. Unknown ids are
-   * left out.
+   * Returns the options with the given ids, using a single query. The map iterates in the order of
+   * {@code ids} and omits unknown ids.
    *
    * @param ids at most 1,000
    */
   default Map<ProductOptionId, ProductOption> findOptions(Collection<ProductOptionId> ids) {
-    throw new UnsupportedOperationException("this catalog finds only one option at a time");
+    throw new UnsupportedOperationException("this Catalog does not support findOptions");
   }
 
-  /** The product with this external id. */
+  /** Returns the product with the given external id, or empty if there is none. */
   Optional<Product> findByExternalId(String externalId);
 
-  /** The option with this external id. */
+  /** Returns the option with the given external id, or empty if there is none. */
   Optional<ProductOption> findOptionByExternalId(String externalId);
 
-  /** One page of all products, ordered by creation time. */
+  /** Returns one page of all products, ordered by creation time. */
   Page<Product> page(PageRequest request);
 
   /**
-   * Returns the products with the most units ordered, best first. Cancelled, expired and refunded
-   * units do not count. The result is at most a minute old.
+   * Returns the products with the most units ordered, in descending order. Cancelled, expired and
+   * refunded units do not count. The result is at most a minute old.
    *
    * @param window how far to look back, 1 hour to 62 days; the start is rounded down to a full hour
    * @param limit the maximum number of products, 1 to 100
@@ -243,8 +259,9 @@ public interface Catalog {
   List<BestSeller> bestSellers(Duration window, int limit);
 
   /**
-   * Returns the products with the most units ordered in a period, such as a day or last month, best
-   * first. Periods can begin at any quarter of an hour, so days in India and Nepal are exact too.
+   * Returns the products with the most units ordered in a period, such as a day or last month, in
+   * descending order. Periods have a resolution of 15 minutes, so calendar days are also exact in
+   * time zones such as India's and Nepal's.
    *
    * @param from the start, at most 62 days ago; rounded down to a quarter of an hour
    * @param until the end, after the start; rounded up to a quarter of an hour

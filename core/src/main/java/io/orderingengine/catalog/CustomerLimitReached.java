@@ -3,7 +3,7 @@ package io.orderingengine.catalog;
 import io.orderingengine.value.Rejection;
 
 /**
- * The customer would have more units than each customer can buy.
+ * The order would exceed the per-customer purchase limit.
  *
  * @param optionId the option, or one of several that share the limit
  * @param requested the units requested of all options under this limit

@@ -9,7 +9,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A product to add, with 1 to 1,000 options. Immutable: each method returns a changed copy. */
+/**
+ * Describes a product to add to the catalog, with 1 to 1,000 options. Immutable: each configuration
+ * method returns a modified copy.
+ */
 public final class NewProduct {
   private static final int MAX_OPTIONS = 1_000;
 
@@ -32,20 +35,20 @@ public final class NewProduct {
     }
   }
 
-  /** A product with a brand and a name of 1 to 255 characters each, and no options yet. */
+  /** Creates a product with a brand and a name, each of 1 to 255 characters, and no options yet. */
   public static NewProduct of(String brand, String name) {
     Require.text("brand", brand, Require.TEXT);
     return new NewProduct(new Fields(brand, Require.text("name", name, Require.TEXT)));
   }
 
-  /** A product with a name of 1 to 255 characters, without a brand, and no options yet. */
+  /** Creates a product with a name of 1 to 255 characters, no brand and no options yet. */
   public static NewProduct named(String name) {
     return new NewProduct(new Fields("", Require.text("name", name, Require.TEXT)));
   }
 
   /**
-   * A product without a brand and without a choice: it has one option, whose value is empty; see
-   * {@link Product#onlyOption}.
+   * Creates a product with no brand and no variants. The product has a single option, whose value
+   * is empty; see {@link Product#onlyOption}.
    */
   public static NewProduct named(String name, Money price, long stock) {
     return named(name).option(NewProductOption.only(price, stock));
@@ -76,8 +79,8 @@ public final class NewProduct {
   }
 
   /**
-   * Sets the id, such as that of the row in the application's own table of products. Choose the ids
-   * of all products, or of none.
+   * Sets the product's id, for example to the primary key in the application's own product table.
+   * Set the id either for all products or for none.
    */
   public NewProduct id(ProductId id) {
     Require.present("id", id);
@@ -90,27 +93,27 @@ public final class NewProduct {
     return new NewProduct(fields.with(next -> next.externalId = externalId));
   }
 
-  /** The brand, or an empty text. */
+  /** Returns the brand, or an empty string if there is none. */
   public String brand() {
     return fields.brand;
   }
 
-  /** The name. */
+  /** Returns the product name. */
   public String name() {
     return fields.name;
   }
 
-  /** The external id, or null. */
+  /** Returns the external id, or null if none is set. */
   public @Nullable String externalId() {
     return fields.externalId;
   }
 
-  /** The id, or null if the engine chooses one. */
+  /** Returns the id, or null if the engine generates it. */
   public @Nullable ProductId id() {
     return fields.id;
   }
 
-  /** The options, in the order in which they were added. */
+  /** Returns the options, in the order in which they were added. */
   public List<NewProductOption> options() {
     return fields.options;
   }

@@ -5,9 +5,9 @@ import io.orderingengine.check.Require;
 import io.orderingengine.value.Money;
 import org.jspecify.annotations.Nullable;
 
-/** An option to add to a product. It is for sale at once. Immutable. */
+/** Describes an option to add to a product. A new option is for sale immediately. Immutable. */
 public final class NewProductOption {
-  /** The largest stock, 10<sup>15</sup> units. Concurrent changes may exceed it slightly. */
+  /** The maximum stock, 10<sup>15</sup> units. Concurrent changes may exceed it slightly. */
   public static final long MAX_STOCK = 1_000_000_000_000_000L;
 
   private final Fields fields;
@@ -32,23 +32,23 @@ public final class NewProductOption {
   }
 
   /**
-   * An option.
+   * Creates an option.
    *
    * @param value the text that distinguishes the option, such as {@code red, 43}: 1 to 255
    *     characters, not necessarily unique
    * @param price the price of one unit, zero or more
-   * @param stock the units to start with, 0 to {@link #MAX_STOCK}
+   * @param stock the initial stock, 0 to {@link #MAX_STOCK}
    */
   public static NewProductOption of(String value, Money price, long stock) {
     return checked(Require.text("value", value, Require.TEXT), price, stock);
   }
 
   /**
-   * The one option of a product without a choice. Its value is empty, so that orders name only the
-   * product.
+   * Creates the single option of a product that has no variants. The option's value is empty, so
+   * orders show only the product name.
    *
    * @param price the price of one unit, zero or more
-   * @param stock the units to start with, 0 to {@link #MAX_STOCK}
+   * @param stock the initial stock, 0 to {@link #MAX_STOCK}
    */
   public static NewProductOption only(Money price, long stock) {
     return checked("", price, stock);
@@ -70,8 +70,8 @@ public final class NewProductOption {
   }
 
   /**
-   * Sets the id, such as that of the row in the application's own table of options. Choose the ids
-   * of all options, or of none.
+   * Sets the option's id, for example to the primary key in the application's own option table. Set
+   * the id either for all options or for none.
    */
   public NewProductOption id(ProductOptionId id) {
     Require.present("id", id);
@@ -79,8 +79,8 @@ public final class NewProductOption {
   }
 
   /**
-   * Limits how many units each customer can buy, in all orders together. Cancelled, expired and
-   * refunded units do not count.
+   * Sets how many units each customer can buy across all orders. Cancelled, expired and refunded
+   * units do not count.
    *
    * @param units at least 1
    */
@@ -89,32 +89,32 @@ public final class NewProductOption {
     return new NewProductOption(fields.with(next -> next.perCustomer = most));
   }
 
-  /** The text that distinguishes the option, such as {@code red, 43}. */
+  /** Returns the text that distinguishes the option, such as {@code red, 43}. */
   public String value() {
     return fields.value;
   }
 
-  /** The price of one unit. */
+  /** Returns the unit price. */
   public Money price() {
     return fields.price;
   }
 
-  /** The units to start with. */
+  /** Returns the initial stock. */
   public long stock() {
     return fields.stock;
   }
 
-  /** The external id, or null. */
+  /** Returns the external id, or null if none is set. */
   public @Nullable String externalId() {
     return fields.externalId;
   }
 
-  /** The id, or null if the engine chooses one. */
+  /** Returns the id, or null if the engine generates it. */
   public @Nullable ProductOptionId id() {
     return fields.id;
   }
 
-  /** How many units each customer can buy, or null if there is no limit. */
+  /** Returns how many units each customer can buy, or null if there is no limit. */
   public @Nullable Long perCustomer() {
     return fields.perCustomer;
   }

@@ -4,11 +4,12 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * The option no longer has the price that {@link Catalog#compareAndSetPrice} expects.
+ * The option's current price differs from the expected price passed to {@link
+ * Catalog#compareAndSetPrice}.
  *
  * @param optionId the option
  * @param expected the expected price
- * @param actual the option's price
+ * @param actual the current price
  */
 public record PriceChanged(ProductOptionId optionId, Money expected, Money actual)
     implements Rejection {

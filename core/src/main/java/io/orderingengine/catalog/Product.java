@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A product with its options. Immutable.
  *
- * @param id the engine's id
- * @param brand the brand, or an empty text
+ * @param id the product's id in the engine
+ * @param brand the brand, or an empty string if there is none
  * @param name the name
  * @param externalId the application's own id for this product, or null
  * @param createdAt when the product was added
  * @param modifiedAt when the product itself last changed
- * @param options at least one, in the order in which they were added
+ * @param options the options, at least one, in the order in which they were added
  */
 public record Product(
     ProductId id,
@@ -24,15 +24,16 @@ public record Product(
     Instant createdAt,
     Instant modifiedAt,
     List<ProductOption> options) {
-  /** A product with a copy of the options. */
+  /** Creates a product with an immutable copy of the options. */
   public Product {
     options = List.copyOf(options);
   }
 
   /**
-   * The option of a product without a choice, as {@link NewProduct#named} makes it.
+   * Returns the single option of a product that has no variants, such as a product created with
+   * {@link NewProduct#named(String, io.orderingengine.value.Money, long)}.
    *
-   * @throws IllegalStateException if there are several
+   * @throws IllegalStateException if the product has more than one option
    */
   public ProductOption onlyOption() {
     if (options.size() > 1) {
@@ -42,9 +43,9 @@ public record Product(
   }
 
   /**
-   * The first option with this value, such as {@code red}.
+   * Returns the first option with the given value, such as {@code red}.
    *
-   * @throws InvalidArgumentException if there is none
+   * @throws InvalidArgumentException if no option has that value
    */
   public ProductOption option(String value) {
     return options.stream()

@@ -5,22 +5,22 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An option of a product: the unit that has a price and a stock, and that is ordered. Other systems
- * call it a variant or an SKU. Immutable.
+ * A purchasable variant of a product, with its own price and stock. Other systems call it a variant
+ * or an SKU. Immutable.
  *
- * @param id the engine's id
- * @param productId the product that it belongs to
- * @param value the text that distinguishes it from the product's other options, such as {@code red,
- *     43}
+ * @param id the option's id in the engine
+ * @param productId the product that the option belongs to
+ * @param value the text that distinguishes the option from the product's other options, such as
+ *     {@code red, 43}
  * @param price the price of one unit
- * @param stock the units that can be sold
- * @param forSale whether it can be ordered
+ * @param stock the units available for sale
+ * @param forSale whether the option can be ordered
  * @param externalId the application's own id for this option, or null
  * @param createdAt when the option was added
  * @param modifiedAt when the option or its stock last changed
  * @param perCustomer how many units each customer can buy, or null if there is no limit
- * @param sharedLimitId the option that stands for all that {@linkplain Catalog#limitPerCustomer
- *     share} the limit, or null if none does
+ * @param sharedLimitId the id of the option that represents the group with which this option
+ *     {@linkplain Catalog#limitPerCustomer shares its limit}, or null if the limit is not shared
  */
 public record ProductOption(
     ProductOptionId id,
@@ -35,7 +35,7 @@ public record ProductOption(
     @Nullable Long perCustomer,
     @Nullable ProductOptionId sharedLimitId) {
   /**
-   * An option that shares no limit with others.
+   * Creates an option that does not share a limit with other options.
    *
    * @deprecated Use the canonical constructor, which also takes {@code sharedLimitId}.
    */
@@ -66,7 +66,7 @@ public record ProductOption(
   }
 
   /**
-   * An option without a limit for each customer.
+   * Creates an option without a per-customer limit.
    *
    * @deprecated Use the canonical constructor, which also takes {@code perCustomer} and {@code
    *     sharedLimitId}.

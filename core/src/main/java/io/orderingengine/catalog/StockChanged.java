@@ -3,11 +3,12 @@ package io.orderingengine.catalog;
 import io.orderingengine.value.Rejection;
 
 /**
- * The option no longer has the stock that {@link Catalog#compareAndSetStock} expects.
+ * The option's current stock differs from the expected stock passed to {@link
+ * Catalog#compareAndSetStock}.
  *
  * @param optionId the option
  * @param expected the expected stock
- * @param actual the option's stock
+ * @param actual the current stock
  */
 public record StockChanged(ProductOptionId optionId, long expected, long actual)
     implements Rejection {

@@ -4,14 +4,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change in the history of a stock. Immutable.
+ * An entry in an option's stock history. Immutable.
  *
- * @param id the entry's number
- * @param units the units added; negative if they were ordered or removed
- * @param orderId the number of the order that took them, or whose units came back; otherwise null
- * @param reason the text of {@link Catalog#withReason}; {@code shortage} for units that went into
- *     or out of a {@linkplain StockLevel#shortage shortage}; {@code not restocked} for those of an
- *     order that was cancelled without restocking and without a reason; otherwise null
+ * @param id the entry's id
+ * @param units the change in stock: positive if units were added, negative if they were ordered or
+ *     removed
+ * @param orderId the id of the order that took or returned the units, or null if no order was
+ *     involved
+ * @param reason the text passed to {@link Catalog#withReason}; {@code shortage} if the entry
+ *     changes a {@linkplain StockLevel#shortage shortage}; {@code not restocked} if an order was
+ *     cancelled without restocking and no reason was given; otherwise null
  * @param createdAt when the stock changed
  */
 public record StockEntry(

@@ -1,4 +1,13 @@
-/** Products and their options, each with a price and a stock. */
+/**
+ * Products and their options, prices and stock. An option is a purchasable variant of a product,
+ * such as a size or a colour. Start with {@link io.orderingengine.catalog.Catalog}.
+ *
+ * <pre>{@code
+ * NewProduct shirt = NewProduct.named("Shirt").option("red, M", Money.of(2_500), 40);
+ * Product product = engine.catalog().add(shirt).orElseThrow();
+ * engine.catalog().adjustStock(product.option("red, M").id(), 10, "delivery-17").orElseThrow();
+ * }</pre>
+ */
 @CheckReturnValue
 @NullMarked
 package io.orderingengine.catalog;

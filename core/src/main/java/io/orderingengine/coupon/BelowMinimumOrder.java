@@ -4,11 +4,11 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * The order is too small for its coupon.
+ * The order is below the coupon's minimum order amount.
  *
  * @param issuedCouponId the coupon
- * @param minimum what the goods must cost at least
- * @param total what they cost, less the application's own discounts
+ * @param minimum the coupon's minimum order amount
+ * @param total the price of the goods after the application's own discounts
  */
 public record BelowMinimumOrder(IssuedCouponId issuedCouponId, Money minimum, Money total)
     implements Rejection {
@@ -24,7 +24,7 @@ public record BelowMinimumOrder(IssuedCouponId issuedCouponId, Money minimum, Mo
 
   @Override
   public String message() {
-    return "Issued coupon %s needs an order of at least %s, but this one is %s; add something, or order without it."
+    return "Issued coupon %s needs an order of at least %s, but the order is %s; add items, or order without the coupon."
         .formatted(issuedCouponId, minimum, total);
   }
 }

@@ -6,23 +6,25 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A coupon that can be issued to a limited number of users. Immutable.
+ * A coupon campaign: a discount that can be issued to a limited number of users. Each user receives
+ * an {@link IssuedCoupon}. Immutable.
  *
- * @param id the engine's id
- * @param discount the fixed discount on an order, at most the price of its goods; zero if the
+ * @param id the coupon's id in the engine
+ * @param discount the fixed discount per order, capped at the price of the goods; zero if the
  *     {@code terms} have a percentage or no discount
- * @param remaining how many can still be issued
- * @param openingQuantity how many could be issued in all
- * @param validity how long an issued coupon can be used, unless the coupon ends earlier; the length
- *     of the campaign if issued coupons last until its end
+ * @param remaining the number of coupons that can still be issued
+ * @param openingQuantity the total quantity, issued or not
+ * @param validity how long an issued coupon can be used, unless the campaign ends earlier. If
+ *     issued coupons are valid until the campaign ends, this is the length of the campaign
  * @param issueFrom when issuing begins, or null if there is no start
  * @param issueUntil when issuing ends, or null if there is no end
  * @param externalId the application's own id for this coupon, or null
  * @param createdAt when the coupon was created
  * @param modifiedAt when the coupon last changed or was last issued
  * @param name the name, or null
- * @param terms the discount and the minimum order
- * @param usableUntil when it can no longer be used, whenever it was issued; or null
+ * @param terms the discount and the minimum order amount
+ * @param usableUntil when the campaign ends and all issued coupons expire, or null if there is no
+ *     end
  */
 public record Coupon(
     CouponId id,
@@ -38,13 +40,13 @@ public record Coupon(
     @Nullable String name,
     CouponTerms terms,
     @Nullable Instant usableUntil) {
-  /** Whether it never runs out. */
+  /** Returns whether the coupon has an {@linkplain NewCoupon#UNLIMITED unlimited} quantity. */
   public boolean neverRunsOut() {
     return openingQuantity == NewCoupon.UNLIMITED;
   }
 
   /**
-   * A coupon with a fixed discount, and without a name or an end.
+   * Creates a coupon with a fixed discount, no name and no end time.
    *
    * @deprecated Use the canonical constructor, which also takes {@code name}, {@code terms} and
    *     {@code usableUntil}.

@@ -3,7 +3,7 @@ package io.orderingengine.coupon;
 import io.orderingengine.value.Rejection;
 
 /**
- * The user already holds a coupon of this kind, used or not.
+ * The coupon was already issued to this user, whether or not it has been used.
  *
  * @param issuedCoupon the coupon that the user holds
  */

@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The coupon cannot be issued now: issuing has not begun, or has ended.
+ * The coupon's issue period has not started or has ended.
  *
  * @param couponId the coupon
  * @param issueFrom when issuing begins, or null if there is no start

@@ -3,7 +3,7 @@ package io.orderingengine.coupon;
 import io.orderingengine.value.Rejection;
 
 /**
- * All coupons of this kind have been issued.
+ * The coupon's entire quantity has been issued.
  *
  * @param couponId the coupon
  */

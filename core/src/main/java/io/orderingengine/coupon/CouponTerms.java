@@ -4,25 +4,29 @@ import io.orderingengine.value.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a coupon takes off an order, and from which total on. Immutable.
+ * A coupon's discount and minimum order amount. Immutable.
  *
- * @param amount the fixed discount; zero if there is a percentage or no discount
- * @param percent the percentage, 1 to 100, or 0
- * @param atMost the highest discount of a percentage, or null
- * @param minimumOrder what the goods must cost at least, zero or more
+ * @param amount the fixed discount; zero if the coupon has a percentage or no discount
+ * @param percent the percentage discount, 1 to 100, or 0 if there is none
+ * @param atMost the cap on a percentage discount, or null if there is none
+ * @param minimumOrder the minimum price of the goods, zero or more
  */
 public record CouponTerms(Money amount, int percent, @Nullable Money atMost, Money minimumOrder) {
   private static final int WHOLE = 100;
 
-  /** Whether the discount is not the same for every order. */
+  /**
+   * Returns whether the discount depends on the order, because the coupon has a percentage or a
+   * minimum order amount.
+   */
   public boolean dependsOnOrder() {
     return percent > 0 || minimumOrder.isPositive();
   }
 
   /**
-   * The discount on an order, rounded down; zero below the minimum.
+   * Returns the discount for an order, rounded down, or zero if the order is below the minimum
+   * amount.
    *
-   * @param total what the goods cost, less the application's own discounts
+   * @param total the price of the goods after the application's own discounts
    */
   public Money discountOn(Money total) {
     long sum = total.amount();

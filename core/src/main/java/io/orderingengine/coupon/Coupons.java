@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Coupons in limited numbers, issued first come, first served, one of each per user. Thread-safe.
+ * Creates coupons and issues them to users. A coupon has a limited quantity and is issued first
+ * come, first served, at most once per user. Thread-safe.
  *
  * <p>A method with an idempotency key may also be rejected with {@link KeyReused}, which is checked
  * first.
@@ -22,7 +23,7 @@ public interface Coupons {
   /** Creates a coupon that can then be issued to users. Rejections: {@link ExternalIdTaken}. */
   Outcome<Coupon> create(NewCoupon coupon);
 
-  /** {@link #create(NewCoupon)} under an idempotency key. */
+  /** Creates a coupon like {@link #create(NewCoupon)}, with an idempotency key. */
   Outcome<Coupon> create(NewCoupon coupon, String key);
 
   /**
@@ -33,18 +34,18 @@ public interface Coupons {
    */
   Outcome<IssuedCoupon> issue(CouponId couponId, UserId userId);
 
-  /** {@link #issue(CouponId, UserId)} under an idempotency key. */
+  /** Issues a coupon like {@link #issue(CouponId, UserId)}, with an idempotency key. */
   Outcome<IssuedCoupon> issue(CouponId couponId, UserId userId, String key);
 
   /**
-   * {@link #issue(CouponId, UserId)} without blocking the caller. An invalid argument is thrown at
-   * once; any later failure completes the stage.
+   * Issues a coupon like {@link #issue(CouponId, UserId)}, but asynchronously. An invalid argument
+   * throws immediately; any later failure completes the stage exceptionally.
    *
    * @throws UnsupportedOperationException if the store joins the transaction of the calling thread
    */
   CompletionStage<Outcome<IssuedCoupon>> issueAsync(CouponId couponId, UserId userId);
 
-  /** {@link #issueAsync(CouponId, UserId)} under an idempotency key. */
+  /** Issues a coupon like {@link #issueAsync(CouponId, UserId)}, with an idempotency key. */
   CompletionStage<Outcome<IssuedCoupon>> issueAsync(CouponId couponId, UserId userId, String key);
 
   /**
@@ -52,16 +53,17 @@ public interface Coupons {
    *
    * <p>Rejections: {@link CouponNotFound}, {@link AmountOutOfRange}.
    *
-   * @param coupons the difference: positive to add, negative to take back, not zero. If fewer are
-   *     left, all of them are taken back.
+   * @param coupons the difference: positive to add, negative to remove, not zero. Removing more
+   *     coupons than remain sets the remaining quantity to zero.
    */
   Outcome<Coupon> addQuantity(CouponId id, long coupons);
 
-  /** {@link #addQuantity(CouponId, long)} under an idempotency key. */
+  /** Changes the quantity like {@link #addQuantity(CouponId, long)}, with an idempotency key. */
   Outcome<Coupon> addQuantity(CouponId id, long coupons, String key);
 
   /**
-   * Renames a coupon, also for those who hold it. Giving it the same name again changes nothing.
+   * Renames a coupon, including the coupons already issued. Setting the same name again has no
+   * effect.
    *
    * <p>Rejections: {@link CouponNotFound}.
    *
@@ -70,61 +72,63 @@ public interface Coupons {
   Outcome<Coupon> rename(CouponId id, String name);
 
   /**
-   * Changes the time from which a coupon can no longer be used: a campaign is extended or ends
-   * earlier. A coupon without an end gets one, and one that has ended can be used again. Repeating
-   * the call changes nothing.
+   * Changes a coupon's end time, to extend or shorten the campaign. This also works for a coupon
+   * that has no end time, and it reactivates a coupon that has ended. Repeating the call has no
+   * effect.
    *
    * <ul>
-   *   <li>A coupon that could be issued until its old end can be issued until the new one.
-   *   <li>Issued coupons expire at the new end at the latest. Those that the old end had cut short
-   *       last until the new end, or for their {@linkplain NewCoupon#validFor validity} if they
-   *       have one and it is shorter.
-   *   <li>Orders that have used one keep their discount.
+   *   <li>If the coupon could be issued until the old end time, it can be issued until the new end
+   *       time.
+   *   <li>Issued coupons expire no later than the new end time. Issued coupons whose expiry was
+   *       capped by the old end time now expire at the new end time, or when their {@linkplain
+   *       NewCoupon#validFor validity period} runs out if that is earlier.
+   *   <li>Orders that have already used the coupon keep their discount.
    * </ul>
    *
-   * <p>The call updates each issued coupon of this coupon, so it takes a while if there are very
-   * many. In a transaction of the application, they stay locked until it ends. If the call fails,
-   * the coupon may have the new end already, but not all that were issued: call it again.
+   * <p>The call updates every issued coupon, so it can be slow for a large campaign. If the call
+   * joins your transaction, the issued coupons stay locked until that transaction ends. If the call
+   * fails, some issued coupons may still have the old expiry; repeat the call to update them.
    *
    * <p>Rejections: {@link CouponNotFound}.
    *
-   * @param usableUntil the new end. One that has passed {@linkplain #stop stops} the coupon now.
+   * @param usableUntil the new end time. A time in the past {@linkplain #stop stops} the coupon
+   *     now.
    */
   Outcome<Coupon> changeEnd(CouponId id, Instant usableUntil);
 
   /**
-   * Stops a coupon: it can no longer be issued, and those that were issued expire now. This is a
-   * {@linkplain #changeEnd change of its end} to this moment: it takes as long, and if it fails,
-   * call it again. To end only the issuing, take back the rest with {@link #addQuantity(CouponId,
-   * long)}.
+   * Stops a coupon: it can no longer be issued, and all issued coupons expire now. This is
+   * equivalent to calling {@link #changeEnd} with the current time, so it can be slow for a large
+   * campaign and must be repeated if it fails. To stop issuing but keep issued coupons valid,
+   * remove the remaining quantity with {@link #addQuantity(CouponId, long)}.
    *
    * <p>Rejections: {@link CouponNotFound}.
    */
   Outcome<Coupon> stop(CouponId id);
 
-  /** The coupon with this id. */
+  /** Returns the coupon with the given id, or empty if there is none. */
   Optional<Coupon> find(CouponId id);
 
-  /** The issued coupon with this id. */
+  /** Returns the issued coupon with the given id, or empty if there is none. */
   Optional<IssuedCoupon> findIssued(IssuedCouponId id);
 
-  /** The user's copy of this coupon, if it was issued to the user. */
+  /** Returns the user's issued coupon, or empty if the coupon was not issued to that user. */
   Optional<IssuedCoupon> findIssued(CouponId couponId, UserId userId);
 
-  /** The coupon with this external id. */
+  /** Returns the coupon with the given external id, or empty if there is none. */
   Optional<Coupon> findByExternalId(String externalId);
 
-  /** One page of all coupons, ordered by creation time. */
+  /** Returns one page of all coupons, ordered by creation time. */
   Page<Coupon> page(PageRequest request);
 
-  /** One page of the coupons issued to a user, ordered by the time of issue. */
+  /** Returns one page of the coupons issued to a user, ordered by issue time. */
   Page<IssuedCoupon> issuedTo(UserId userId, PageRequest request);
 
-  /** One page of the coupons in a status that were issued to a user. */
+  /** Returns one page of a user's issued coupons that have the given status. */
   Page<IssuedCoupon> issuedTo(UserId userId, IssuedCouponStatus status, PageRequest request);
 
-  /** Returns one page of a coupon's issued coupons, used or not, ordered by the time of issue. */
+  /** Returns one page of the issued coupons of a campaign, used or not, ordered by issue time. */
   default Page<IssuedCoupon> holders(CouponId couponId, PageRequest request) {
-    throw new UnsupportedOperationException("these coupons cannot list their holders");
+    throw new UnsupportedOperationException("this Coupons implementation does not support holders");
   }
 }

@@ -7,17 +7,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A coupon that a user holds. Immutable.
+ * A coupon that was issued to a user. Immutable.
  *
- * @param id the engine's id
- * @param userId the user who holds it
+ * @param id the issued coupon's id
+ * @param userId the user who holds the coupon
  * @param couponId the coupon that was issued
- * @param status whether it can be used
- * @param usedAt when it was used, or null
- * @param expiresAt when it expires
- * @param createdAt when it was issued
+ * @param status whether the coupon is usable, used or expired
+ * @param usedAt when the coupon was used, or null if it is unused
+ * @param expiresAt when the coupon expires
+ * @param createdAt when the coupon was issued
  * @param name the coupon's name, or null
- * @param terms the coupon's discount and minimum order
+ * @param terms the coupon's discount and minimum order amount
  */
 public record IssuedCoupon(
     IssuedCouponId id,
@@ -31,13 +31,16 @@ public record IssuedCoupon(
     CouponTerms terms) {
   private static final CouponTerms UNKNOWN = new CouponTerms(Money.ZERO, 0, null, Money.ZERO);
 
-  /** An issued coupon. If an older JSON text has no terms, the discount is zero. */
+  /**
+   * Creates an issued coupon. Null {@code terms}, as in JSON written by an older version, default
+   * to a discount of zero.
+   */
   public IssuedCoupon {
     terms = Objects.requireNonNullElse(terms, UNKNOWN);
   }
 
   /**
-   * An issued coupon without a name or a discount.
+   * Creates an issued coupon without a name or a discount.
    *
    * @deprecated Use the canonical constructor, which also takes {@code name} and {@code terms}.
    */

@@ -3,7 +3,7 @@ package io.orderingengine.coupon;
 import io.orderingengine.value.Rejection;
 
 /**
- * The user holds no such coupon: it does not exist, or belongs to another user.
+ * The issued coupon does not exist or belongs to another user.
  *
  * @param issuedCouponId the id that was given
  */

@@ -2,10 +2,10 @@ package io.orderingengine.coupon;
 
 /** The status of an issued coupon. */
 public enum IssuedCouponStatus {
-  /** It can be used. */
+  /** The coupon can be used. */
   ISSUED,
-  /** An order uses it. */
+  /** The coupon is applied to an order. */
   USED,
-  /** It expired before it was used. */
+  /** The coupon expired unused. */
   EXPIRED
 }

@@ -9,7 +9,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A coupon to create. Immutable: each method returns a changed copy.
+ * Describes a coupon to create. Immutable: each configuration method returns a modified copy.
  *
  * <pre>{@code
  * NewCoupon.of(Money.of(3_000), 100).named("Welcome")
@@ -17,10 +17,12 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class NewCoupon {
-  /** How long an issued coupon can be used if neither a validity nor an end is set. */
+  /**
+   * The validity period of an issued coupon if neither a validity period nor an end time is set.
+   */
   public static final Duration DEFAULT_VALIDITY = Duration.ofDays(365);
 
-  /** A quantity for coupons that never run out. */
+  /** The quantity of a coupon that can be issued to any number of users. */
   public static final long UNLIMITED = Long.MAX_VALUE;
 
   private static final int WHOLE = 100;
@@ -62,7 +64,7 @@ public final class NewCoupon {
   }
 
   /**
-   * A coupon with a fixed discount, which can be issued at any time.
+   * Creates a coupon with a fixed discount. By default, the coupon can be issued at any time.
    *
    * @param discount the discount on an order, above zero
    * @param quantity how many can be issued, at least 1, or {@link #UNLIMITED}
@@ -73,7 +75,8 @@ public final class NewCoupon {
   }
 
   /**
-   * A coupon that takes a percentage off an order, rounded down; it can be issued at any time.
+   * Creates a coupon with a percentage discount, which is rounded down. By default, the coupon can
+   * be issued at any time.
    *
    * @param percent 1 to 100
    * @param quantity how many can be issued, at least 1, or {@link #UNLIMITED}
@@ -84,8 +87,9 @@ public final class NewCoupon {
   }
 
   /**
-   * A coupon that is only issued and used up, such as one for certain products: the application
-   * calculates its discount, and adds it to the checkout.
+   * Creates a coupon whose discount the application calculates, such as a coupon for specific
+   * products. The engine only issues and redeems the coupon; the application adds the discount to
+   * the checkout.
    */
   public static NewCoupon withoutDiscount(long quantity) {
     return of(Money.ZERO, 0, quantity);
@@ -103,7 +107,7 @@ public final class NewCoupon {
   }
 
   /**
-   * Sets the highest discount of a percentage.
+   * Sets the maximum discount of a percentage coupon.
    *
    * @param amount above zero
    */
@@ -117,8 +121,8 @@ public final class NewCoupon {
   }
 
   /**
-   * Sets what the goods of an order must cost at least, so that it can use the coupon. The
-   * application's own discounts are taken off first, and so they are for a percentage.
+   * Sets the minimum price of the goods that an order needs to use the coupon. Both this minimum
+   * and a percentage discount apply to the price after the application's own discounts.
    *
    * @param total above zero
    */
@@ -128,8 +132,8 @@ public final class NewCoupon {
   }
 
   /**
-   * Sets how long an issued coupon can be used, counted from its issue; at most 100 years. The
-   * coupon's {@linkplain #usableUntil(Instant) end} can cut this time short, but never extends it.
+   * Sets how long a coupon can be used after it is issued, at most 100 years. The coupon's
+   * {@linkplain #usableUntil(Instant) end time} can shorten this period, but never extends it.
    */
   public NewCoupon validFor(Duration validity) {
     Duration exact = Require.positive("validity", validity);
@@ -149,8 +153,8 @@ public final class NewCoupon {
   }
 
   /**
-   * Sets the time from which the coupon can no longer be used, however late it was issued. Issuing
-   * ends then at the latest. Without {@link #validFor}, issued coupons last until this end.
+   * Sets the coupon's end time. From then on, the coupon cannot be issued and no issued coupon can
+   * be used. Unless {@link #validFor} is set, issued coupons are valid until this time.
    */
   public NewCoupon usableUntil(Instant time) {
     Instant end = Require.time("usableUntil", time);
@@ -164,68 +168,70 @@ public final class NewCoupon {
   }
 
   /**
-   * Sets the id, such as that of the row in the application's own table of coupons. Choose the ids
-   * of all coupons, or of none.
+   * Sets the coupon's id, for example to the primary key in the application's own coupon table. Set
+   * the id either for all coupons or for none.
    */
   public NewCoupon id(CouponId id) {
     Require.present("id", id);
     return new NewCoupon(fields.with(next -> next.id = id));
   }
 
-  /** The fixed discount on an order; zero if there is a percentage or no discount. */
+  /** Returns the fixed discount, or zero if the coupon has a percentage or no discount. */
   public Money discount() {
     return fields.discount;
   }
 
-  /** The discount and the minimum order. */
+  /** Returns the discount and the minimum order amount. */
   public CouponTerms terms() {
     return new CouponTerms(fields.discount, fields.percent, fields.atMost, fields.minimumOrder);
   }
 
-  /** How many can be issued. */
+  /** Returns the number of coupons that can be issued. */
   public long quantity() {
     return fields.quantity;
   }
 
-  /** Returns the time given to {@link #validFor}, or else {@link #DEFAULT_VALIDITY}. */
+  /**
+   * Returns the duration passed to {@link #validFor}, or {@link #DEFAULT_VALIDITY} if none is set.
+   */
   public Duration validity() {
     return fields.validity == null ? DEFAULT_VALIDITY : fields.validity;
   }
 
   /**
-   * Returns whether issued coupons last until the end, instead of for the {@link #validity}: the
-   * coupon has an end, and {@link #validFor} was not called.
+   * Returns whether issued coupons are valid until the end time rather than for the {@link
+   * #validity} period. This is the case if an end time is set and {@link #validFor} was not called.
    */
   public boolean lastsUntilEnd() {
     return fields.validity == null && fields.usableUntil != null;
   }
 
-  /** When issuing begins, or null if at once. */
+  /** Returns when issuing begins, or null if it begins immediately. */
   public @Nullable Instant issueFrom() {
     return fields.issueFrom;
   }
 
-  /** When issuing ends, or null if never. */
+  /** Returns when issuing ends, or null if no such time is set. */
   public @Nullable Instant issueUntil() {
     return fields.issueUntil;
   }
 
-  /** When the coupon can no longer be used, or null if that depends on its issue alone. */
+  /** Returns the coupon's end time, or null if expiry depends only on the issue time. */
   public @Nullable Instant usableUntil() {
     return fields.usableUntil;
   }
 
-  /** The name, or null. */
+  /** Returns the name, or null if none is set. */
   public @Nullable String name() {
     return fields.name;
   }
 
-  /** The external id, or null. */
+  /** Returns the external id, or null if none is set. */
   public @Nullable String externalId() {
     return fields.externalId;
   }
 
-  /** The id, or null if the engine chooses one. */
+  /** Returns the id, or null if the engine generates it. */
   public @Nullable CouponId id() {
     return fields.id;
   }

@@ -4,16 +4,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of one order or other subject that are held back because the first of them failed.
- * Immutable.
+ * A failed delivery: the events of one subject, such as an order, that are blocked because the
+ * first event could not be delivered. Immutable.
  *
  * @param subjectId the id of the order, user, product, option, coupon or issued coupon
- * @param eventId the first of these events
+ * @param eventId the id of the first blocked event
  * @param failures the number of failed attempts
  * @param reason the handler's last error, or null while the first attempt is running
- * @param retryAt when the next attempt is due, or null if the events were set aside
- * @param createdAt when the events were first held back
- * @param type the type of the first of these events, or null if it was delivered in the meantime
+ * @param retryAt when the next attempt is due, or null if the events are dead letters
+ * @param createdAt when the events were first blocked
+ * @param type the type of the first blocked event, or null if that event has since been delivered
  */
 public record DelayedEvents(
     long subjectId,
@@ -24,7 +24,7 @@ public record DelayedEvents(
     Instant createdAt,
     @Nullable EventType type) {
   /**
-   * The same without a type.
+   * Creates a failed delivery without an event type.
    *
    * @deprecated Use the canonical constructor, which also takes {@code type}.
    */
@@ -39,7 +39,10 @@ public record DelayedEvents(
     this(subjectId, eventId, failures, reason, retryAt, createdAt, null);
   }
 
-  /** Whether no further attempt is made until {@link Events#retry} is called. */
+  /**
+   * Returns whether the events are dead letters, which are not retried until {@link Events#retry}
+   * is called.
+   */
   public boolean isSetAside() {
     return retryAt == null;
   }

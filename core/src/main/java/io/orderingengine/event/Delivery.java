@@ -3,7 +3,10 @@ package io.orderingengine.event;
 import io.orderingengine.check.Require;
 import java.time.Duration;
 
-/** How events are delivered. Immutable: each method returns a changed copy. */
+/**
+ * The settings for event delivery: the handler, threads, timeout and retries. Immutable: each
+ * configuration method returns a modified copy.
+ */
 public final class Delivery {
   private static final int MAX_THREADS = 1_000;
   private static final int MAX_ATTEMPTS = 1_000;
@@ -21,14 +24,14 @@ public final class Delivery {
     this.attempts = attempts;
   }
 
-  /** Delivers events to this handler. */
+  /** Creates default settings that deliver events to the given handler. */
   public static Delivery to(OrderingEventHandler handler) {
     return new Delivery(Require.present("handler", handler), 8, Duration.ofSeconds(10), 20);
   }
 
   /**
-   * Sets how many threads call the handler, 2 to 1,000 and by default 8. A quarter of them, at
-   * least one, is reserved for retries.
+   * Sets the number of threads that call the handler, from 2 to 1,000. The default is 8. A quarter
+   * of the threads, and at least one, are reserved for retries.
    */
   public Delivery threads(int threads) {
     Require.within(2, MAX_THREADS, "threads", threads);
@@ -36,8 +39,8 @@ public final class Delivery {
   }
 
   /**
-   * Sets how long the handler may take for one event, by default 10 seconds and at most an hour.
-   * After that its thread is interrupted, and the attempt counts as failed.
+   * Sets how long the handler may take for one event, at most one hour. The default is 10 seconds.
+   * On timeout, the handler's thread is interrupted and the attempt counts as failed.
    */
   public Delivery timeout(Duration timeout) {
     Require.within(Duration.ofMillis(1), LONGEST_TIMEOUT, "timeout", timeout);
@@ -45,30 +48,31 @@ public final class Delivery {
   }
 
   /**
-   * Sets the number of attempts before an event is set aside, by default 20. The pauses between
-   * them double from a second to an hour, so 20 attempts take about 8 hours.
+   * Sets the number of attempts before an event becomes a dead letter. The default is 20. Retries
+   * use exponential backoff, doubling from one second up to one hour, so 20 attempts take about 8
+   * hours.
    */
   public Delivery attempts(int attempts) {
     Require.within(1, MAX_ATTEMPTS, "attempts", attempts);
     return new Delivery(handler, threads, timeout, attempts);
   }
 
-  /** The handler. */
+  /** Returns the event handler. */
   public OrderingEventHandler handler() {
     return handler;
   }
 
-  /** The number of threads that call the handler. */
+  /** Returns the number of threads that call the handler. */
   public int threads() {
     return threads;
   }
 
-  /** How long the handler may take for one event. */
+  /** Returns how long the handler may take for one event. */
   public Duration timeout() {
     return timeout;
   }
 
-  /** The number of attempts before an event is set aside. */
+  /** Returns the number of attempts before an event becomes a dead letter. */
   public int attempts() {
     return attempts;
   }

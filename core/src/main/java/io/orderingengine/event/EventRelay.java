@@ -8,8 +8,9 @@ package io.orderingengine.event;
 @Deprecated
 public interface EventRelay extends AutoCloseable {
   /**
-   * Stops taking events and waits for running handlers, at most for their timeout. A handler that
-   * closes its own relay does not wait. Closing the engine closes its relays.
+   * Stops fetching events and waits for running handlers, for no longer than the handler timeout.
+   * If a handler closes its own relay, the call does not wait. Closing the engine also closes its
+   * relays.
    *
    * @deprecated Use {@code RunningMaintenance.close()}.
    */

@@ -1,6 +1,9 @@
 package io.orderingengine.event;
 
-/** The type of an event. New features may add types, so a {@code switch} needs a default. */
+/**
+ * The type of an event, which also defines the meaning of {@link OrderingEvent#amount}. New
+ * features may add types, so a {@code switch} needs a default branch.
+ */
 public enum EventType {
   /** A user was registered; the amount is the opening balance. */
   USER_REGISTERED,
@@ -15,8 +18,8 @@ public enum EventType {
   /** A price was changed; the amount is the new price. */
   PRICE_CHANGED,
   /**
-   * A stock was changed; the amount is the difference. With {@link EventSubtype#LIMIT_CHANGED}, a
-   * limit per customer was changed instead.
+   * An option's stock was changed; the amount is the difference. If the subtype is {@link
+   * EventSubtype#LIMIT_CHANGED}, the per-customer limit was changed instead.
    */
   STOCK_ADJUSTED,
   /** An option was put on sale. */
@@ -30,13 +33,13 @@ public enum EventType {
   /** An order was placed, to be paid later; the amount is its payment amount. */
   ORDER_PLACED,
   /**
-   * An order was paid, in its checkout or later; the amount is its payment amount, less what
-   * earlier refunds have deducted.
+   * An order was paid, at checkout or later; the amount is the order's payment amount minus any
+   * deductions by earlier refunds.
    */
   ORDER_PAID,
   /**
-   * Units or an amount of an order were refunded; the amount is the refund. With {@link
-   * EventSubtype#COUPON_RETURNED}, its coupon was given back instead.
+   * Items or an amount of an order were refunded; the amount is the refunded amount. If the subtype
+   * is {@link EventSubtype#COUPON_RETURNED}, the order's coupon was restored instead.
    */
   ORDER_REFUNDED,
   /** An order was cancelled; the amount is its payment amount, including earlier refunds. */
@@ -47,22 +50,22 @@ public enum EventType {
   ORDER_SHIPPED,
   /** A user's name or email address was changed. */
   USER_CHANGED,
-  /** A user's personal data was erased: erase it in other systems too. */
+  /** A user's personal data was erased. The handler should erase that data in other systems too. */
   USER_ERASED,
   /** A product, its brand or one of its options was renamed. */
   PRODUCT_RENAMED,
   /**
-   * The quantity of a coupon was changed; the amount is the difference. With an {@link
-   * EventSubtype}, its name or its end was changed instead.
+   * A coupon's quantity was changed; the amount is the difference. If the event has an {@link
+   * EventSubtype}, the coupon's name or end time was changed instead.
    */
   COUPON_EXTENDED,
-  /** A coupon was stopped: it has ended. */
+  /** A coupon was stopped and can no longer be issued or used. */
   COUPON_STOPPED,
   /**
-   * Money arrived for an order or went back, and its status did not change; the amount is what is
-   * still to be paid.
+   * Money was received or returned for an order without changing the order's status; the amount is
+   * the amount due.
    */
   ORDER_MONEY_CHANGED,
-  /** An order was accepted unpaid: it can be shipped. The amount is its payment amount. */
+  /** An order was accepted without payment and can be shipped; the amount is its payment amount. */
   ORDER_ACCEPTED
 }

@@ -6,21 +6,22 @@ import io.orderingengine.value.PageRequest;
 import java.util.Optional;
 
 /**
- * Delivers events to other systems from a transactional outbox. Each change writes its event in the
- * same commit, and the event is deleted after a handler has processed it. The engine's maintenance
- * delivers the events; this interface monitors and retries them. Thread-safe.
+ * Monitors and retries the delivery of events from the transactional outbox. Each change writes its
+ * event in the same transaction. The engine's maintenance passes the event to a handler and then
+ * deletes it. Thread-safe.
  *
- * <p>Each event is delivered at least once. It is delivered again if the process dies, or the
- * database becomes unreachable, after the handler has returned and before the event is deleted. The
- * events of one order are delivered one by one, in the order of its versions; events of different
- * orders are delivered concurrently. Any number of processes can deliver at the same time.
+ * <p>Each event is delivered at least once. An event is redelivered if the process dies or the
+ * database becomes unreachable after the handler returns and before the event is deleted. The
+ * events of one order are delivered sequentially, in version order; events of different orders are
+ * delivered concurrently. Any number of processes can deliver at the same time.
  *
- * <p>A failed event delays only the later events of the same order. It is retried with growing
- * pauses. After the last attempt it is set aside, together with those later events.
+ * <p>A failed event blocks only the later events of the same order, and is retried with exponential
+ * backoff. After the last attempt, the event and the events that it blocks become dead letters,
+ * which are kept until they are {@linkplain #retry retried} manually.
  */
 public interface Events {
   /**
-   * Delivers waiting events, and returns when no more can be delivered now, or after 10,000 events.
+   * Delivers pending events, and returns when no more can be delivered now or after 10,000 events.
    *
    * @return the number of delivered events
    * @throws UnsupportedOperationException if the calling thread has a transaction open
@@ -41,29 +42,29 @@ public interface Events {
   EventRelay relay(Delivery delivery);
 
   /**
-   * Returns the number of undelivered events, including delayed ones, and the time of the oldest,
-   * for monitoring.
+   * Returns the number of undelivered events, including failed deliveries, and the creation time of
+   * the oldest event. Use it to monitor the backlog.
    */
   WaitingEvents waiting();
 
-  /** One page of the events that could not be delivered yet. */
+  /** Returns one page of failed deliveries, including dead letters. */
   Page<DelayedEvents> delayed(PageRequest request);
 
-  /** The events of an order, if they could not be delivered yet. */
+  /** Returns an order's failed delivery, or empty if there is none. */
   Optional<DelayedEvents> delayed(OrderId orderId);
 
   /**
-   * Retries delayed events now, whether or not they were set aside, and resets their failure count.
-   * Does nothing while a handler is processing the first of them.
+   * Retries a failed delivery now, even if its events are dead letters, and resets its failure
+   * count. Has no effect while a handler is processing the first event.
    *
-   * @return false if they have been delivered in the meantime
+   * @return false if the events have since been delivered
    */
   boolean retry(DelayedEvents events);
 
   /**
-   * {@linkplain #retry Retries} all delayed events now.
+   * {@linkplain #retry Retries} all failed deliveries now.
    *
-   * @return of how many subjects, such as orders
+   * @return the number of subjects, such as orders, whose events are retried
    */
   int retryAll();
 }

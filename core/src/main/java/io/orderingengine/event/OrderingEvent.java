@@ -6,18 +6,18 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A committed change. Immutable.
+ * An event that describes a committed change. Immutable.
  *
- * @param id the event's id, the same for every delivery
+ * @param id the event's id, which stays the same if the event is redelivered
  * @param subjectId the id of the user, product, option, coupon, issued coupon or order that
  *     changed, depending on the type
- * @param userId the user concerned, or null
+ * @param userId the affected user, or null
  * @param amount an amount whose meaning depends on the type, or 0
- * @param version the order's version after the change, or 0 if no order changed. Versions can be
- *     skipped: not every change of a payment ledger has an event
- * @param subtype the kind of change if it is not the one that the type names, such as a new name
- *     for {@link EventType#COUPON_EXTENDED}; otherwise null, and also for events that were written
- *     before version 6 of the tables
+ * @param version the order's version after the change, or 0 if no order changed. Versions can have
+ *     gaps, because not every change to a payment ledger produces an event
+ * @param subtype the specific change if the type alone does not describe it, such as a rename
+ *     reported as {@link EventType#COUPON_EXTENDED}; otherwise null. Always null for events written
+ *     before schema version 6
  */
 public record OrderingEvent(
     long id,
@@ -29,7 +29,7 @@ public record OrderingEvent(
     Instant createdAt,
     @Nullable EventSubtype subtype) {
   /**
-   * An event without a subtype.
+   * Creates an event without a subtype.
    *
    * @deprecated Use the canonical constructor.
    */
@@ -45,7 +45,7 @@ public record OrderingEvent(
     this(id, type, subjectId, userId, amount, version, createdAt, null);
   }
 
-  /** The order that changed, or null if no order changed. */
+  /** Returns the id of the order that changed, or null if the event is not about an order. */
   public @Nullable OrderId orderId() {
     return version == 0 ? null : OrderId.of(subjectId);
   }

@@ -1,14 +1,15 @@
 package io.orderingengine.event;
 
 /**
- * Forwards events to another system. Called by several threads at once. It should respond to
- * interrupts or have its own timeouts: a relay stops delivering while 100 of its threads hang.
+ * Forwards events to another system. The handler is called concurrently, so it must be thread-safe.
+ * It should respond to interrupts or use its own timeouts, because delivery pauses while 100
+ * handler threads are stuck.
  */
 @FunctionalInterface
 public interface OrderingEventHandler {
   /**
-   * Handles an event, which counts as delivered when this method returns. The same event can be
-   * delivered again, so the other system should recognize it by its id.
+   * Handles an event. The event counts as delivered when this method returns. An event can be
+   * delivered more than once, so the receiving system should deduplicate events by id.
    *
    * @throws Exception if the event could not be forwarded; it is retried later
    */

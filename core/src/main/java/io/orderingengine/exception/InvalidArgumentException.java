@@ -2,7 +2,7 @@ package io.orderingengine.exception;
 
 import org.jspecify.annotations.Nullable;
 
-/** An argument is invalid. Nothing was written. */
+/** Thrown if an argument is invalid. Nothing was written. */
 public final class InvalidArgumentException extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
 
@@ -10,16 +10,16 @@ public final class InvalidArgumentException extends IllegalArgumentException {
   private final transient @Nullable Object value;
 
   /**
-   * An exception for one argument.
+   * Creates an exception for an invalid argument.
    *
-   * @param rule the rest of a sentence that starts with the field, such as {@code must not be
+   * @param rule the text that follows the field name in the message, such as {@code must not be
    *     negative}
    */
   public InvalidArgumentException(String field, @Nullable Object value, String rule) {
     this(field, value, rule, null);
   }
 
-  /** An exception for one argument, with its cause. */
+  /** Creates an exception for an invalid argument, with the given cause. */
   public InvalidArgumentException(
       String field, @Nullable Object value, String rule, @Nullable Throwable cause) {
     super(field + " " + rule, cause);
@@ -27,12 +27,12 @@ public final class InvalidArgumentException extends IllegalArgumentException {
     this.value = value;
   }
 
-  /** The name of the argument, such as {@code quantity}. */
+  /** Returns the name of the invalid argument, such as {@code quantity}. */
   public String field() {
     return field;
   }
 
-  /** The argument itself. */
+  /** Returns the invalid value, which may be null. */
   public @Nullable Object value() {
     return value;
   }

@@ -3,15 +3,17 @@ package io.orderingengine.exception;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command may or may not have taken effect: the connection was lost during the commit and the
- * store could not find out in time, or the result could not be read after the commit. Repeat the
- * call with the same idempotency key. Without a key, check first: a repeated {@code topUp} would
- * add the money twice.
+ * Thrown if a command may or may not have taken effect. Either the connection was lost during the
+ * commit and the store could not determine the outcome in time, or the result could not be read
+ * after the commit.
+ *
+ * <p>Retry the call with the same idempotency key. If the call had no key, first check whether it
+ * took effect: a repeated {@code topUp}, for example, would add the money twice.
  */
 public final class OutcomeUnknownException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  /** An exception with a message and its cause. */
+  /** Creates an exception with the given message and cause. */
   public OutcomeUnknownException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }

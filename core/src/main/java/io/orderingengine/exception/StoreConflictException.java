@@ -3,19 +3,19 @@ package io.orderingengine.exception;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transaction conflicted with others, and nothing was written. The engine retries such
- * transactions; a caller gets this exception after 100 attempts or the command timeout, with the
- * earlier failures suppressed.
+ * Thrown if a transaction conflicted with other transactions. Nothing was written. The engine
+ * retries conflicts automatically, so a caller sees this exception only after 100 attempts or the
+ * command timeout. The earlier failures are attached as suppressed exceptions.
  */
 public class StoreConflictException extends StoreException {
   private static final long serialVersionUID = 1;
 
-  /** An exception with a message. */
+  /** Creates an exception with the given message. */
   public StoreConflictException(String message) {
     super(message);
   }
 
-  /** An exception with a message and its cause. */
+  /** Creates an exception with the given message and cause. */
   public StoreConflictException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }

@@ -3,18 +3,18 @@ package io.orderingengine.exception;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The call took too long, usually because another transaction has locked a row that it needs.
- * Nothing was written.
+ * Thrown if a call timed out, usually because another transaction has locked a row that the call
+ * needs. Nothing was written.
  */
 public final class StoreTimeoutException extends StoreException {
   private static final long serialVersionUID = 1;
 
-  /** An exception with a message. */
+  /** Creates an exception with the given message. */
   public StoreTimeoutException(String message) {
     super(message);
   }
 
-  /** An exception with a message and its cause. */
+  /** Creates an exception with the given message and cause. */
   public StoreTimeoutException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }

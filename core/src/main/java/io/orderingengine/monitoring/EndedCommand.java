@@ -7,18 +7,19 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A finished command. Immutable.
+ * The result and timing of a completed command. Immutable.
  *
  * @param kind the kind of command, such as {@code order}, {@code pay} or {@code cancel}
- * @param rejection the reason if it was rejected, or null
- * @param failure the exception that the caller gets, or null
+ * @param rejection the reason if the command was rejected, or null
+ * @param failure the exception thrown to the caller, or null
  * @param time the time from the call to its result
- * @param waited the part of {@code time} before the command was first decided: waiting in the queue
- *     and reading rows
- * @param attempts the number of times it was decided: more than once after conflicts, 0 if it timed
- *     out before
- * @param userId whose command failed with an exception, if it names a user; otherwise null
- * @param orderId which order it was about, if it failed and names one; otherwise null
+ * @param waited the part of {@code time} before the command was first evaluated, spent waiting in
+ *     the queue and reading rows
+ * @param attempts the number of times the command was evaluated: more than 1 after conflicts, and 0
+ *     if it timed out before the first attempt
+ * @param userId the command's user, if the command failed with an exception and refers to a user;
+ *     otherwise null
+ * @param orderId the command's order, if the command failed and refers to an order; otherwise null
  */
 public record EndedCommand(
     String kind,
@@ -30,7 +31,7 @@ public record EndedCommand(
     @Nullable UserId userId,
     @Nullable OrderId orderId) {
   /**
-   * A command without a user or an order.
+   * Creates an instance without a user id or an order id.
    *
    * @deprecated Use the canonical constructor, which also takes {@code userId} and {@code orderId}.
    */
@@ -46,8 +47,8 @@ public record EndedCommand(
   }
 
   /**
-   * The result as one word: {@code ACCEPTED}, the code of the rejection, or the simple name of the
-   * exception's class.
+   * Returns the result as a single word: {@code ACCEPTED}, the rejection's code, or the exception's
+   * simple class name.
    */
   public String result() {
     if (failure != null) {

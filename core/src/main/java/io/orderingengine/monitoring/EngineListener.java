@@ -1,19 +1,20 @@
 package io.orderingengine.monitoring;
 
 /**
- * A listener for metrics. It is called by many threads at once, including the engine's own, so it
- * must be fast and must not call the engine. Its exceptions are logged and do not affect commands.
+ * A listener for collecting metrics. The listener is called concurrently, including on the engine's
+ * own threads, so it must be fast and must not call the engine. Exceptions thrown by the listener
+ * are logged and do not affect commands.
  *
  * <p>Without a listener, the same data is available as the JDK Flight Recorder events {@code
  * io.orderingengine.Command} and {@code io.orderingengine.Group}.
  */
 public interface EngineListener {
-  /** Called when a command has finished, just before its caller gets the result. */
+  /** Called when a command has completed, just before the caller receives the result. */
   default void commandEnded(EndedCommand command) {}
 
   /**
-   * Called when a group of commands has shared a transaction. Never called if the engine does not
-   * group commands.
+   * Called after a group commit, in which a group of commands shares one transaction. Never called
+   * if the engine does not use group commit.
    *
    * @param commands the number of commands in the group
    */

@@ -5,7 +5,7 @@ import io.orderingengine.check.Require;
 import io.orderingengine.value.Money;
 import org.jspecify.annotations.Nullable;
 
-/** A user to register. Immutable: each method returns a changed copy. */
+/** Describes a user to register. Immutable: each configuration method returns a modified copy. */
 public final class NewUser {
   private final Fields fields;
 
@@ -25,20 +25,23 @@ public final class NewUser {
     }
   }
 
-  /** A user with a name of 1 to 255 characters and a balance of zero. */
+  /** Creates a user with a name of 1 to 255 characters and a balance of zero. */
   public static NewUser named(String name) {
     return new NewUser(new Fields(Require.text("name", name, Require.TEXT)));
   }
 
-  /** Sets the email address, 1 to 255 characters. The engine stores it and sends no mail. */
+  /**
+   * Sets the email address, 1 to 255 characters. The engine only stores the address and never sends
+   * email.
+   */
   public NewUser email(String email) {
     Require.text("email", email, Require.TEXT);
     return new NewUser(fields.with(next -> next.email = email));
   }
 
   /**
-   * Sets the application's own id for this user, 1 to 255 characters. It is unique: registering it
-   * again returns the existing user.
+   * Sets the application's own id for this user: 1 to 255 characters, unique among users.
+   * Registering the same external id again returns the existing user.
    */
   public NewUser externalId(String externalId) {
     Require.text("externalId", externalId, Require.TEXT);
@@ -46,42 +49,43 @@ public final class NewUser {
   }
 
   /**
-   * Sets the id, such as that of the row in the application's own table of users. Then no call
-   * needs a look-up. Registering the same user again returns the existing one; if the id belongs to
-   * another, that is rejected. Choose the ids of all users, or of none.
+   * Sets the user's id, for example to the primary key in the application's own user table, so that
+   * the application never has to look up the engine's id. Registering the same user again returns
+   * the existing user; registering a different user with this id is rejected. Set the id either for
+   * all users or for none.
    */
   public NewUser id(UserId id) {
     Require.present("id", id);
     return new NewUser(fields.with(next -> next.id = id));
   }
 
-  /** Sets the balance to start with, zero or more. */
+  /** Sets the opening balance, zero or more. */
   public NewUser openingBalance(Money amount) {
     Require.notNegative("openingBalance", Require.present("openingBalance", amount).amount());
     return new NewUser(fields.with(next -> next.openingBalance = amount));
   }
 
-  /** The name. */
+  /** Returns the user's name. */
   public String name() {
     return fields.name;
   }
 
-  /** The email address, or null. */
+  /** Returns the email address, or null if none is set. */
   public @Nullable String email() {
     return fields.email;
   }
 
-  /** The external id, or null. */
+  /** Returns the external id, or null if none is set. */
   public @Nullable String externalId() {
     return fields.externalId;
   }
 
-  /** The id, or null if the engine chooses one. */
+  /** Returns the id, or null if the engine generates it. */
   public @Nullable UserId id() {
     return fields.id;
   }
 
-  /** The balance to start with. */
+  /** Returns the opening balance. */
   public Money openingBalance() {
     return fields.openingBalance;
   }

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A user of the shop. Immutable.
  *
- * @param id the engine's id
- * @param name the name; empty if it was erased
+ * @param id the user's id in the engine
+ * @param name the name, or an empty string if the user was erased
  * @param email the email address, or null
  * @param externalId the application's own id for this user, or null
  * @param createdAt when the user was registered

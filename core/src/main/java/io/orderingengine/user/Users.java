@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The users of the shop. Thread-safe. */
+/** Registers, updates and finds users. Thread-safe. */
 public interface Users {
   /**
-   * Registers a user and opens the user's balance. If a user with the same external id exists, it
-   * is returned unchanged.
+   * Registers a user and opens the user's balance. If a user with the same external id exists, that
+   * user is returned unchanged.
    *
-   * <p>Rejections: {@link ExternalIdTaken}, only if the user has an {@linkplain NewUser#id(UserId)
-   * id} that belongs to another.
+   * <p>Rejections: {@link ExternalIdTaken}, only if the {@linkplain NewUser#id(UserId) assigned id}
+   * belongs to a different user.
    */
   Outcome<User> register(NewUser user);
 
   /**
-   * {@link #register(NewUser)} under an idempotency key. May also be rejected with {@link
-   * KeyReused}.
+   * Registers a user like {@link #register(NewUser)}, with an idempotency key. May also be rejected
+   * with {@link KeyReused}.
    */
   Outcome<User> register(NewUser user, String key);
 
@@ -34,17 +34,18 @@ public interface Users {
   Outcome<User> change(UserId id, String name, @Nullable String email);
 
   /**
-   * Erases a user's name, email address and external id, which can then be registered again. The
-   * balance, its history and the orders stay, for the books; pay out the balance first.
+   * Erases a user's name, email address and external id. The external id can then be registered
+   * again. The balance, its history and the orders are kept for accounting; pay out the balance
+   * before erasing the user.
    *
    * <p>Rejections: {@link UserNotFound}.
    */
   Outcome<User> erase(UserId id);
 
-  /** The user with this id. */
+  /** Returns the user with the given id, or empty if there is none. */
   Optional<User> find(UserId id);
 
-  /** The user with this external id. */
+  /** Returns the user with the given external id, or empty if there is none. */
   Optional<User> findByExternalId(String externalId);
 
   /**
@@ -56,9 +57,9 @@ public interface Users {
   List<User> search(String text);
 
   /**
-   * Returns the users whose name or email address contains the text, ignoring case, the newest
-   * first. Use it for an operator's search, not for each request of a shop: it reads all users,
-   * which takes about a second for a million.
+   * Returns the users whose name or email address contains the text, ignoring case, newest first.
+   * The search scans all users and takes about one second per million, so use it in back-office
+   * tools, not in customer requests.
    *
    * @param text 1 to 255 characters, not blank
    * @param limit the maximum number of users, 1 to 1,000

@@ -1,9 +1,9 @@
 package io.orderingengine.value;
 
 /**
- * A sum of money would exceed the 64 bits in which amounts are stored.
+ * A total would overflow the 64-bit integer in which amounts are stored.
  *
- * @param field the sum, such as {@code balance}
+ * @param field the name of the total, such as {@code balance}
  * @param amount the amount to add; for an order, the unit price of the item that exceeds the limit
  */
 public record AmountOutOfRange(String field, Money amount) implements Rejection {

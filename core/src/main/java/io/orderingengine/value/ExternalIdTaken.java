@@ -1,12 +1,12 @@
 package io.orderingengine.value;
 
 /**
- * The external id is already taken, or the id that the application has chosen.
+ * The external id, or the id assigned by the application, is already in use.
  *
- * @param externalId the external id, or the id
- * @param type the type of its owner: {@code product}, {@code option}, {@code coupon}, {@code order}
- *     or {@code user}
- * @param takenBy the id of its owner, as a plain number
+ * @param externalId the external id or assigned id that is in use
+ * @param type the type of the entity that has the id: {@code product}, {@code option}, {@code
+ *     coupon}, {@code order} or {@code user}
+ * @param takenBy the numeric id of that entity
  */
 public record ExternalIdTaken(String externalId, String type, long takenBy) implements Rejection {
   @Override

@@ -1,7 +1,7 @@
 package io.orderingengine.value;
 
 /**
- * The idempotency key was used before, with other arguments.
+ * The idempotency key was already used with different arguments.
  *
  * @param key the idempotency key
  */

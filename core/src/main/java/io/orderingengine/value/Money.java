@@ -3,17 +3,17 @@ package io.orderingengine.value;
 import io.orderingengine.check.Require;
 
 /**
- * An amount in the smallest unit of the engine's one currency, such as cents, won or yen. It may be
- * negative, as in a balance's history. Arithmetic is exact: a result beyond 64 bits is an {@link
- * ArithmeticException}. Immutable.
+ * An amount of money in minor units, such as cents, won or yen. An engine uses a single currency.
+ * Amounts can be negative, as in a balance history. Arithmetic is exact and throws {@link
+ * ArithmeticException} if the result overflows a {@code long}. Immutable.
  *
- * @param amount the number of units
+ * @param amount the amount in minor units
  */
 public record Money(long amount) implements Comparable<Money> {
-  /** No money. */
+  /** An amount of zero. */
   public static final Money ZERO = new Money(0);
 
-  /** An amount in the smallest unit: {@code Money.of(1250)} is 12.50 in a currency with cents. */
+  /** Returns an amount in minor units: {@code Money.of(1250)} is 12.50 in a currency with cents. */
   public static Money of(long amount) {
     return amount == 0 ? ZERO : new Money(amount);
   }
@@ -21,33 +21,33 @@ public record Money(long amount) implements Comparable<Money> {
   /**
    * Parses an amount.
    *
-   * @param amount a whole number of the smallest unit, such as {@code 1250}
+   * @param amount a whole number of minor units, such as {@code 1250}
    */
   public static Money of(String amount) {
     return of(Require.number("amount", amount));
   }
 
-  /** The sum. */
+  /** Returns this amount plus {@code other}. */
   public Money plus(Money other) {
     return of(Math.addExact(amount, Require.present("other", other).amount));
   }
 
-  /** The difference. */
+  /** Returns this amount minus {@code other}. */
   public Money minus(Money other) {
     return of(Math.subtractExact(amount, Require.present("other", other).amount));
   }
 
-  /** This amount multiplied by {@code factor}. */
+  /** Returns this amount multiplied by {@code factor}. */
   public Money times(long factor) {
     return of(Math.multiplyExact(amount, factor));
   }
 
-  /** Whether it is above zero. */
+  /** Returns whether this amount is greater than zero. */
   public boolean isPositive() {
     return amount > 0;
   }
 
-  /** Whether it is below zero. */
+  /** Returns whether this amount is less than zero. */
   public boolean isNegative() {
     return amount < 0;
   }
@@ -58,7 +58,7 @@ public record Money(long amount) implements Comparable<Money> {
     return Long.compare(amount, other.amount);
   }
 
-  /** The amount as a whole number; {@link #of(String)} reads it. */
+  /** Returns the amount in minor units, in the format that {@link #of(String)} parses. */
   @Override
   public String toString() {
     return Long.toString(amount);

@@ -6,48 +6,51 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The result of a command: {@link Accepted} with a value, or {@link Rejected} with a reason. A
- * failed store or an invalid argument is an exception instead. Immutable.
+ * The result of a command: {@link Accepted} with a value, or {@link Rejected} with a reason. Store
+ * failures and invalid arguments are thrown as exceptions instead. Immutable.
  *
- * @param <T> the value of an accepted command
+ * @param <T> the type of an accepted command's value
  */
 public sealed interface Outcome<T> {
   /**
-   * The command was carried out and is committed. If it joined a transaction of the application, it
-   * takes effect when that is committed.
+   * The outcome of a command that succeeded and was committed. If the command joined your
+   * transaction, it takes effect when that transaction commits.
    *
-   * @param value what it returned
+   * @param value the command's result
    */
   record Accepted<T>(T value) implements Outcome<T> {
-    /** An outcome with a value that is not null. */
+    /** Creates an accepted outcome. The value must not be null. */
     public Accepted {
       Require.present("value", value);
     }
   }
 
   /**
-   * The command was rejected and has changed nothing.
+   * The outcome of a command that was rejected and changed nothing.
    *
-   * @param reason why
+   * @param reason the reason for the rejection
    */
   record Rejected<T>(Rejection reason) implements Outcome<T> {
-    /** An outcome with a reason that is not null. */
+    /** Creates a rejected outcome. The reason must not be null. */
     public Rejected {
       Require.present("reason", reason);
     }
   }
 
-  /** An accepted outcome. */
+  /** Returns an accepted outcome with the given value. */
   static <T> Outcome<T> accepted(T value) {
     return new Accepted<>(value);
   }
 
-  /** A rejected outcome. */
+  /** Returns a rejected outcome with the given reason. */
   static <T> Outcome<T> rejected(Rejection reason) {
     return new Rejected<>(reason);
   }
 
-  /** Turns either case into one result. */
+  /**
+   * Applies {@code accepted} to the value or {@code rejected} to the reason, and returns the
+   * function's result.
+   */
   @CanIgnoreReturnValue
   default <R> R fold(
       Function<? super T, ? extends R> accepted,
@@ -60,26 +63,29 @@ public sealed interface Outcome<T> {
     return rejected.apply(((Rejected<T>) this).reason());
   }
 
-  /** The same outcome with its value converted. */
+  /**
+   * Returns an outcome with {@code conversion} applied to the value. A rejected outcome keeps its
+   * reason.
+   */
   default <R> Outcome<R> map(Function<? super T, ? extends R> conversion) {
     Require.present("conversion", conversion);
     return fold(value -> accepted(conversion.apply(value)), Outcome::rejected);
   }
 
-  /** Whether the command was carried out. */
+  /** Returns whether the command was accepted. */
   default boolean isAccepted() {
     return this instanceof Accepted;
   }
 
-  /** The reason for a rejection; empty if the command was accepted. */
+  /** Returns the reason for the rejection, or empty if the command was accepted. */
   default Optional<Rejection> rejection() {
     return fold(value -> Optional.empty(), Optional::of);
   }
 
   /**
-   * The value of an accepted command.
+   * Returns the value of an accepted command.
    *
-   * @throws RejectedException if it was rejected
+   * @throws RejectedException if the command was rejected
    */
   @CanIgnoreReturnValue
   default T orElseThrow() {
@@ -87,10 +93,11 @@ public sealed interface Outcome<T> {
   }
 
   /**
-   * The value of an accepted command, or an exception of the caller's choice.
+   * Returns the value of an accepted command, or throws the exception that the given function
+   * creates.
    *
-   * @param exception makes the exception from the reason
-   * @throws X if it was rejected
+   * @param exception creates the exception from the rejection
+   * @throws X if the command was rejected
    */
   @CanIgnoreReturnValue
   default <X extends Throwable> T orElseThrow(Function<? super Rejection, X> exception) throws X {

@@ -10,22 +10,22 @@ import java.util.stream.Stream;
  * One page of a list. Immutable.
  *
  * @param items the items of this page, in the requested order
- * @param next the request for the next page; empty on the last one
+ * @param next the request for the next page, or empty if this is the last page
  */
 public record Page<T>(List<T> items, Optional<PageRequest> next) {
-  /** A page with a copy of the items. */
+  /** Creates a page with an immutable copy of the items. */
   public Page {
     items = List.copyOf(Require.present("items", items));
     Require.present("next", next);
   }
 
-  /** The same page with its items converted. */
+  /** Returns a page with {@code conversion} applied to each item. */
   public <R> Page<R> map(Function<? super T, ? extends R> conversion) {
     return new Page<>(items.stream().<R>map(conversion).toList(), next);
   }
 
   /**
-   * Streams all items of a list, and reads each page when it is needed.
+   * Returns a stream of all items of a list, fetching further pages on demand.
    *
    * <pre>{@code
    * Page.stream(PageRequest.oldestFirst(500), engine.catalog()::page)

@@ -10,40 +10,43 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A request for one page of a list that is ordered by creation time and id. Start with {@link
- * #oldestFirst} or {@link #newestFirst} and continue with {@link Page#next()}. To continue in
- * another web request, send the {@link #token()} to the client and read it with {@link
- * #of(String)}. The last page costs no more than the first, and rows added in the meantime do not
- * shift the pages. Immutable.
+ * #oldestFirst} or {@link #newestFirst} and continue with {@link Page#next()}. To continue in a
+ * later web request, send the {@link #token()} to the client and parse it with {@link #of(String)}.
+ *
+ * <p>Lists use keyset pagination: the last page is as fast as the first, and rows inserted between
+ * requests do not shift the pages. Immutable.
  *
  * @param size the maximum number of items on the page, 1 to {@link #MAX_SIZE}
  * @param newestFirst whether the newest items come first
  * @param after the position after which the page starts, or null for the first page
  */
 public record PageRequest(int size, boolean newestFirst, @Nullable Position after) {
-  /** The largest page. */
+  /** The maximum page size. */
   public static final int MAX_SIZE = 1_000;
 
-  /** A request with a valid size. */
+  /** Creates a request. The size must be from 1 to {@link #MAX_SIZE}. */
   public PageRequest {
     Require.within(1, MAX_SIZE, "size", size);
   }
 
-  /** The first page, from the oldest item on. */
+  /** Returns a request for the first page, with the oldest items first. */
   public static PageRequest oldestFirst(int size) {
     return new PageRequest(size, false, null);
   }
 
-  /** The first page, from the newest item on. */
+  /** Returns a request for the first page, with the newest items first. */
   public static PageRequest newestFirst(int size) {
     return new PageRequest(size, true, null);
   }
 
-  /** The same request for the page that starts after a position. */
+  /**
+   * Returns a request with the same size and direction for the page that starts after {@code last}.
+   */
   public PageRequest after(Position last) {
     return new PageRequest(size, newestFirst, last);
   }
 
-  /** A short text for URLs; {@link #of(String)} reads it. */
+  /** Returns this request as a short, URL-safe token that {@link #of(String)} parses. */
   public String token() {
     String begin = (newestFirst ? "n" : "o") + size;
     return after == null ? begin : begin + "_" + micros(after.createdAt()) + "_" + after.id();

@@ -7,10 +7,13 @@ import java.time.Instant;
  * A position in a list that is ordered by creation time and id. Immutable.
  *
  * @param createdAt when the row was created
- * @param id the row's id, which orders rows with the same time
+ * @param id the row's id, which breaks ties between rows with the same creation time
  */
 public record Position(Instant createdAt, long id) implements Comparable<Position> {
-  /** A position with a valid time and id. */
+  /**
+   * Creates a position. The time must be in the years 1970 to 9999, and the id must not be
+   * negative.
+   */
   public Position {
     createdAt = Require.time("createdAt", createdAt);
     Require.notNegative("id", id);

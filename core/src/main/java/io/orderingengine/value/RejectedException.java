@@ -1,8 +1,8 @@
 package io.orderingengine.value;
 
 /**
- * Thrown by {@link Outcome#orElseThrow()} for a rejected command. Its stack trace points at that
- * call; a rejection that is not thrown captures no stack trace.
+ * Thrown by {@link Outcome#orElseThrow()} if the command was rejected. The stack trace points to
+ * the {@code orElseThrow} call, because a rejection itself captures no stack trace.
  */
 public final class RejectedException extends RuntimeException {
   private static final long serialVersionUID = 1;
@@ -14,7 +14,7 @@ public final class RejectedException extends RuntimeException {
     this.reason = reason;
   }
 
-  /** Why the command was rejected. */
+  /** Returns the reason why the command was rejected. */
   public Rejection reason() {
     return reason;
   }

@@ -1,27 +1,40 @@
 package io.orderingengine.value;
 
 /**
- * The reason why a command was rejected. It is an expected result, not an error, and a rejected
- * command has changed nothing. Each reason is a record with the details, in the package of its
- * feature. A minor version may add reasons, so a {@code switch} over them needs a default.
+ * The reason why a command was rejected. A rejection is an expected result, not an error, and a
+ * rejected command changes nothing. Each implementation is a record that holds the details and is
+ * in the package of its feature. A minor version may add rejections, so a {@code switch} over them
+ * needs a default branch.
  */
 public interface Rejection {
-  /** A stable name for programs, such as {@code OUT_OF_STOCK}. */
+  /** Returns a stable, machine-readable code, such as {@code OUT_OF_STOCK}. */
   String code();
 
-  /** A sentence for people: what happened, and what to do. Its wording may change. */
+  /**
+   * Returns a human-readable message that states what happened and what to do. The wording may
+   * change between versions.
+   */
   String message();
 
-  /** The kind of reason, from which a web layer can choose its status. */
+  /** Returns the category of this rejection, which a web layer can map to an HTTP status. */
   Kind kind();
 
-  /** The kinds of reasons. No version will add one, so a {@code switch} needs no default. */
+  /**
+   * The category of a rejection. No future version will add a category, so a {@code switch} needs
+   * no default branch.
+   */
   enum Kind {
-    /** It does not exist, or belongs to another user; HTTP 404. */
+    /** The entity does not exist or belongs to another user. Maps to HTTP 404. */
     NOT_FOUND,
-    /** It is not possible in the present state: used, paid, expired, not for sale; HTTP 409. */
+    /**
+     * The current state does not allow the command, for example because something is already used,
+     * paid, expired or not for sale. Maps to HTTP 409.
+     */
     CONFLICT,
-    /** A number is too small or too large: not enough stock, coupons or money; HTTP 422. */
+    /**
+     * A quantity or amount is out of bounds, for example because there is not enough stock, coupons
+     * or money. Maps to HTTP 422.
+     */
     LIMIT
   }
 }
