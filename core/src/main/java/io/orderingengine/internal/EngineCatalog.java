@@ -345,7 +345,7 @@ public final class EngineCatalog implements Catalog {
     Require.present("window", window);
     if (window.compareTo(SHORTEST_WINDOW) < 0 || window.compareTo(SalesLedger.LONGEST) > 0) {
       throw new InvalidArgumentException(
-          "window", window, "must be from an hour to 62 days, but was " + window);
+          "window", window, "must be between 1 hour and 62 days, but was " + window);
     }
     return bestSellers().of(window, null, limit);
   }
@@ -369,7 +369,7 @@ public final class EngineCatalog implements Catalog {
   private BestSellers bestSellers() {
     if (bestSellers == null) {
       throw new IllegalStateException(
-          "best sellers are off: build the engine with bestSellers(true)");
+          "best sellers are disabled: build the engine with bestSellers(true)");
     }
     return bestSellers;
   }

@@ -217,8 +217,8 @@ public final class EngineOrders extends OrderAccess implements Orders {
     if (!broken.isEmpty()) {
       LOGGER.log(
           Level.WARNING,
-          "these unpaid orders cannot expire, because an option or a coupon of theirs is gone, or"
-              + " the balance cannot hold their money: {0}",
+          "these unpaid orders cannot expire, because their option or coupon is missing, or"
+              + " the refund would overflow the balance: {0}",
           broken);
     }
     return expired;

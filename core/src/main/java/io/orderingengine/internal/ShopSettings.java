@@ -26,13 +26,13 @@ public final class ShopSettings {
         store.commit(Changes.none().with(Table.SETTINGS, setting));
       }
     } catch (StoreGuardException storedByAnotherEngine) {
-      LOGGER.log(Level.DEBUG, "another engine has turned on {0}", setting.name());
+      LOGGER.log(Level.DEBUG, "another engine has already enabled {0}", setting.name());
     } catch (StoreException failure) {
       LOGGER.log(
           Level.WARNING,
-          "cannot turn on "
+          "cannot enable "
               + setting.name()
-              + " for the shop, so other engines do not follow this one",
+              + " for the shop, so the setting applies only to this engine",
           failure);
     }
   }

@@ -5,10 +5,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of {@code balance_history}; the amount is signed.
+ * A row of {@code balance_history}: one change of a balance. The amount is signed.
  *
  * @param orderId the order that was paid or refunded, or null
- * @param reason why it was changed by hand, or null
+ * @param reason the reason for a manual change, or null
  */
 public record BalanceHistoryRow(
     long id,
@@ -21,7 +21,7 @@ public record BalanceHistoryRow(
     @Nullable String reason)
     implements Row {
   /**
-   * An entry without a reason.
+   * Creates an entry without a reason.
    *
    * @deprecated Use the canonical constructor, which also takes {@code reason}.
    */
@@ -38,7 +38,7 @@ public record BalanceHistoryRow(
   }
 
   /**
-   * An entry that belongs to no order.
+   * Creates an entry that belongs to no order.
    *
    * @deprecated Use the canonical constructor, which also takes {@code orderId} and {@code reason}.
    */

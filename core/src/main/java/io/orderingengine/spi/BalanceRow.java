@@ -5,7 +5,7 @@ import static io.orderingengine.spi.Column.Kind.TIME;
 
 import java.time.Instant;
 
-/** A row of {@code balance}. Its id is its user's id. */
+/** A row of {@code balance}: a user's prepaid balance. The id equals the user's id. */
 public record BalanceRow(
     long id,
     long userId,
@@ -13,7 +13,7 @@ public record BalanceRow(
     Instant createdAt,
     @Column(TIME) Instant modifiedAt)
     implements Row {
-  /** The row with the amount added to the balance. */
+  /** Returns a copy with {@code amount} added to the balance. */
   public BalanceRow plus(long amount, Instant at) {
     return new BalanceRow(
         id, userId, Math.addExact(balance, amount), createdAt, Table.later(modifiedAt, at));

@@ -19,8 +19,8 @@ public final class Changes {
 
   /**
    * A row as it was read and as it should be written. The {@link Column.Kind} of each column
-   * determines what must not have changed since the read; if it has, the commit fails. An update
-   * that changes nothing still guards the row.
+   * determines the guard, which fails the commit if a concurrent change conflicts with the update.
+   * The guard applies even if {@code before} equals {@code after}.
    */
   public record Update<R extends Row>(R before, R after) {}
 
@@ -29,37 +29,37 @@ public final class Changes {
     return new Builder();
   }
 
-  /** No changes. */
+  /** Returns an empty set of changes. */
   public static Changes none() {
     return NONE;
   }
 
-  /** Whether there is nothing to write. */
+  /** Returns whether there is nothing to write. */
   public boolean isEmpty() {
     return inserts.isEmpty() && updates.isEmpty() && deletes.isEmpty();
   }
 
-  /** The tables with {@link #inserts}, each after the tables that it references. */
+  /** Returns the tables with {@link #inserts}, referenced tables first. */
   public List<Table<?>> inserted() {
     return inserts.tables();
   }
 
-  /** The tables with {@link #updates}, in the same order. */
+  /** Returns the tables with {@link #updates}, referenced tables first. */
   public List<Table<? extends Row>> updated() {
     return updates.tables();
   }
 
-  /** The tables with {@link #deletes}, in the same order. */
+  /** Returns the tables with {@link #deletes}, referenced tables first. */
   public List<Table<?>> deleted() {
     return deletes.tables();
   }
 
-  /** These changes with one more row to insert. */
+  /** Returns a copy with one more row to insert. */
   public <R> Changes with(Table<R> table, R row) {
     return new Changes(inserts.with(table, row), updates, deletes);
   }
 
-  /** These changes without the inserts into a table. */
+  /** Returns these changes without the inserts into {@code table}. */
   public Changes withoutInserts(Table<?> table) {
     return inserts.get(table).isEmpty()
         ? this
@@ -67,25 +67,27 @@ public final class Changes {
   }
 
   /**
-   * The rows to insert into a table. The commit fails if an id or a unique key is already taken.
+   * Returns the rows to insert into a table. The commit fails if an id or a unique key is already
+   * taken.
    */
   public <R> List<R> inserts(Table<R> table) {
     return inserts.get(table);
   }
 
-  /** The updates of a table, one per row, in ascending id order. */
+  /** Returns the updates of a table, one per row, in ascending id order. */
   public <R extends Row> List<Update<R>> updates(Table<R> table) {
     return updates.get(table);
   }
 
-  /** The rows to delete from a table, even if they have changed or no longer exist. */
+  /**
+   * Returns the rows to delete from a table. Deletes have no guard: they succeed even if a row has
+   * changed or no longer exists.
+   */
   public <R> List<R> deletes(Table<R> table) {
     return deletes.get(table);
   }
 
-  /**
-   * Collects changes for one {@link #build}, and merges updates of the same row. Not thread-safe.
-   */
+  /** A builder of {@link Changes} that merges updates of the same row. Not thread-safe. */
   public static final class Builder {
     private final TableLists inserts = new TableLists();
     private final TableLists updates = new TableLists();
@@ -93,7 +95,7 @@ public final class Changes {
 
     private Builder() {}
 
-    /** Adds a new row. */
+    /** Adds a row to insert. */
     public <R> Builder insert(Table<R> table, R row) {
       inserts.forChange(table).append(row);
       return this;
@@ -102,7 +104,7 @@ public final class Changes {
     /**
      * Adds an update.
      *
-     * @throws IllegalStateException if it contradicts an earlier one of the same row
+     * @throws IllegalStateException if the update conflicts with an earlier update of the same row
      */
     public <R extends Row> Builder update(Table<R> table, R before, R after) {
       TableList<Update<R>> all = updates.forChange(table);
@@ -120,7 +122,7 @@ public final class Changes {
       return this;
     }
 
-    /** Deletes a row of one of the {@link Table#SHRINKING} tables. */
+    /** Adds a row to delete. The table must be one of {@link Table#SHRINKING}. */
     public <R> Builder delete(Table<R> table, R row) {
       if (!Table.SHRINKING.contains(table)) {
         throw new IllegalArgumentException("rows of " + table + " cannot be deleted");
@@ -129,7 +131,7 @@ public final class Changes {
       return this;
     }
 
-    /** Adds changes that were decided after these. */
+    /** Adds the changes of a later command. */
     public Builder add(Changes changes) {
       changes.inserted().forEach(table -> insertAll(table, changes));
       changes.updated().forEach(table -> updateAll(table, changes));
@@ -149,7 +151,7 @@ public final class Changes {
       changes.deletes(table).forEach(row -> delete(table, row));
     }
 
-    /** The row after the updates so far, or null if it was not updated. */
+    /** Returns a row with the updates added so far applied, or null if the row has no update. */
     public <R> @Nullable R updated(Table<R> table, long id) {
       List<Update<?>> all = updates.get(table);
       int index = indexOf(all, id);
@@ -171,7 +173,7 @@ public final class Changes {
       return -low - 1;
     }
 
-    /** The changes added so far. */
+    /** Returns the changes added so far. */
     public Changes build() {
       return new Changes(inserts.finished(), updates.finished(), deletes.finished());
     }

@@ -7,53 +7,66 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares how an update treats a column that others may change at the same time. Stores derive
- * their guards and statements from it.
+ * Declares how a column is updated when other transactions may change it concurrently. Stores
+ * derive their guards and SQL statements from this annotation.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Column {
-  /** How an update treats the column. */
+  /** Returns the kind of the column, which determines how it is updated. */
   Kind value() default Kind.FIXED;
 
   /**
-   * Whether a {@link Kind#FIXED} column can be corrected after all. An update treats it as a {@link
-   * Kind#STATE}.
+   * Returns whether an update may correct this {@link Kind#FIXED} column. Such a column is guarded
+   * like a {@link Kind#STATE} column.
    */
   boolean isCorrectable() default false;
 
   /**
-   * Whether earlier versions said that it can never be corrected. {@link TableColumn#treatment}
-   * goes on saying so, because programs may rely on it.
+   * Returns whether the column was not correctable in earlier versions. For compatibility, the
+   * deprecated {@code TableColumn.treatment()} still returns {@link Kind#FIXED} for such a column.
    */
   boolean wasFixed() default false;
 
   /**
-   * Whether only earlier versions of the engine used it. Stores need not keep it: see {@link
-   * Table#stored}.
+   * Returns whether the column is obsolete. A store does not have to persist an obsolete column;
+   * see {@link Table#stored}.
    */
   boolean isRetired() default false;
 
-  /** Whether an update can remove a {@link Kind#KEY}. It can never write another one. */
+  /**
+   * Returns whether an update may set this {@link Kind#KEY} column to null. An update can never set
+   * a different key.
+   */
   boolean isErasable() default false;
 
   /** The kinds of columns. */
   enum Kind {
-    /** Never changes, unless it is corrected: a column without the annotation. */
+    /**
+     * A value that never changes, unless the column is correctable. This is the kind of a column
+     * without the annotation.
+     */
     FIXED,
     /**
-     * Never changes, and is unique: alone, or together with the row's other columns of this kind.
+     * A value that never changes. The {@code KEY} columns of a table together form its unique key.
      */
     KEY,
     /**
-     * A number to which an update adds the difference between before and after, so that concurrent
-     * updates do not conflict. It never falls below zero or exceeds 64 bits.
+     * A number that is updated by adding the difference between the new and the old value, so that
+     * concurrent updates do not conflict. The guard fails if the result is negative or overflows a
+     * {@code long}.
      */
     COUNTER,
-    /** Must not have changed since the row was read, even if the update does not change it. */
+    /**
+     * A value that must not have changed since the row was read. The guard applies even if the
+     * update does not change this column.
+     */
     STATE,
-    /** Keeps the later of the stored time and that of the update. */
+    /**
+     * A timestamp that never moves backwards: an update stores the later of the stored value and
+     * the new value.
+     */
     TIME
   }
 }

@@ -5,12 +5,12 @@ import static io.orderingengine.spi.Column.Kind.KEY;
 import java.time.Instant;
 
 /**
- * A used idempotency key.
+ * A row of {@code command_key}: an idempotency key that has been used.
  *
- * @param scope the user's id, or 0 for the shop
+ * @param scope the user's id, or 0 for a shop-wide key
  * @param command the kind of command, at most 20 ASCII characters
  * @param idempotencyKey the caller's key, at most 255 characters
- * @param content the SHA-256 of the command's content, in Base64
+ * @param content the SHA-256 fingerprint of the command's arguments, in Base64
  * @param resultId the id of the row that the command created or changed
  */
 public record CommandKeyRow(

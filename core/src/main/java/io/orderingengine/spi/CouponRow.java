@@ -13,19 +13,20 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of {@code coupon}.
+ * A row of {@code coupon}: a coupon's terms and remaining quantity.
  *
- * @param discountPrice the discount that every order gets; 0 if it depends on the order
- * @param validityMicros how long an issued coupon can be used, in microseconds. If it equals the
- *     time from {@code createdAt} to {@code usableUntil}, issued coupons last until the end, also
- *     after the end has changed. A fixed validity of that length is stored one microsecond longer,
- *     which the end cuts off; {@link #validity} returns the exact time
- * @param percent the percentage of what the goods cost, or 0
- * @param highestDiscount the highest discount if it depends on the order, or null
- * @param minimumOrder what the goods must cost at least
- * @param usableUntil when all issued coupons expire at the latest, or null
- * @param earlierEnd while the end is being changed, the earliest end that issued coupons may still
- *     have from before; otherwise null
+ * @param discountPrice the fixed discount, or 0 if the discount depends on the order
+ * @param validityMicros how long an issued coupon is valid, in microseconds. A value equal to the
+ *     time from {@code createdAt} to {@code usableUntil} means that issued coupons are valid until
+ *     {@code usableUntil}, even if that date changes. To avoid ambiguity, a fixed validity of
+ *     exactly that length is stored one microsecond longer; {@link #validity} returns the exact
+ *     duration
+ * @param percent the discount as a percentage of the item subtotal, or 0
+ * @param highestDiscount the maximum discount if the discount depends on the order, or null
+ * @param minimumOrder the minimum item subtotal
+ * @param usableUntil the end date, by which all issued coupons expire, or null
+ * @param earlierEnd while a new end date is being applied to the issued coupons, a lower bound for
+ *     the previous end dates that they may still have; otherwise null
  */
 public record CouponRow(
     long id,
@@ -46,7 +47,7 @@ public record CouponRow(
     @Column(STATE) @Nullable Instant earlierEnd)
     implements Row {
   /**
-   * A coupon whose end is not being changed.
+   * Creates a coupon row with no change of the end date in progress.
    *
    * @deprecated Use the canonical constructor, which also takes {@code earlierEnd}.
    */
@@ -87,7 +88,7 @@ public record CouponRow(
   }
 
   /**
-   * A coupon with a fixed discount, and without a name or an end.
+   * Creates a coupon row with a fixed discount, and no name or end date.
    *
    * @deprecated Use the canonical constructor, which takes all components.
    */
@@ -121,12 +122,15 @@ public record CouponRow(
         null);
   }
 
-  /** The row with the coupons added to the quantity. */
+  /** Returns a copy with {@code coupons} added to the remaining quantity. */
   public CouponRow plus(long coupons, Instant at) {
     return with(Math.addExact(quantity, coupons), openingQuantity, at);
   }
 
-  /** The row with more coupons to issue, or fewer. */
+  /**
+   * Returns a copy with {@code coupons}, which may be negative, added to both the remaining and the
+   * opening quantity.
+   */
   public CouponRow extended(long coupons, Instant at) {
     return with(Math.addExact(quantity, coupons), Math.addExact(openingQuantity, coupons), at);
   }
@@ -135,14 +139,14 @@ public record CouponRow(
     return with(left, opening, validityMicros, issueUntil, name, usableUntil, earlierEnd, at);
   }
 
-  /** The row with another name. */
+  /** Returns a copy with the given name. */
   public CouponRow renamed(String next, Instant at) {
     return with(
         quantity, openingQuantity, validityMicros, issueUntil, next, usableUntil, earlierEnd, at);
   }
 
   /**
-   * The row of a coupon that is neither issued nor used from now on.
+   * Returns a copy that cannot be issued or used from {@code at} on.
    *
    * @deprecated Use {@link #ending}.
    */
@@ -158,9 +162,9 @@ public record CouponRow(
   }
 
   /**
-   * Returns the row with another validity.
+   * Returns a copy with the given validity.
    *
-   * @param validity a fixed time, or null if issued coupons last until the end
+   * @param validity a fixed duration, or null if issued coupons are valid until the end date
    */
   public CouponRow validFor(@Nullable Duration validity) {
     long micros = validityMicros(validity, usableUntil);
@@ -182,8 +186,8 @@ public record CouponRow(
   }
 
   /**
-   * The row with another end, which the issued coupons do not have yet. What lasted until the old
-   * one lasts until the new one: the issuing, and issued coupons without a fixed validity.
+   * Returns a copy with a new end date that has not yet been applied to the issued coupons. If the
+   * issue period or the validity lasted until the old end date, it now lasts until the new date.
    */
   public CouponRow ending(Instant end, Instant at) {
     Instant old = usableUntil;
@@ -210,7 +214,7 @@ public record CouponRow(
     return first.minus(1, ChronoUnit.MICROS);
   }
 
-  /** The row once all issued coupons have its end. */
+  /** Returns a copy that records that the end date has been applied to all issued coupons. */
   public CouponRow ended() {
     return with(
         quantity, openingQuantity, validityMicros, issueUntil, name, usableUntil, null, modifiedAt);

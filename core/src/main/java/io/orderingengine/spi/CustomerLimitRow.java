@@ -7,11 +7,12 @@ import static io.orderingengine.spi.Column.Kind.TIME;
 import java.time.Instant;
 
 /**
- * A row of {@code customer_limit}: how many units of a limited option a customer can still buy.
- * There is none before the first order.
+ * A row of {@code customer_limit}: how many units of an option with a purchase limit a customer can
+ * still buy. The customer's first order of the option creates the row.
  *
- * @param productDetailId the option, or the one that stands for all that share the limit
- * @param mostUnits the limit when units were last taken
+ * @param productDetailId the option's id or, for a shared limit, the id of the option that
+ *     represents the group
+ * @param mostUnits the limit at the time of the customer's last order
  */
 public record CustomerLimitRow(
     long id,
@@ -22,17 +23,23 @@ public record CustomerLimitRow(
     Instant createdAt,
     @Column(TIME) Instant modifiedAt)
     implements Row {
-  /** The row with the units added to those that are left. */
+  /** Returns a copy with {@code units} added to the remaining units. */
   public CustomerLimitRow plus(long units, Instant at) {
     return with(mostUnits, Math.addExact(unitsLeft, units), at);
   }
 
-  /** How many units are left under another limit; below zero if the customer has more. */
+  /**
+   * Returns how many units would remain under {@code limit}. The result is negative if the customer
+   * has already bought more.
+   */
   public long leftUnder(long limit) {
     return limit - (mostUnits - unitsLeft);
   }
 
-  /** The row after some units were taken under a limit that may have changed. */
+  /**
+   * Returns a copy with {@code units} deducted under {@code limit}, which may differ from the
+   * stored limit.
+   */
   public CustomerLimitRow taken(long units, long limit, Instant at) {
     return with(limit, leftUnder(limit) - units, at);
   }

@@ -6,10 +6,11 @@ import static io.orderingengine.spi.Column.Kind.STATE;
 import java.time.Instant;
 
 /**
- * A bucket of events, leased by the process that delivers them.
+ * A row of {@code event_bucket}: a partition of the outbox. A process leases a bucket to deliver
+ * its events.
  *
  * @param bucket the number of the bucket, from 0
- * @param version the number of times it was leased or released
+ * @param version the number of times the bucket was leased or released
  * @param leasedUntil when the lease ends
  */
 public record EventBucketRow(
@@ -19,7 +20,7 @@ public record EventBucketRow(
     @Column(STATE) Instant leasedUntil,
     Instant createdAt)
     implements Row {
-  /** The bucket with a new end of the lease. */
+  /** Returns the next version of the row, with a lease that ends at {@code end}. */
   public EventBucketRow leasedUntil(Instant end) {
     return new EventBucketRow(id, bucket, version + 1, end, createdAt);
   }

@@ -7,16 +7,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A subject whose events are held back, because the first of them has failed or is still being
- * delivered.
+ * A row of {@code event_delay}: blocks the events of one subject, such as an order, because the
+ * first event has failed or is still being delivered.
  *
- * @param subjectId the number of the {@link EventSubject}
- * @param eventId the first of these events
+ * @param subjectId the subject number; see {@link EventSubject}
+ * @param eventId the id of the first blocked event
  * @param failures the number of failed attempts
  * @param reason the last error, or null if there was none
- * @param retryAt when any process may try again, or null if the events were set aside
- * @param isBeingTried whether a process had taken the event when this row was written; it has until
- *     {@code retryAt} to deliver it
+ * @param retryAt when any process may retry, or null if the events are dead letters
+ * @param isBeingTried whether a process was delivering the event when this row was written; its
+ *     lease ends at {@code retryAt}
  */
 public record EventDelayRow(
     long id,
@@ -32,7 +32,7 @@ public record EventDelayRow(
   private static final int SAME = 200;
 
   /**
-   * A delay whose event is being tried for the first time if there is no reason.
+   * Creates a row that counts as being delivered if {@code reason} is null.
    *
    * @deprecated Use the canonical constructor, which also takes {@code isBeingTried}.
    */
@@ -48,14 +48,16 @@ public record EventDelayRow(
     this(id, subjectId, eventId, failures, reason, retryAt, createdAt, reason == null);
   }
 
-  /** The delay while a process delivers the event, with the end of its lease. */
+  /**
+   * Returns a copy that marks the event as being delivered, with a lease that ends at {@code end}.
+   */
   public EventDelayRow leasedUntil(Instant end) {
     return new EventDelayRow(id, subjectId, eventId, failures, reason, end, createdAt, true);
   }
 
   /**
-   * The cause of a failure: its reason without numbers, and without ids that contain digits. Events
-   * that failed for one cause are tried again together once it seems to be over.
+   * Returns an error message with its numbers, and ids that contain digits, masked. Events that
+   * failed with the same cause are retried together once the cause appears to be resolved.
    */
   public static String cause(String reason) {
     // The end of a long reason may have been cut off.
@@ -63,18 +65,21 @@ public record EventDelayRow(
     return start.replaceAll("\\w*\\d\\w*", "#");
   }
 
-  /** The same as {@link #reason}. */
+  /** Returns {@link #reason}. */
   @Deprecated
   public @Nullable String lastReason() {
     return reason;
   }
 
-  /** The delay after another failure. If {@code next} is null, the events are set aside. */
+  /**
+   * Returns a copy that records another failed attempt. If {@code next} is null, the events become
+   * dead letters.
+   */
   public EventDelayRow failed(String why, @Nullable Instant next) {
     return new EventDelayRow(id, subjectId, eventId, failures + 1, why, next, createdAt, false);
   }
 
-  /** The delay with its failure count reset. */
+  /** Returns a copy with the failure count reset and a retry at {@code next}. */
   public EventDelayRow afresh(Instant next) {
     return new EventDelayRow(id, subjectId, eventId, 0, reason, next, createdAt, false);
   }

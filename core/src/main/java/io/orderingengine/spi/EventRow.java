@@ -6,7 +6,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of the event outbox, deleted after delivery.
+ * A row of {@code event}, the transactional outbox. The row is deleted after delivery.
  *
  * @param bucket the bucket of the subject, 0 to {@link #BUCKETS} - 1
  * @param subjectId the id of the user, product, option, coupon, issued coupon or order that
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param userId the user concerned, or 0
  * @param amount an amount whose meaning depends on the type, or 0
  * @param version the order's version after the change, or 0
- * @param subtype what has changed, if the type does not tell; or null
+ * @param subtype the detail of the change, or null if the type is sufficient
  */
 public record EventRow(
     long id,
@@ -28,13 +28,13 @@ public record EventRow(
     @Nullable EventSubtype subtype)
     implements Row {
   /**
-   * The number of buckets, and so of processes that can deliver at the same time. It is a prime
-   * because order ids are often evenly spaced.
+   * The number of buckets, which is also the maximum number of processes that deliver events
+   * concurrently. The number is prime because order ids are often evenly spaced.
    */
   public static final int BUCKETS = 13;
 
   /**
-   * An event without a subtype.
+   * Creates an event without a subtype.
    *
    * @deprecated Use the canonical constructor.
    */
@@ -51,7 +51,7 @@ public record EventRow(
     this(id, bucket, type, subjectId, userId, amount, version, createdAt, null);
   }
 
-  /** An event in the bucket of its subject. */
+  /** Creates an event in the bucket of its subject. */
   public static EventRow about(
       long id,
       EventType type,
@@ -65,8 +65,9 @@ public record EventRow(
   }
 
   /**
-   * Earlier versions kept the events of later types apart, {@link #BUCKETS} lower. They are still
-   * delivered, but not in order with the others of their subject.
+   * Creates an event as earlier versions did: types after {@code ORDER_EXPIRED} get a bucket number
+   * that is {@link #BUCKETS} lower. Such events are still delivered, but not in order with the
+   * other events of their subject.
    *
    * @deprecated Use {@link #about}.
    */
@@ -84,14 +85,16 @@ public record EventRow(
     return new EventRow(id, bucket, type, subjectId, userId, amount, version, createdAt, null);
   }
 
-  /** Returns the event with another subtype, or none. */
+  /** Returns this event with the given subtype, which may be null. */
   public EventRow withSubtype(@Nullable EventSubtype next) {
     return next == subtype
         ? this
         : new EventRow(id, bucket, type, subjectId, userId, amount, version, createdAt, next);
   }
 
-  /** The number of the {@link EventBucketRow} that is leased to deliver it. */
+  /**
+   * Returns the number of the {@link EventBucketRow} that a process leases to deliver this event.
+   */
   public long leasedBucket() {
     return Math.floorMod(bucket, (long) BUCKETS);
   }

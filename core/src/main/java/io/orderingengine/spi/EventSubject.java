@@ -3,20 +3,20 @@ package io.orderingengine.spi;
 import io.orderingengine.event.EventType;
 
 /**
- * Numbers the subjects of events, so that a user, a product and an order with the same id are
- * different subjects. The engine gives out each id once, but rows that were copied from elsewhere
- * share them.
+ * Encodes the subject of an event, such as a user, a product or an order, as one number. The
+ * subject number combines the kind and the id, because imported rows of different tables can have
+ * the same id.
  */
 public final class EventSubject {
-  /** More than the number of kinds. */
+  /** An exclusive upper bound for {@link #kind}. */
   public static final int KINDS = 8;
 
-  /** Larger ids, which only copied rows have, are taken modulo this. */
+  /** The modulus for ids in subject numbers. Only imported rows can have larger ids. */
   public static final long IDS = 1L << 60;
 
   private EventSubject() {}
 
-  /** The kind of subject, 1 to 5, or 0 for an order. */
+  /** Returns the kind of an event type's subject: 0 for an order, otherwise 1 to 5. */
   public static int kind(EventType type) {
     return switch (type) {
       case USER_REGISTERED, BALANCE_TOPPED_UP, BALANCE_WITHDRAWN, USER_CHANGED, USER_ERASED -> 1;
@@ -36,17 +36,17 @@ public final class EventSubject {
     };
   }
 
-  /** The number of an event's subject: an order's id, or a negative number. */
+  /** Returns an event's subject number: the id for an order, otherwise a negative number. */
   public static long of(EventRow event) {
     return of(event.subjectId(), kind(event.type()));
   }
 
-  /** The number of the subject with this id and kind. */
+  /** Returns the subject number for an id and a kind. */
   public static long of(long id, int kind) {
     return kind == 0 ? id : -(id % IDS) * KINDS - kind;
   }
 
-  /** The id of the subject with this number. */
+  /** Returns the id that a subject number encodes. */
   public static long id(long subject) {
     return subject >= 0 ? subject : -subject / KINDS;
   }

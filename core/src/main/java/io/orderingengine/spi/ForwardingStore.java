@@ -6,18 +6,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base of a store that wraps another one, for example to count or delay its calls. It forwards
- * every method, those with a default too: a wrapper that implements {@link OrderingStore} itself
- * turns off what it forgets, such as groups, or commands in the application's transactions.
+ * A base class for a store that wraps another store, for example to count or delay calls. It
+ * forwards every method, including default methods. A wrapper that implements {@link OrderingStore}
+ * directly disables each optional feature that it does not forward, such as group commit or joining
+ * the application's transactions.
  */
 public abstract class ForwardingStore implements OrderingStore {
   private final OrderingStore store;
 
+  /** Creates a store that forwards all calls to {@code store}. */
   protected ForwardingStore(OrderingStore store) {
     this.store = store;
   }
 
-  /** The wrapped store. */
+  /** Returns the wrapped store. */
   protected final OrderingStore store() {
     return store;
   }
@@ -63,8 +65,8 @@ public abstract class ForwardingStore implements OrderingStore {
   }
 
   /**
-   * Returns what the wrapped store returns. Commands in the application's transactions use that
-   * directly; to see them as well, override this and wrap it again.
+   * Returns the wrapped store's joined store, unwrapped. To intercept commands in the application's
+   * transactions too, override this method and wrap the result.
    */
   @Override
   public @Nullable OrderingStore joined() {

@@ -4,19 +4,19 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The rows that a store has found. The store fills it. Not thread-safe. */
+/** A mutable {@link Rows} to which a store adds the results of a read. Not thread-safe. */
 public final class FoundRows implements Rows {
   private final RowKeys keys;
   private final @Nullable Object[] @Nullable [] byId = new @Nullable Object[Table.ALL.size()][];
   private final Map<Long, CouponRow> broughtCoupons = new HashMap<>(0);
   private final Map<UniqueKey<?>, Object> byKey = new HashMap<>(0);
 
-  /** An empty result, to which only rows with these keys can be added. */
+  /** Creates an empty result that accepts only rows requested by {@code keys}. */
   public FoundRows(RowKeys keys) {
     this.keys = keys;
   }
 
-  /** Adds a row that the keys name by its id. */
+  /** Adds a row that was requested by id. */
   public <R extends Row> void add(Table<R> table, R row) {
     RowIds named = keys.ids(table);
     @Nullable Object[] found = byId[table.ordinal()];
@@ -27,12 +27,12 @@ public final class FoundRows implements Rows {
     found[named.indexOf(row.id())] = row;
   }
 
-  /** Adds the coupon of a named issued coupon. */
+  /** Adds the coupon that a requested issued coupon refers to. */
   public void bring(CouponRow coupon) {
     broughtCoupons.put(coupon.id(), coupon);
   }
 
-  /** Adds a row that the keys name by its unique key. */
+  /** Adds a row that was requested by unique key. */
   public <R> void add(UniqueKey<R> key, R row) {
     byKey.put(key, row);
   }

@@ -3,8 +3,8 @@ package io.orderingengine.spi;
 import io.orderingengine.check.Require;
 
 /**
- * How concurrent commands share transactions: a group reads and commits once for all its commands.
- * Immutable.
+ * The settings for group commit, in which concurrent commands share one read and one commit. A
+ * <em>lane</em> is a commit thread, which runs one group at a time. Immutable.
  */
 public final class Grouping {
   private static final int MAX_LANES = 64;
@@ -21,28 +21,33 @@ public final class Grouping {
     this.rows = rows;
   }
 
-  /** Each command runs in its own transaction, without a limit on how many run at once. */
+  /**
+   * Returns settings that disable group commit. Each command runs in its own transaction, with no
+   * limit on concurrency.
+   */
   public static Grouping none() {
     return NONE;
   }
 
   /**
-   * Commands run in groups.
+   * Returns settings for group commit with a fixed number of commit threads.
    *
-   * @param lanes how many groups can run at the same time, each on its own connection: 1 to 64
-   * @param rows how many rows a group can read and write, 1 to 100,000; a larger command runs alone
+   * @param lanes the number of commit threads, each with its own connection, 1 to 64
+   * @param rows the maximum number of rows that a group reads and writes, 1 to 100,000; a larger
+   *     command runs alone
    */
   public static Grouping of(int lanes, int rows) {
     return between(lanes, lanes, rows);
   }
 
   /**
-   * Commands run in groups. The engine finds out how many at the same time are best: on a large
-   * server more than on a small one.
+   * Returns settings for group commit with an adaptive number of commit threads. The engine tunes
+   * the number at run time; a large database server benefits from more threads than a small server.
    *
-   * @param leastLanes how many groups can always run at the same time, from 1
-   * @param mostLanes how many at most, up to 64
-   * @param rows how many rows a group can read and write, 1 to 100,000; a larger command runs alone
+   * @param leastLanes the minimum number of commit threads, at least 1
+   * @param mostLanes the maximum number of commit threads, at most 64
+   * @param rows the maximum number of rows that a group reads and writes, 1 to 100,000; a larger
+   *     command runs alone
    */
   public static Grouping between(int leastLanes, int mostLanes, int rows) {
     Require.within(1, MAX_LANES, "lanes", mostLanes);
@@ -52,22 +57,25 @@ public final class Grouping {
         Require.within(1, MAX_ROWS, "rows", rows));
   }
 
-  /** Whether each command runs in its own transaction. */
+  /** Returns whether group commit is disabled. */
   public boolean isNone() {
     return lanes == 0;
   }
 
-  /** How many groups can always run at the same time; 0 without groups. */
+  /** Returns the minimum number of commit threads, or 0 if group commit is disabled. */
   public int leastLanes() {
     return leastLanes;
   }
 
-  /** How many groups can run at the same time; 0 without groups. */
+  /** Returns the maximum number of commit threads, or 0 if group commit is disabled. */
   public int lanes() {
     return lanes;
   }
 
-  /** How many rows a group can read and write; 0 without groups. */
+  /**
+   * Returns the maximum number of rows that a group reads and writes, or 0 if group commit is
+   * disabled.
+   */
   public int rows() {
     return rows;
   }

@@ -7,7 +7,10 @@ import io.orderingengine.coupon.IssuedCouponStatus;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code issued_coupon}; the status is ISSUED or USED. */
+/**
+ * A row of {@code issued_coupon}: a coupon issued to a user. The stored status is {@code ISSUED} or
+ * {@code USED}.
+ */
 public record IssuedCouponRow(
     long id,
     @Column(KEY) long userId,
@@ -17,12 +20,12 @@ public record IssuedCouponRow(
     @Column(isCorrectable = true) Instant expiredAt,
     Instant createdAt)
     implements Row {
-  /** The row in another status. */
+  /** Returns a copy with the given status and time of use. */
   public IssuedCouponRow with(IssuedCouponStatus next, @Nullable Instant usedAt) {
     return new IssuedCouponRow(id, userId, couponId, next, usedAt, expiredAt, createdAt);
   }
 
-  /** The row with another time of expiry. */
+  /** Returns a copy with the given expiry time. */
   public IssuedCouponRow expiringAt(Instant end) {
     return new IssuedCouponRow(id, userId, couponId, status, usedAt, end, createdAt);
   }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part to read of a list that is ordered by {@code created_at} and id.
+ * A page request for keyset pagination over rows ordered by {@code created_at} and id.
  *
  * @param newestFirst whether the order is descending
  * @param after the position after which to start, or null for the beginning
@@ -18,12 +18,12 @@ public record Keyset(boolean newestFirst, @Nullable Position after, int limit) {
   private static final Comparator<Position> OLDEST_FIRST =
       Comparator.comparing(Position::createdAt).thenComparingLong(Position::id);
 
-  /** This part of the rows, which come in any order. */
+  /** Sorts {@code rows} and returns the requested page. */
   public <R extends Row> List<R> page(Stream<R> rows) {
     return page(rows, row -> row);
   }
 
-  /** Returns this part of items that come in any order, each at the position of its row. */
+  /** Sorts {@code items} by the position of each item's row and returns the requested page. */
   public <T> List<T> page(Stream<T> items, Function<? super T, ? extends Row> row) {
     Comparator<Position> order = newestFirst ? OLDEST_FIRST.reversed() : OLDEST_FIRST;
     Function<T, Position> place = item -> place(row.apply(item));

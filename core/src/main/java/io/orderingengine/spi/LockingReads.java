@@ -1,15 +1,15 @@
 package io.orderingengine.spi;
 
 /**
- * Reads that see the latest committed rows in a transaction whose snapshot is older, as InnoDB's
- * {@code SELECT ... FOR UPDATE} does. The rows stay locked until the transaction ends. Reading a
- * missing row may lock a gap, which blocks the inserts of other transactions, so the engine uses
+ * Reads that return the latest committed rows even if the transaction's snapshot is older, like
+ * InnoDB's {@code SELECT ... FOR UPDATE}. The rows stay locked until the transaction ends. Reading
+ * a missing row may take a gap lock, which blocks other transactions' inserts, so the engine uses
  * these reads only if the snapshot may be stale. Thread-safe.
  */
 public interface LockingReads {
   /**
-   * Locks and reads rows, in the order in which a commit locks them. Unlike {@link
-   * OrderingStore#read}, it does not read the coupons of issued coupons.
+   * Locks and reads rows, in the lock order of a commit. Unlike {@link OrderingStore#read}, this
+   * method does not also read the coupon that an issued coupon refers to.
    */
   Rows read(RowKeys keys);
 
@@ -17,8 +17,9 @@ public interface LockingReads {
   StoreQueries queries();
 
   /**
-   * Returns false only if the store has not written in this transaction. A row that the transaction
-   * has written shows its latest state, and so hides that the snapshot is stale.
+   * Returns whether the store may have written in this transaction; false means that it has not. A
+   * transaction sees the latest state of the rows that it has written, so those rows cannot reveal
+   * a stale snapshot.
    */
   boolean mayHaveWritten();
 }

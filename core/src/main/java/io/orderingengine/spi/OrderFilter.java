@@ -8,10 +8,10 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Conditions on the rows of an order, all of which must hold. A null component is no condition.
+ * The criteria of an order search. An order must meet all criteria; null components are ignored.
  *
- * @param optionId an option among the order's items
- * @param couponId the coupon of the order's issued coupon
+ * @param optionId an option that the order must contain
+ * @param couponId a coupon that the order must use (the coupon's id, not the issued coupon's)
  * @param since the earliest {@code created_at}, inclusive
  * @param before the latest {@code created_at}, exclusive
  */
@@ -57,7 +57,7 @@ public record OrderFilter(
     }
   }
 
-  /** Copies the conditions. */
+  /** Creates a filter with an immutable copy of {@code conditions}. */
   public OrderFilter {
     conditions = Set.copyOf(conditions);
   }
@@ -65,7 +65,8 @@ public record OrderFilter(
   /**
    * Returns whether an order meets all conditions.
    *
-   * @param couponOf returns the coupon of an issued coupon, for an order whose row does not name it
+   * @param couponOf maps an issued coupon's id to its coupon's id; called if the order row has no
+   *     {@code couponId}
    */
   public boolean matches(OrderRows rows, LongUnaryOperator couponOf) {
     OrderRow order = rows.order();

@@ -7,13 +7,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of {@code order_item}.
+ * A row of {@code order_item}: one line of an order.
  *
  * @param refunded the number of refunded units
- * @param restocked how many of those went back into stock
- * @param name the brand, name and option as they were when ordered, or null for older rows
- * @param customerLimitId the {@link CustomerLimitRow} from which the units were taken, or null
- * @param charge the amount on top of the item, such as tax, or null
+ * @param restocked the number of refunded units that were restocked
+ * @param name the brand, product name and option at the time of the order, or null for older rows
+ * @param customerLimitId the id of the {@link CustomerLimitRow} that the units count against, or
+ *     null
+ * @param charge an additional charge on the item, such as tax, or null
  */
 public record OrderItemRow(
     long id,
@@ -31,7 +32,7 @@ public record OrderItemRow(
     @Nullable Long charge)
     implements Row {
   /**
-   * An item without a charge.
+   * Creates an item without a charge.
    *
    * @deprecated Use the canonical constructor, which also takes {@code charge}.
    */
@@ -66,7 +67,7 @@ public record OrderItemRow(
   }
 
   /**
-   * An item without a name, of an option without a limit.
+   * Creates an item without a name or a purchase limit.
    *
    * @deprecated Use the canonical constructor, which also takes {@code name}, {@code
    *     customerLimitId} and {@code charge}.
@@ -99,9 +100,10 @@ public record OrderItemRow(
   }
 
   /**
-   * The money that the first units bring back: their price less their share of the discount, plus
-   * their share of the charge. Shares are rounded down as if all these units were refunded at once.
-   * So any sequence of refunds adds up to exactly what was paid, and no refund is negative.
+   * Returns the cumulative refund for the first {@code units} units: their price, minus their share
+   * of the discount, plus their share of the charge. Shares are rounded down as if these units were
+   * refunded together. Any sequence of partial refunds therefore adds up to exactly the amount
+   * paid, and no refund is negative.
    */
   public long refundFor(long units) {
     return unitPrice * units
@@ -113,7 +115,9 @@ public record OrderItemRow(
     return amount / quantity * units + amount % quantity * units / quantity;
   }
 
-  /** The row with more units refunded. */
+  /**
+   * Returns a copy with {@code units} more units refunded and {@code toStock} more units restocked.
+   */
   public OrderItemRow refund(long units, long toStock, Instant at) {
     return new OrderItemRow(
         id,

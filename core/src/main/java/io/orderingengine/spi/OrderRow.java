@@ -12,31 +12,31 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of {@code order}.
  *
- * @param issuedCouponId the coupon that it uses, or null; removed when the coupon is given back
- *     after a return
+ * @param issuedCouponId the issued coupon that the order uses, or null; cleared when the coupon is
+ *     restored after a return
  * @param version incremented with each change of the order, its items or its payment
- * @param shippedAt when it was shipped, or null
- * @param feeAmount the fee on the whole order, a part of the total, or null
- * @param expiresAt when it expires unless it is paid, or null if it was paid at once; it does not
- *     expire once it has {@code acceptedAt}
- * @param balanceAmount the part of the payment that was taken from the balance when it was placed,
- *     or null
- * @param otherRefunds the money that was refunded without units, or null
- * @param moneyVersion retired: always equal to {@code version}
- * @param outsideAmount the money from outside the engine that it holds; null if that follows from
- *     its status and came in one payment
- * @param isShared whether refunds go back to where the money came from in proportion
- * @param acceptedAt when it was accepted unpaid, or null
- * @param keptAmount what the shop has kept of the money of returned units, or null
- * @param chosenBalanceAmount the part from the balance that was chosen later, in place of {@code
- *     balanceAmount}, or null
+ * @param shippedAt when the order was shipped, or null
+ * @param feeAmount the order-level fee, which is included in the total, or null
+ * @param expiresAt the payment deadline, or null if the order was paid at checkout; ignored once
+ *     {@code acceptedAt} is set
+ * @param balanceAmount the amount paid from the balance at checkout, or null
+ * @param otherRefunds the sum of refunds without returned units, or null
+ * @param moneyVersion obsolete; always equal to {@code version}
+ * @param outsideAmount the amount of provider payments that the order holds; null if there was a
+ *     single payment and the amount follows from the status
+ * @param isShared whether refunds are split proportionally between the balance and the payment
+ *     provider
+ * @param acceptedAt when the order was accepted unpaid, or null
+ * @param keptAmount the amount that the shop withheld from refunds for returned units, or null
+ * @param chosenBalanceAmount the amount from the balance that was chosen after checkout and
+ *     replaces {@code balanceAmount}, or null
  * @param deductedAmount the part of the refunds that lowered the amount due before the order was
  *     paid, or null
- * @param settledAmount what the balance has paid in place of provider money that was taken back, or
- *     null
- * @param couponId the coupon that it was placed with, so that an index finds a coupon's orders; 0
- *     for none; null if the row was written before version 6, and only {@code issuedCouponId} tells
- * @param isExpired whether it was cancelled because it was not paid in time
+ * @param settledAmount the amount that the balance paid to cover a chargeback, or null
+ * @param couponId the coupon used at checkout, stored so that orders can be indexed by coupon; 0
+ *     for no coupon; null for rows written before schema version 6, which have only {@code
+ *     issuedCouponId}
+ * @param isExpired whether the order was cancelled because it was not paid in time
  */
 public record OrderRow(
     long id,
@@ -67,13 +67,13 @@ public record OrderRow(
     @Nullable Long couponId,
     @Column(STATE) boolean isExpired)
     implements Row {
-  /** Any {@code moneyVersion} will do. */
+  /** Creates a row. The {@code moneyVersion} argument is ignored. */
   public OrderRow {
     moneyVersion = version;
   }
 
   /**
-   * An order without returns before its payment, whose balance has covered no chargeback.
+   * Creates an order row with no refunds before payment and no chargeback covered by the balance.
    *
    * @deprecated Use the canonical constructor.
    */
@@ -133,7 +133,7 @@ public record OrderRow(
   }
 
   /**
-   * An order that was paid with one payment, or not at all.
+   * Creates an order row with at most one payment.
    *
    * @deprecated Use the canonical constructor.
    */
@@ -184,7 +184,7 @@ public record OrderRow(
   }
 
   /**
-   * An order without a fee, with one kind of payment, and refunds of units only.
+   * Creates an order row with no fee, one payment method, and refunds only for returned units.
    *
    * @deprecated Use the canonical constructor.
    */
@@ -226,7 +226,7 @@ public record OrderRow(
   }
 
   /**
-   * An order that is not shipped.
+   * Creates an order that is not shipped.
    *
    * @deprecated Use the canonical constructor.
    */
@@ -274,10 +274,10 @@ public record OrderRow(
   }
 
   /**
-   * When it expires unless it is paid, or null: it was accepted unpaid, or paid at once.
+   * Returns the payment deadline, or null if the order was accepted unpaid or paid at checkout.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public @Nullable Instant end() {
@@ -285,10 +285,10 @@ public record OrderRow(
   }
 
   /**
-   * The part of the payment that was taken from the balance before the rest is paid.
+   * Returns the amount paid from the balance before the remainder is paid.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public long fromBalance() {
@@ -297,10 +297,10 @@ public record OrderRow(
   }
 
   /**
-   * The next version of the row, in this status.
+   * Returns the next version of the row, with the given status.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public OrderRow next(OrderStatus next, Instant at) {
@@ -308,10 +308,10 @@ public record OrderRow(
   }
 
   /**
-   * The next version of the row, accepted unpaid now.
+   * Returns the next version of the row, accepted unpaid at {@code at}.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public OrderRow accepted(Instant at) {
@@ -319,10 +319,10 @@ public record OrderRow(
   }
 
   /**
-   * The next version of the row, shipped now.
+   * Returns the next version of the row, shipped at {@code at}.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public OrderRow shipped(Instant at) {
@@ -330,10 +330,10 @@ public record OrderRow(
   }
 
   /**
-   * The next version of the row, which no longer uses its coupon.
+   * Returns the next version of the row, without its issued coupon.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public OrderRow withoutCoupon(Instant at) {
@@ -377,10 +377,10 @@ public record OrderRow(
   }
 
   /**
-   * The row with other money from outside the engine.
+   * Returns this row with the given {@code outsideAmount}.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public OrderRow with(@Nullable Long outside) {
@@ -390,10 +390,10 @@ public record OrderRow(
   }
 
   /**
-   * The row with another part of the payment from the balance.
+   * Returns a copy with the given {@code chosenBalanceAmount}.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public OrderRow withBalance(long part) {
@@ -401,11 +401,11 @@ public record OrderRow(
   }
 
   /**
-   * The next version of the row, with more money refunded without units. What was kept of returned
-   * ones goes back first.
+   * Returns the next version of the row, with a refund without returned units. The refund reduces
+   * {@code keptAmount} first.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public OrderRow refunded(long amount, Instant at) {
@@ -421,10 +421,10 @@ public record OrderRow(
   }
 
   /**
-   * The row with more money kept of returned units.
+   * Returns a copy with {@code amount} added to {@code keptAmount}.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public OrderRow kept(long amount) {

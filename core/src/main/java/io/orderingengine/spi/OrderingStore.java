@@ -11,68 +11,73 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the rows of an engine. A store has no business rules: it reads the rows it is asked for
- * and writes the changes it is given. Thread-safe. To test an implementation, use the contract
- * suite in the test-jar of core.
+ * The storage backend of an engine. A store has no business rules: it reads the requested rows and
+ * writes the given changes. Implementations must be thread-safe. To test an implementation, use the
+ * contract suite in the test-jar of {@code ordering-engine-core}.
  */
 public interface OrderingStore extends AutoCloseable {
   /** The maximum number of ids that can be reserved at once. */
   int MAX_IDS = 10_000;
 
   /**
-   * Reads committed rows, without locking them unless a transaction of the application requires it.
-   * All rows come from one snapshot, or idempotency keys are read last: a retry that sees the stock
-   * that its first attempt took must also see the key of that attempt.
+   * Reads committed rows, without locking them unless the application's transaction requires locks.
+   * The store must either read all rows from one snapshot or read idempotency keys last. Otherwise
+   * a retry could see the stock change of its first attempt but miss that attempt's idempotency
+   * key.
    *
-   * @throws StoreUnavailableException if there is no connection, or it was lost
+   * @throws StoreUnavailableException if no connection is available, or the connection was lost
    */
   Rows read(RowKeys keys);
 
   /**
-   * Writes all changes or none. They are durable when the method returns. Each update is guarded
-   * against changes since its row was read. The store never repeats a commit; core reads and
-   * decides again.
+   * Writes the changes atomically. The changes are durable when the method returns. The store
+   * checks the {@linkplain io.orderingengine.spi guard} of each update. A store never retries a
+   * commit; the engine reads the rows again and re-evaluates the command.
    *
-   * @throws StoreGuardException if a guard does not hold or a unique key is taken
-   * @throws StoreConflictException if it conflicts with another transaction
-   * @throws StoreUnavailableException if there is no connection, or it was lost before the commit
+   * @throws StoreGuardException if a guard fails or a unique key already exists
+   * @throws StoreConflictException if the commit conflicts with another transaction
+   * @throws StoreUnavailableException if no connection is available, or the connection was lost
+   *     before the commit
    * @throws StoreTimeoutException if another transaction locked a row for too long
    * @throws OutcomeUnknownException if it is unknown whether the commit took effect
    */
   void commit(Changes changes);
 
   /**
-   * Returns which of these rows are locked by other transactions, without waiting for a lock. The
-   * engine calls this after a {@link StoreTimeoutException}.
+   * Returns the keys of the rows that other transactions have locked, without waiting for a lock.
+   * The engine calls this method after a {@link StoreTimeoutException}. The default implementation
+   * returns no keys.
    *
-   * @return a subset of the rows named by id
+   * @return a subset of the rows that {@code keys} requests by id
    */
   default RowKeys held(RowKeys keys) {
     return RowKeys.builder().build();
   }
 
-  /** Queries for pages, single rows and whole tables. */
+  /** Returns the queries for pages, single rows and whole tables. */
   StoreQueries queries();
 
-  /** Runs several queries on one snapshot, as an audit needs. */
+  /** Runs several queries on one consistent snapshot. The audit uses this method. */
   <R> R atOneMoment(Function<StoreQueries, R> reads);
 
   /**
-   * Reserves consecutive ids, which no other call in any process will get. The reservation must not
-   * block other callers.
+   * Reserves a block of consecutive ids that no other call in any process receives. The reservation
+   * must not block other callers.
    *
    * @param count the number of ids, 1 to {@link #MAX_IDS}
-   * @return the first of them, above zero
+   * @return the first id of the block, which is positive
    */
   long reserveIds(int count);
 
   /**
-   * Leaves the ids up to this one to rows that are copied from elsewhere: {@link #reserveIds} never
-   * returns them. Rows of different tables can then have the same of these ids. Only for a store
-   * without other rows.
+   * Reserves all ids up to {@code last} for imported rows, so that {@link #reserveIds} never
+   * returns them. Imported rows of different tables may share an id. Call this method only on a
+   * store that has no other rows.
    *
-   * @throws UnsupportedOperationException if that would take too many reservations, as it may with
-   *     the method that a store inherits
+   * <p>The default implementation calls {@link #reserveIds} in a loop, at most 10,000 times, and so
+   * skips at most 100 million ids.
+   *
+   * @throws UnsupportedOperationException if the store cannot skip that many ids
    */
   default void reserveIdsUpTo(long last) {
     long reserved = 0;
@@ -85,14 +90,18 @@ public interface OrderingStore extends AutoCloseable {
     }
   }
 
-  /** How many commands should share a commit. The application can override it. */
+  /**
+   * Returns the store's group commit settings, which the application can override. The default
+   * implementation disables group commit.
+   */
   default Grouping grouping() {
     return Grouping.none();
   }
 
   /**
-   * This store inside the transaction that the application has open on the calling thread, or null
-   * if there is none. The engine runs joined commands on the calling thread and never groups them.
+   * Returns a view of this store that joins the application's transaction on the calling thread, or
+   * null if no transaction is open. The engine runs joined commands on the calling thread, without
+   * group commit. The default implementation returns null.
    */
   default @Nullable OrderingStore joined() {
     return null;
@@ -100,26 +109,27 @@ public interface OrderingStore extends AutoCloseable {
 
   /**
    * Returns the locking reads of a {@linkplain #joined joined} store whose transaction reads from a
-   * snapshot. Returns null if reads see the latest rows anyway, or if the database cannot show
-   * them. In the latter case, a failed guard must be reported as a {@link
-   * HostTransactionLostException}.
+   * snapshot. Returns null if ordinary reads already see the latest rows, or if the database cannot
+   * read past the snapshot. In the second case, the store must report a failed guard as a {@link
+   * HostTransactionLostException}. The default implementation returns null.
    */
   default @Nullable LockingReads lockingReads() {
     return null;
   }
 
   /**
-   * Runs calls of a {@linkplain #joined joined} store, which together may wait for locked rows for
-   * about this long. The engine does not retry a {@link StoreTimeoutException} of a joined store.
+   * Runs calls on a {@linkplain #joined joined} store and limits their total lock wait to
+   * approximately {@code timeout}. The engine does not retry after a {@link StoreTimeoutException}
+   * from a joined store. The default implementation ignores the timeout.
    */
   default <R extends @Nullable Object> R waitingAtMost(Duration timeout, Supplier<R> calls) {
     return calls.get();
   }
 
   /**
-   * Checks that an idempotency key is really unused after a read did not find it. Only a joined
-   * transaction with an old snapshot can miss a key; it must not reject a retry whose first attempt
-   * has succeeded.
+   * Verifies that an idempotency key is unused after a read did not find it. A joined transaction
+   * with a stale snapshot can miss a key, and without this check the engine could reject a retry
+   * whose first attempt succeeded. The default implementation does nothing.
    *
    * @throws HostTransactionLostException if the key has been used
    */

@@ -7,11 +7,11 @@ import static io.orderingengine.spi.Column.Kind.TIME;
 import java.time.Instant;
 
 /**
- * A row of {@code outside_payment}: the money that has come for an order from outside the engine
- * under one reference. What went back there is in {@link RepaymentRow}s.
+ * A row of {@code outside_payment}: a provider payment for an order, identified by its reference.
+ * Refunds of the payment are stored as {@link RepaymentRow}s.
  *
- * @param received all that has come so far
- * @param isRefused whether none of it pays the order, so that all of it must go back
+ * @param received the total amount received so far
+ * @param isRefused whether the payment was not applied to the order and must be refunded in full
  */
 public record OutsidePaymentRow(
     long id,
@@ -22,7 +22,7 @@ public record OutsidePaymentRow(
     Instant createdAt,
     @Column(TIME) Instant modifiedAt)
     implements Row {
-  /** The row after more money has come. */
+  /** Returns a copy with {@code amount} added to the amount received. */
   public OutsidePaymentRow plus(long amount, Instant at) {
     return new OutsidePaymentRow(
         id,

@@ -7,7 +7,7 @@ import io.orderingengine.order.PaymentStatus;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code payment}. */
+/** A row of {@code payment}: the payment status and amount of one order. */
 public record PaymentRow(
     long id,
     long orderId,
@@ -18,17 +18,17 @@ public record PaymentRow(
     Instant createdAt,
     @Column(TIME) Instant modifiedAt)
     implements Row {
-  /** The row in another status. */
+  /** Returns a copy with the given status and payment time. */
   public PaymentRow with(PaymentStatus next, @Nullable Instant paidAt, Instant at) {
     return new PaymentRow(
         id, orderId, next, amount, paidAt, reference, createdAt, Table.later(modifiedAt, at));
   }
 
   /**
-   * The row, paid outside the engine under this reference.
+   * Returns a copy marked as paid by the provider payment with the given reference.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public PaymentRow paid(String outside, Instant at) {

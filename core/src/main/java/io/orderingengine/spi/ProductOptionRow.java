@@ -10,18 +10,20 @@ import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of {@code product_details}.
+ * A row of {@code product_details}: a product option with its price and stock.
  *
- * @param onSale whether it can be ordered
- * @param itemName the brand, name and option, which orders remember; null if nobody has set it
+ * @param onSale whether the option can be ordered
+ * @param itemName the brand, product name and option that are copied to order items, or null if not
+ *     set
  * @param perCustomer how many units each customer can buy, or null if there is no limit
- * @param onLimitedSale always false: {@code onSale} says it, with and without a limit
- * @param onSharedSale always false
- * @param limitOptionId the option that stands for all that share the limit, or null
- * @param countedAt when the stock was last set to what was counted, or null. It guards a count, so
- *     that two at once do not both add the difference
- * @param shortage the units in unshipped orders that the last count did not find, or null for none.
- *     Units that come back or arrive cover it before they can be sold
+ * @param onLimitedSale obsolete and always false; {@code onSale} also covers options with a limit
+ * @param onSharedSale obsolete and always false
+ * @param limitOptionId the id of the option that represents the group sharing the limit, or null
+ * @param countedAt the time of the last stock count, or null. The guard on this column prevents two
+ *     concurrent counts from both applying their difference
+ * @param shortage the number of units in unshipped orders that the last stock count did not find,
+ *     or null if none were missing. Returned and new units cover the shortage before they can be
+ *     sold
  */
 public record ProductOptionRow(
     long id,
@@ -41,7 +43,10 @@ public record ProductOptionRow(
     @Column(STATE) @Nullable Instant countedAt,
     @Column(STATE) @Nullable Long shortage)
     implements Row {
-  /** Is on sale if any of the three says so, as earlier versions wrote it. */
+  /**
+   * Creates a row. For compatibility with earlier versions, the option is on sale if {@code
+   * onSale}, {@code onLimitedSale} or {@code onSharedSale} is true.
+   */
   public ProductOptionRow {
     onSale |= onLimitedSale || onSharedSale;
     onLimitedSale = false;
@@ -49,7 +54,7 @@ public record ProductOptionRow(
   }
 
   /**
-   * An option without a shortage.
+   * Creates an option without a shortage.
    *
    * @deprecated Use the canonical constructor.
    */
@@ -90,7 +95,7 @@ public record ProductOptionRow(
   }
 
   /**
-   * An option whose stock was never counted.
+   * Creates an option whose stock was never counted.
    *
    * @deprecated Use the canonical constructor.
    */
@@ -129,7 +134,7 @@ public record ProductOptionRow(
   }
 
   /**
-   * An option that shares no limit with others.
+   * Creates an option that shares no limit with others.
    *
    * @deprecated Use the canonical constructor.
    */
@@ -165,7 +170,7 @@ public record ProductOptionRow(
   }
 
   /**
-   * An option without a limit and without a name for orders.
+   * Creates an option without a purchase limit or an item name.
    *
    * @deprecated Use the canonical constructor.
    */
@@ -227,7 +232,10 @@ public record ProductOptionRow(
     return onSale;
   }
 
-  /** The option whose {@code customer_limit} rows count its units, or null without a limit. */
+  /**
+   * Returns the id of the option whose {@code customer_limit} rows count this option's units, or
+   * null if there is no limit.
+   */
   public @Nullable Long limitCounterId() {
     if (perCustomer == null) {
       return null;
@@ -235,19 +243,19 @@ public record ProductOptionRow(
     return limitOptionId == null ? (Long) id : limitOptionId;
   }
 
-  /** The row with the units added to the stock. */
+  /** Returns a copy with {@code units} added to the stock. */
   public ProductOptionRow plus(long units, Instant at) {
     return with(optionValue, price, Math.addExact(stock, units), itemName, countedAt, at);
   }
 
-  /** The row with a new time of its count, which is always later than the one before. */
+  /** Returns a copy with a new {@code countedAt}, which is always later than the previous value. */
   public ProductOptionRow counted(Instant at) {
     Instant last = countedAt == null ? Instant.MIN : countedAt;
     Instant next = at.isAfter(last) ? at : last.plus(1, ChronoUnit.MICROS);
     return with(optionValue, price, stock, itemName, next, at);
   }
 
-  /** Returns the row with another shortage, which may be zero. */
+  /** Returns a copy with the given shortage, which may be zero. */
   public ProductOptionRow withShortage(long units) {
     return new ProductOptionRow(
         id,
@@ -268,17 +276,17 @@ public record ProductOptionRow(
         units == 0 ? null : (Long) units);
   }
 
-  /** The row with another price. */
+  /** Returns a copy with the given price. */
   public ProductOptionRow withPrice(long next, Instant at) {
     return with(optionValue, next, stock, itemName, countedAt, at);
   }
 
-  /** The row with another name for orders to remember. */
+  /** Returns a copy with the given item name. */
   public ProductOptionRow withItemName(@Nullable String next, Instant at) {
     return with(optionValue, price, stock, next, countedAt, at);
   }
 
-  /** The row with another text, and the name that orders remember with it. */
+  /** Returns a copy with the given option value and item name. */
   public ProductOptionRow withValue(String next, String nextName, Instant at) {
     return with(next, price, stock, nextName, countedAt, at);
   }
@@ -309,15 +317,16 @@ public record ProductOptionRow(
         shortage);
   }
 
-  /** The row on sale, or not. */
+  /** Returns a copy with the given {@code onSale} flag. */
   public ProductOptionRow withOnSale(boolean next, Instant at) {
     return sold(next, perCustomer, limitOptionId, at);
   }
 
   /**
-   * The row with another limit for each customer, or none.
+   * Returns a copy with the given purchase limit per customer, or with no limit if {@code units} is
+   * null.
    *
-   * @param option the option that stands for all that share the limit, or null
+   * @param option the id of the option that represents the group sharing the limit, or null
    */
   public ProductOptionRow withLimit(@Nullable Long units, @Nullable Long option, Instant at) {
     return sold(onSale, units, option, at);

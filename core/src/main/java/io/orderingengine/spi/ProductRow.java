@@ -16,7 +16,7 @@ public record ProductRow(
     @Column(TIME) Instant modifiedAt)
     implements Row {
   /**
-   * The row with another name.
+   * Returns a copy with the given name.
    *
    * @deprecated Use {@link #renamed(String, String, Instant)}.
    */
@@ -25,12 +25,12 @@ public record ProductRow(
     return renamed(brand, next, at);
   }
 
-  /** The row with another brand and name. */
+  /** Returns a copy with the given brand and name. */
   public ProductRow renamed(String brand, String name, Instant at) {
     return new ProductRow(id, brand, name, externalId, createdAt, Table.later(modifiedAt, at));
   }
 
-  /** The name under which orders remember an option of the product. */
+  /** Returns the name that order items store for an option of this product. */
   public String itemName(String optionValue) {
     String whole = brand.isEmpty() ? name : brand + " " + name;
     return optionValue.isEmpty() ? whole : whole + ", " + optionValue;

@@ -4,13 +4,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of {@code refund}: money returned for units of an order, or without any.
+ * A row of {@code refund}: a refund for an order, with or without returned units.
  *
- * @param balanceAmount the part that went back to the balance, if the order was paid outside the
- *     engine too; otherwise null
+ * @param balanceAmount the part refunded to the balance if the order also has a provider payment;
+ *     otherwise null
  * @param deductedAmount the part that lowered the amount due of an unpaid order, or null
- * @param releasedAmount the provider's part that went to the balance, because the balance had
- *     covered a chargeback; or null
+ * @param releasedAmount the part of the provider's share that was refunded to the balance instead,
+ *     because the balance had covered a chargeback; or null
  */
 public record RefundRow(
     long id,
@@ -22,7 +22,7 @@ public record RefundRow(
     @Nullable Long releasedAmount)
     implements Row {
   /**
-   * A refund of a paid order without a chargeback.
+   * Creates a refund of a paid order without a chargeback.
    *
    * @deprecated Use the canonical constructor, which also takes {@code deductedAmount} and {@code
    *     releasedAmount}.
@@ -34,7 +34,7 @@ public record RefundRow(
   }
 
   /**
-   * A refund of an order that was paid in one way.
+   * Creates a refund of an order with one payment method.
    *
    * @deprecated Use the canonical constructor, which also takes {@code balanceAmount}, {@code
    *     deductedAmount} and {@code releasedAmount}.

@@ -8,26 +8,28 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of {@code repayment}: a refund that is owed through a payment provider, or an entry of an
- * order's payment ledger. A payment holds what it has received, less its rows without {@code
- * failedAt}.
+ * A row of {@code repayment}: a pending provider refund, or an entry in an order's payment ledger.
+ * The net amount of a provider payment is the amount received minus the amounts of its rows that
+ * have no {@code failedAt}.
  *
  * @param reason the name of a {@link io.orderingengine.order.RepaymentReason}
- * @param cause the row's own id; before version 5 of the tables the refund, order or payment that
- *     it was owed for
- * @param reference the reference of the payment through which it goes back
- * @param doneAt when it stopped being due, also by failing or being withdrawn; null while it is due
- * @param idempotencyKey under which the application sends it; null for rows from before version 5
- *     of the tables
- * @param movement what the provider calls it, if it has reported it; otherwise null
- * @param failedAt when it failed or was withdrawn, or null. Such a row is not due, so {@code
- *     doneAt} is set too
- * @param claimedUntil until when one sender has it reserved, or null
- * @param kind the kind of ledger entry; null if it is owed, withdrawn, or of an unknown kind
- * @param matchedAmount the part of a reported refund that an earlier row without a provider's id
- *     had recorded already, or null
- * @param attempts how often the engine has tried to send it, or null
- * @param attemptedAt when it was first sent, as long as the outcome is unknown; otherwise null
+ * @param cause the row's own id; before schema version 5, the refund, order or payment that caused
+ *     the provider refund
+ * @param reference the reference of the provider payment that is refunded
+ * @param doneAt when the refund was completed, failed or was withdrawn; null while it is pending
+ * @param idempotencyKey the idempotency key for the request to the provider; null for rows written
+ *     before schema version 5
+ * @param movement the provider's id for the payment event, or null if the provider has not reported
+ *     it
+ * @param failedAt when the refund failed or was withdrawn, or null. If set, {@code doneAt} is also
+ *     set
+ * @param claimedUntil when the sender's lease ends, or null
+ * @param kind the kind of ledger entry; null if the refund is pending or withdrawn, or the kind is
+ *     unknown
+ * @param matchedAmount the part of a reported refund that an earlier row without a provider id had
+ *     already recorded, or null
+ * @param attempts the number of attempts to send the refund, or null
+ * @param attemptedAt when the refund was first sent, while its outcome is unknown; otherwise null
  * @param retryAt the earliest time of the next attempt, or null
  * @param lastError why the last attempt failed, or null
  */
@@ -53,7 +55,7 @@ public record RepaymentRow(
     @Column(STATE) @Nullable String lastError)
     implements Row {
   /**
-   * A row of version 5 of the tables.
+   * Creates a row with the columns of schema version 5.
    *
    * @deprecated Use the canonical constructor, which takes all components.
    */
@@ -95,7 +97,7 @@ public record RepaymentRow(
   }
 
   /**
-   * Money that was owed before version 5 of the tables.
+   * Creates a row with the columns that existed before schema version 5.
    *
    * @deprecated Use the canonical constructor, which takes all components.
    */
@@ -127,10 +129,10 @@ public record RepaymentRow(
   }
 
   /**
-   * Money that is owed from now on.
+   * Creates a pending provider refund.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public static RepaymentRow due(
@@ -140,10 +142,10 @@ public record RepaymentRow(
   }
 
   /**
-   * Whether the money has gone back, or will.
+   * Returns whether the refund is completed or pending, rather than failed or withdrawn.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public boolean isCounted() {
@@ -151,10 +153,10 @@ public record RepaymentRow(
   }
 
   /**
-   * The row with the key under which the application sends it.
+   * Returns a copy with the given idempotency key.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public RepaymentRow withKey(String key) {
@@ -181,10 +183,10 @@ public record RepaymentRow(
   }
 
   /**
-   * The row, reserved for one sender.
+   * Returns a copy that is leased to one sender until {@code until}.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public RepaymentRow claimed(Instant until, Instant at) {
@@ -192,10 +194,10 @@ public record RepaymentRow(
   }
 
   /**
-   * The row, returned now.
+   * Returns a copy marked as completed at {@code at}.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public RepaymentRow done(Instant at) {
@@ -203,10 +205,10 @@ public record RepaymentRow(
   }
 
   /**
-   * The row, returned as the provider has reported it.
+   * Returns a copy marked as completed, with the provider's id for the payment event.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public RepaymentRow reported(String movement, Instant at) {
@@ -214,10 +216,10 @@ public record RepaymentRow(
   }
 
   /**
-   * The row, failed or withdrawn now.
+   * Returns a copy marked as failed or withdrawn at {@code at}.
    *
-   * @deprecated This is a rule of the engine, which a store does not need. Use the constructor and
-   *     the components.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public RepaymentRow failed(Instant at) {

@@ -3,13 +3,13 @@ package io.orderingengine.spi;
 import java.time.Instant;
 
 /**
- * A row of a {@link Table}. Its id is unique within the table. Ids that the store gives out are
- * unique among all tables, but the application can choose some itself.
+ * A row of a {@link Table}, with an id that is unique within that table. Ids that the store
+ * generates are unique across all tables, but ids that the application chooses may not be.
  */
 public interface Row {
-  /** The id, above zero. */
+  /** Returns the id, which is positive. */
   long id();
 
-  /** When the row was created. */
+  /** Returns when the row was created. */
   Instant createdAt();
 }

@@ -16,17 +16,17 @@ public final class RowIds {
     this.sorted = sorted;
   }
 
-  /** No ids. */
+  /** Returns the empty set. */
   public static RowIds none() {
     return NONE;
   }
 
-  /** One id. */
+  /** Returns a set with one id. */
   public static RowIds of(long id) {
     return new RowIds(new long[] {id});
   }
 
-  /** The distinct ids of the items. */
+  /** Returns the distinct ids of the items. */
   public static <T> RowIds of(Collection<? extends T> items, ToLongFunction<? super T> id) {
     long[] ids = new long[items.size()];
     int i = 0;
@@ -36,13 +36,13 @@ public final class RowIds {
     return ids.length == 0 ? NONE : sorted(ids);
   }
 
-  /** The union of the ids of all items. */
+  /** Returns the union of the ids of all items. */
   public static <T> RowIds union(Collection<? extends T> items, Function<? super T, RowIds> ids) {
     return of(
         items.stream().flatMapToLong(item -> LongStream.of(ids.apply(item).sorted)).toArray());
   }
 
-  /** The distinct ids of an array, which is copied. */
+  /** Returns the distinct ids in an array. The array is copied. */
   public static RowIds of(long... ids) {
     return sorted(ids.clone());
   }
@@ -62,27 +62,27 @@ public final class RowIds {
     return kept == sorted.length ? sorted : Arrays.copyOf(sorted, kept);
   }
 
-  /** The number of ids. */
+  /** Returns the number of ids. */
   public int size() {
     return sorted.length;
   }
 
-  /** Whether the set is empty. */
+  /** Returns whether the set is empty. */
   public boolean isEmpty() {
     return sorted.length == 0;
   }
 
-  /** The id at an index, in ascending order. */
+  /** Returns the id at {@code index} in ascending order. */
   public long get(int index) {
     return sorted[index];
   }
 
-  /** The index of an id, or a negative number if it is not in the set. */
+  /** Returns the index of an id, or a negative number if it is not in the set. */
   public int indexOf(long id) {
     return sorted.length == 1 && sorted[0] == id ? 0 : Arrays.binarySearch(sorted, id);
   }
 
-  /** The union of both sets. */
+  /** Returns the union of this set and {@code others}. */
   public RowIds and(RowIds others) {
     if (isEmpty() || others.isEmpty()) {
       return isEmpty() ? others : this;
@@ -92,7 +92,7 @@ public final class RowIds {
     return of(both);
   }
 
-  /** A new array of the ids, ascending. */
+  /** Returns a new array of the ids in ascending order. */
   public long[] toArray() {
     return sorted.clone();
   }

@@ -8,7 +8,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The keys of all rows that a command needs. An issued coupon includes its coupon. Immutable. */
+/**
+ * The keys of all rows that a command reads. Requesting an issued coupon also requests the coupon
+ * that it refers to. Immutable.
+ */
 public final class RowKeys {
   private final RowIds[] ids;
   private final Set<UniqueKey<?>> uniqueKeys;
@@ -29,13 +32,13 @@ public final class RowKeys {
     return new Builder(Builder.NO_IDS, Set.of());
   }
 
-  /** These keys with one more. */
+  /** Returns a copy with one more unique key. */
   public RowKeys with(UniqueKey<?> key) {
     Builder more = new Builder(ids, uniqueKeys).row(key);
     return new RowKeys(ids, more.uniqueKeys);
   }
 
-  /** The union of all keys. */
+  /** Returns the union of all keys. */
   public static RowKeys union(Collection<RowKeys> all) {
     Builder union = builder();
     all.stream()
@@ -47,22 +50,22 @@ public final class RowKeys {
     return new RowKeys(union.ids, uniqueKeys);
   }
 
-  /** The tables whose rows are named by id, each after the tables that it references. */
+  /** Returns the tables with rows requested by id, referenced tables first. */
   public List<Table<? extends Row>> tables() {
     return Collections.unmodifiableList(tables);
   }
 
-  /** The rows of a table that are named by id. */
+  /** Returns the requested ids of a table. */
   public RowIds ids(Table<?> table) {
     return ids[table.ordinal()];
   }
 
-  /** The rows that are named by unique key. */
+  /** Returns the requested unique keys. */
   public Set<UniqueKey<?>> uniqueKeys() {
     return uniqueKeys;
   }
 
-  /** The number of rows. */
+  /** Returns the number of requested ids and unique keys. */
   public int size() {
     int size = uniqueKeys.size();
     for (Table<?> table : tables) {
@@ -71,7 +74,7 @@ public final class RowKeys {
     return size;
   }
 
-  /** Collects keys for one {@link #build}. Duplicates are ignored. Not thread-safe. */
+  /** A builder of {@link RowKeys} that ignores duplicates. Not thread-safe. */
   public static final class Builder {
     private static final RowIds[] NO_IDS = noIds();
 
@@ -115,7 +118,7 @@ public final class RowKeys {
       return this;
     }
 
-    /** The keys added so far. */
+    /** Returns the keys added so far. */
     public RowKeys build() {
       isOwnSet = false;
       return new RowKeys(ids, uniqueKeys);

@@ -3,11 +3,11 @@ package io.orderingengine.spi;
 import java.time.Instant;
 
 /**
- * A row of {@code setting}: a feature that is on for the whole shop, whichever engine runs a
- * command.
+ * A row of {@code setting}: a feature that is enabled for the whole shop, and so for every engine
+ * that uses the store.
  *
  * @param id a constant of this class
- * @param name describes the feature to readers of the table
+ * @param name a human-readable name of the feature
  * @param createdAt when the feature was turned on
  */
 public record SettingRow(long id, String name, Instant createdAt) implements Row {

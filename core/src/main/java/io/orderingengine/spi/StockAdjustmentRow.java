@@ -4,12 +4,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of a stock that is no order; the first one is the opening stock. A stock is the sum of
- * those that belong to no order, less the units in orders that are not cancelled.
+ * A row of {@code stock_adjustment}: a stock change other than a sale. An option's first adjustment
+ * is its opening stock. The stock equals the sum of the adjustments without an {@code orderId},
+ * minus the units in orders that are not cancelled.
  *
  * @param units the difference, positive or negative
- * @param orderId the order whose units came back, or null
- * @param reason why it was changed by hand, or null
+ * @param orderId the order whose units were returned, or null
+ * @param reason the reason for a manual change, or null
  */
 public record StockAdjustmentRow(
     long id,
@@ -20,7 +21,7 @@ public record StockAdjustmentRow(
     @Nullable String reason)
     implements Row {
   /**
-   * A change without a reason.
+   * Creates an adjustment without an order or a reason.
    *
    * @deprecated Use the canonical constructor, which also takes {@code orderId} and {@code reason}.
    */

@@ -3,6 +3,6 @@ package io.orderingengine.spi;
 /**
  * An option and its reserved units, from one snapshot.
  *
- * @param reserved the units that are not refunded, in orders that are neither shipped nor cancelled
+ * @param reserved the number of unrefunded units in orders that are neither shipped nor cancelled
  */
 public record StockRows(ProductOptionRow option, long reserved) {}

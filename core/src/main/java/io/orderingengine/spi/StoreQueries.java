@@ -11,19 +11,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queries for committed rows, without locks. Each call reads one snapshot. Missing rows are null or
- * an empty list. Thread-safe.
+ * Queries that read committed rows without locking them. Each call reads one snapshot. A query that
+ * finds no row returns null or an empty list. Implementations must be thread-safe.
+ *
+ * <p>Most default methods scan a whole table or run one query per id, so override them for large
+ * data sets. {@link #dueRepayments} and {@link #repayments(String)} throw unless overridden.
  */
 public interface StoreQueries {
-  /** The row with this id. */
+  /** Returns the row with this id. */
   <R extends Row> @Nullable R find(Table<R> table, long id);
 
-  /** The row with this unique key. */
+  /** Returns the row with this unique key. */
   <R> @Nullable R find(UniqueKey<R> key);
 
   /**
-   * The rows with these ids, as far as they exist, in any order. This default looks up each; a
-   * store that needs a round trip for each query should read them together.
+   * Returns the rows with these ids, in any order, omitting missing rows. The default
+   * implementation runs one query per id; override it if each query costs a round trip.
    */
   default <R extends Row> List<R> find(Table<R> table, RowIds ids) {
     List<R> found = new ArrayList<>();
@@ -36,15 +39,15 @@ public interface StoreQueries {
     return found;
   }
 
-  /** A product with its options. */
+  /** Returns a product with its options. */
   @Nullable ProductRows product(long id);
 
-  /** An order with its items and its payment. */
+  /** Returns an order with its items and its payment. */
   @Nullable OrderRows order(long id);
 
   /**
-   * Returns the orders with these ids, as far as they exist, in any order. This default looks up
-   * each; a store that needs a round trip for each query should read them together.
+   * Returns the orders with these ids, in any order, omitting missing orders. The default
+   * implementation runs one query per id; override it if each query costs a round trip.
    */
   default List<OrderRows> orders(RowIds ids) {
     return LongStream.of(ids.toArray())
@@ -54,33 +57,34 @@ public interface StoreQueries {
   }
 
   /**
-   * The users whose name or email address contains the text, without regard to case (by the rule of
-   * {@link String#equalsIgnoreCase}), the newest first. This default reads all users, one {@link
-   * #chunk} after another.
+   * Returns the users whose name or email address contains {@code text}, newest first. Case is
+   * ignored as in {@link String#equalsIgnoreCase}. The default implementation scans all users in
+   * {@linkplain #chunk chunks}.
    */
   default List<UserRow> users(String text, int limit) {
     return new UserSearch(text, limit).in(this);
   }
 
-  /** Products with their options. */
+  /** Returns a page of products with their options. */
   List<ProductRows> products(Keyset keyset);
 
-  /** Coupons. */
+  /** Returns a page of coupons. */
   List<CouponRow> coupons(Keyset keyset);
 
-  /** The coupons issued to a user. */
+  /** Returns a page of a user's issued coupons. */
   List<IssuedCouponRow> issuedCoupons(long userId, Keyset keyset);
 
   /**
-   * The coupons issued to a user that have this stored status and expire after {@code after} and no
-   * later than {@code until}.
+   * Returns a page of a user's issued coupons that have this stored status and expire after {@code
+   * after} and no later than {@code until}.
    */
   List<IssuedCouponRow> issuedCoupons(
       long userId, IssuedCouponStatus status, Instant after, Instant until, Keyset keyset);
 
   /**
-   * Returns the next issued coupons of one coupon, in a stable order that the store chooses. This
-   * default scans all issued coupons, one {@link #chunk} after another.
+   * Returns the next batch of a coupon's issued coupons, in a stable order that the store chooses.
+   * The default implementation scans the issued coupons of all coupons in {@linkplain #chunk
+   * chunks}.
    *
    * @param after the last row of the previous call, or null to start
    */
@@ -101,40 +105,49 @@ public interface StoreQueries {
     }
   }
 
-  /** Returns the issued coupons of one coupon. This default reads all issued coupons. */
+  /**
+   * Returns a page of a coupon's issued coupons. The default implementation loads the whole table.
+   */
   default List<IssuedCouponRow> holders(long couponId, Keyset keyset) {
     return keyset.page(
         chunk(Table.ISSUED_COUPONS, 0, Integer.MAX_VALUE).stream()
             .filter(row -> row.couponId() == couponId));
   }
 
-  /** The history of a user's balance. */
+  /** Returns a page of a user's balance history. */
   List<BalanceHistoryRow> balanceHistory(long userId, Keyset keyset);
 
-  /** The changes of an option's stock that are no orders. This default reads all of them. */
+  /**
+   * Returns a page of an option's stock adjustments. The default implementation loads the whole
+   * table.
+   */
   default List<StockAdjustmentRow> stockAdjustments(long optionId, Keyset keyset) {
     return keyset.page(
         chunk(Table.STOCK_ADJUSTMENTS, 0, Integer.MAX_VALUE).stream()
             .filter(row -> row.productDetailId() == optionId));
   }
 
-  /** The items of orders for an option. This default reads all items. */
+  /**
+   * Returns a page of the order items for an option. The default implementation loads the whole
+   * table.
+   */
   default List<OrderItemRow> orderItems(long optionId, Keyset keyset) {
     return keyset.page(
         chunk(Table.ORDER_ITEMS, 0, Integer.MAX_VALUE).stream()
             .filter(row -> row.productDetailId() == optionId));
   }
 
-  /** A user's orders with their items and payments. */
+  /** Returns a page of a user's orders with their items and payments. */
   List<OrderRows> orders(long userId, Keyset keyset);
 
-  /** The orders in a status with their items and payments. */
+  /** Returns a page of the orders in a status, with their items and payments. */
   List<OrderRows> orders(OrderStatus status, Keyset keyset);
 
   /**
-   * Returns orders with their items and payments. It must skip no order that matches the filter,
-   * but may include others, which the engine then skips. This default uses only the filter's user
-   * or status.
+   * Returns a page of orders with their items and payments. The page must not skip an order that
+   * matches the filter. It may include other orders, which the engine filters out. The default
+   * implementation applies only the filter's user or status; if neither is set, it runs one query
+   * per status.
    */
   default List<OrderRows> orders(OrderFilter filter, Keyset keyset) {
     if (filter.userId() != null) {
@@ -147,7 +160,10 @@ public interface StoreQueries {
     return keyset.page(orders, OrderRows::order);
   }
 
-  /** Returns the reasons that were stored for an order, by id. This default reads all reasons. */
+  /**
+   * Returns the reasons stored for an order, ordered by id. The default implementation loads the
+   * whole table.
+   */
   default List<OrderReasonRow> orderReasons(long orderId) {
     return chunk(Table.ORDER_REASONS, 0, Integer.MAX_VALUE).stream()
         .filter(reason -> reason.orderId() == orderId)
@@ -155,10 +171,10 @@ public interface StoreQueries {
   }
 
   /**
-   * Returns an option with its reserved units. This default reads all orders in one query, and
-   * fails if the option changes meanwhile.
+   * Returns an option with its reserved units. The default implementation loads all orders in one
+   * query, and throws if the option changes during the read.
    *
-   * @throws StoreConflictException if the engine should try again
+   * @throws StoreConflictException if the engine should retry the query
    */
   default @Nullable StockRows stock(long optionId) {
     ProductOptionRow option = find(Table.PRODUCT_OPTIONS, optionId);
@@ -177,36 +193,44 @@ public interface StoreQueries {
   }
 
   /**
-   * The orders of a {@link #chunk}, with their items and payments. Orders without a payment or
-   * without items are left out.
+   * Returns a {@linkplain #chunk chunk} of orders with their items and payments. Orders without a
+   * payment or without items are omitted.
    */
   List<OrderRows> orderChunk(long afterId, int limit);
 
   /**
-   * Orders in status PLACED without {@code accepted_at} whose {@code expires_at} is not after the
-   * time, the oldest first.
+   * Returns the orders in status {@code PLACED} that have no {@code accepted_at} and whose {@code
+   * expires_at} is at or before {@code time}, oldest first.
    */
   List<OrderRows> expiredOrders(Instant time, int limit);
 
   /**
-   * Events from a bucket on whose {@linkplain EventSubject subject} has no delay, ordered by
-   * bucket, subject id, version and id.
+   * Returns the events in bucket {@code fromBucket} and higher whose {@linkplain EventSubject
+   * subject} has no {@link EventDelayRow}, ordered by bucket, subject id, version and id.
    */
   List<EventRow> events(long fromBucket, int limit);
 
-  /** Delays whose {@code retry_at} is not after the time, the earliest first. */
+  /**
+   * Returns the event delays whose {@code retry_at} is at or before {@code time}, earliest first.
+   */
   List<EventDelayRow> dueEventDelays(Instant time, int limit);
 
-  /** The idempotency keys used from one time on and before another, oldest first. */
+  /**
+   * Returns the idempotency keys created at or after {@code from} and before {@code before}, oldest
+   * first.
+   */
   List<CommandKeyRow> keys(Instant from, Instant before, int limit);
 
-  /** The sales from one time on and before another. */
+  /** Returns the sales rows from {@code from}, inclusive, to {@code before}, exclusive. */
   List<SalesRow> sales(Instant from, Instant before, int limit);
 
-  /** All delays. */
+  /** Returns a page of event delays. */
   List<EventDelayRow> eventDelays(Keyset keyset);
 
-  /** The payments of an order from outside the engine, by id. This default reads all payments. */
+  /**
+   * Returns an order's provider payments, ordered by id. The default implementation loads the whole
+   * table.
+   */
   default List<OutsidePaymentRow> outsidePayments(long orderId) {
     return chunk(Table.OUTSIDE_PAYMENTS, 0, Integer.MAX_VALUE).stream()
         .filter(payment -> payment.orderId() == orderId)
@@ -214,8 +238,8 @@ public interface StoreQueries {
   }
 
   /**
-   * Returns the provider payments of several orders, each order's by id. This default looks up each
-   * order.
+   * Returns the provider payments of several orders, ordered by id within each order. The default
+   * implementation calls {@link #outsidePayments(long)} for each order.
    */
   default List<OutsidePaymentRow> outsidePayments(RowIds orderIds) {
     return LongStream.of(orderIds.toArray())
@@ -224,25 +248,37 @@ public interface StoreQueries {
         .toList();
   }
 
-  /** Repayments without {@code done_at}. A store needs it only for engines with repayments. */
+  /**
+   * Returns a page of pending provider refunds, which are the rows without {@code done_at}. The
+   * engine needs this query to list and send provider refunds. The default implementation throws
+   * {@link UnsupportedOperationException}.
+   */
   default List<RepaymentRow> dueRepayments(Keyset keyset) {
     throw new UnsupportedOperationException("this store cannot look up repayments");
   }
 
-  /** The repayments of an order, by id. This default reads all repayments. */
+  /**
+   * Returns an order's provider refunds and ledger entries, ordered by id. The default
+   * implementation loads the whole table.
+   */
   default List<RepaymentRow> repayments(long orderId) {
     return chunk(Table.REPAYMENTS, 0, Integer.MAX_VALUE).stream()
         .filter(repayment -> repayment.orderId() == orderId)
         .toList();
   }
 
-  /** The repayments of a payment, by id. A store needs it only for engines with repayments. */
+  /**
+   * Returns the refunds and ledger entries of the provider payment with this reference, ordered by
+   * id. Only the deprecated {@code findByReference} lookup of provider refunds uses this query. The
+   * default implementation throws {@link UnsupportedOperationException}.
+   */
   default List<RepaymentRow> repayments(String reference) {
     throw new UnsupportedOperationException("this store cannot look up repayments");
   }
 
   /**
-   * The rows of a table with ids above the given one, in ascending id order, to scan a whole table.
+   * Returns up to {@code limit} rows with ids greater than {@code afterId}, in ascending id order.
+   * Repeated calls scan a whole table.
    */
   <R extends Row> List<R> chunk(Table<R> table, long afterId, int limit);
 }

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table of the data model. Its columns are the components of the row's record.
+ * A table of the data model. Its columns are the components of the row's record class.
  *
- * @param <R> the type of its rows
+ * @param <R> the row type
  */
 public final class Table<R> {
   /** Users. */
@@ -24,11 +24,11 @@ public final class Table<R> {
   /** Coupons that can be issued. */
   public static final Table<CouponRow> COUPONS = new Table<>(2, "coupon", CouponRow.class);
 
-  /** Coupons that users hold. */
+  /** Coupons issued to users. */
   public static final Table<IssuedCouponRow> ISSUED_COUPONS =
       new Table<>(3, "issued_coupon", IssuedCouponRow.class);
 
-  /** The entries of all balances. */
+  /** The history entries of all balances. */
   public static final Table<BalanceHistoryRow> BALANCE_HISTORIES =
       new Table<>(4, "balance_history", BalanceHistoryRow.class);
 
@@ -49,51 +49,51 @@ public final class Table<R> {
   /** Payments, one for each order. */
   public static final Table<PaymentRow> PAYMENTS = new Table<>(9, "payment", PaymentRow.class);
 
-  /** Money returned for parts of orders. */
+  /** Refunds for orders. */
   public static final Table<RefundRow> REFUNDS = new Table<>(10, "refund", RefundRow.class);
 
-  /** Events for other systems. */
+  /** The transactional outbox of events. */
   public static final Table<EventRow> EVENTS = new Table<>(11, "event", EventRow.class);
 
   /** The buckets of events, with their leases. */
   public static final Table<EventBucketRow> EVENT_BUCKETS =
       new Table<>(12, "event_bucket", EventBucketRow.class);
 
-  /** Subjects whose events are held back. */
+  /** Subjects whose events are blocked by a failed or running delivery. */
   public static final Table<EventDelayRow> EVENT_DELAYS =
       new Table<>(13, "event_delay", EventDelayRow.class);
 
-  /** Units added to a stock or removed from it without an order. */
+  /** Stock changes other than sales. */
   public static final Table<StockAdjustmentRow> STOCK_ADJUSTMENTS =
       new Table<>(14, "stock_adjustment", StockAdjustmentRow.class);
 
-  /** Units sold, by the quarter of an hour. */
+  /** Units sold per 15-minute period. */
   public static final Table<SalesRow> SALES = new Table<>(15, "sales", SalesRow.class);
 
-  /** How many units of limited options customers can still buy. */
+  /** The units that each customer can still buy under a purchase limit. */
   public static final Table<CustomerLimitRow> CUSTOMER_LIMITS =
       new Table<>(16, "customer_limit", CustomerLimitRow.class);
 
-  /** Money that goes back outside the engine. */
+  /** Provider refunds and payment ledger entries. */
   public static final Table<RepaymentRow> REPAYMENTS =
       new Table<>(17, "repayment", RepaymentRow.class);
 
-  /** Money that was paid outside the engine. */
+  /** Provider payments. */
   public static final Table<OutsidePaymentRow> OUTSIDE_PAYMENTS =
       new Table<>(18, "outside_payment", OutsidePaymentRow.class);
 
-  /** Features that are on for the whole shop. Its ids are constants, and are never reserved. */
+  /** Features that are enabled for the whole shop. The row ids are constants, not reserved ids. */
   public static final Table<SettingRow> SETTINGS = new Table<>(19, "setting", SettingRow.class);
 
   /** The reasons for changes of orders. */
   public static final Table<OrderReasonRow> ORDER_REASONS =
       new Table<>(20, "order_reason", OrderReasonRow.class);
 
-  /** Used idempotency keys, the one table whose rows have no id. */
+  /** Used idempotency keys. This is the only table whose rows have no id. */
   public static final Table<CommandKeyRow> COMMAND_KEYS =
       new Table<>(21, "command_key", CommandKeyRow.class);
 
-  /** Every table whose rows have an id, each after the tables that it references. */
+  /** All tables whose rows have an id, referenced tables first. */
   public static final List<Table<? extends Row>> WITH_ID =
       List.of(
           USERS,
@@ -118,11 +118,11 @@ public final class Table<R> {
           SETTINGS,
           ORDER_REASONS);
 
-  /** Every table, by its ordinal. */
+  /** All tables, indexed by {@link #ordinal}. */
   public static final List<Table<?>> ALL =
       Stream.concat(WITH_ID.stream(), Stream.of(COMMAND_KEYS)).toList();
 
-  /** The tables from which rows are deleted; all others only grow. */
+  /** The only tables from which rows are deleted. */
   public static final List<Table<?>> SHRINKING = List.of(EVENTS, EVENT_DELAYS, SALES, COMMAND_KEYS);
 
   private final int ordinal;
@@ -153,45 +153,45 @@ public final class Table<R> {
     }
   }
 
-  /** Its index in {@link #ALL}. */
+  /** Returns this table's index in {@link #ALL}. */
   public int ordinal() {
     return ordinal;
   }
 
-  /** Its name in the model, without a prefix. */
+  /** Returns the table name, without a prefix. */
   public String name() {
     return name;
   }
 
-  /** The type of its rows: a record with a component for each column. */
+  /** Returns the row type, a record with one component per column. */
   public Class<R> rowType() {
     return rowType;
   }
 
-  /** All columns, in the order of the components. */
+  /** Returns all columns, in the order of the record components. */
   public List<TableColumn<R>> columns() {
     return columns;
   }
 
   /**
-   * The columns that a store has to keep. The others are from earlier versions, and their values
-   * follow from the rest.
+   * Returns the columns that a store must persist. The other columns are obsolete, and their values
+   * are derived from the stored columns.
    */
   public List<TableColumn<R>> stored() {
     return stored;
   }
 
-  /** The columns of the unique key; empty if only the id is unique. */
+  /** Returns the columns of the unique key, or an empty list if only the id is unique. */
   public List<TableColumn<R>> keyColumns() {
     return keyColumns;
   }
 
-  /** The unique key with these values in the {@link #keyColumns()}. */
+  /** Returns the unique key with these values in the {@link #keyColumns()}. */
   public UniqueKey<R> key(Object... values) {
     return new UniqueKey<>(this, List.of(values));
   }
 
-  /** The unique key of a row, or null if it has none. */
+  /** Returns the unique key of a row, or null if it has none. */
   public @Nullable UniqueKey<R> keyOf(R row) {
     if (keyColumns.isEmpty()) {
       return null;
@@ -207,7 +207,10 @@ public final class Table<R> {
     return key(values);
   }
 
-  /** The row with these values in its {@link #columns()}, or only in the {@link #stored()} ones. */
+  /**
+   * Creates a row from the values of either all {@link #columns()} or only the {@link #stored()}
+   * columns.
+   */
   public R row(@Nullable Object[] values) {
     if (values.length < columns.size()) {
       return row(whole(values));
@@ -236,8 +239,8 @@ public final class Table<R> {
    * Applies an update to a row that may have changed since it was read, according to the {@link
    * Column.Kind} of each column.
    *
-   * @return the updated row, or null if a guard fails: a state has changed, or a counter would
-   *     leave its range
+   * @return the updated row, or null if a guard fails: a {@code STATE} column has changed, or a
+   *     {@code COUNTER} column would leave its range
    */
   public @Nullable R updated(R present, R before, R after) {
     boolean isDone = present == before;

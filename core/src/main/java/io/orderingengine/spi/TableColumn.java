@@ -16,9 +16,10 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column of a {@link Table}: a component of its record. Immutable.
+ * A column of a {@link Table}, which corresponds to a component of the row's record class.
+ * Immutable.
  *
- * @param <R> the table's rows
+ * @param <R> the row type
  */
 public final class TableColumn<R> {
   private final String name;
@@ -52,31 +53,37 @@ public final class TableColumn<R> {
             : null;
   }
 
-  /** Its name in the database: that of the component, in lower case with underscores. */
+  /** Returns the column name in the database, which is the component name in snake case. */
   public String name() {
     return name;
   }
 
   /**
-   * {@code long}, {@link Long}, {@code boolean}, {@link String}, {@link java.time.Instant} or an
-   * enum.
+   * Returns the Java type: {@code long}, {@link Long}, {@code boolean}, {@link String}, {@link
+   * java.time.Instant} or an enum.
    */
   public Class<?> type() {
     return type;
   }
 
-  /** Its kind. What was fixed in an earlier version stays so, even if it can be corrected now. */
+  /**
+   * Returns the declared kind. A correctable column is still declared {@code FIXED}, so use {@link
+   * #guard} to implement updates.
+   */
   public Kind kind() {
     return kind;
   }
 
-  /** How an update treats it: as its kind says, or as a state if it can be corrected. */
+  /**
+   * Returns the kind that a store must apply in an update: {@code STATE} for a correctable column,
+   * otherwise {@link #kind}.
+   */
   public Kind guard() {
     return guard;
   }
 
   /**
-   * What earlier versions said of {@link #guard}, which stores should ask.
+   * Returns the value of {@link #guard} in earlier versions.
    *
    * @deprecated Use {@link #guard}.
    */
@@ -85,7 +92,7 @@ public final class TableColumn<R> {
     return treatment;
   }
 
-  /** Whether an update that has null here removes the key. */
+  /** Returns whether an update may remove the key by setting this column to null. */
   public boolean isErasable() {
     return isErasable;
   }
@@ -112,7 +119,7 @@ public final class TableColumn<R> {
     }
   }
 
-  /** The value of this column in a row. */
+  /** Returns the value of this column in a row. */
   public @Nullable Object get(R row) {
     return accessor.apply(row);
   }

@@ -15,12 +15,12 @@ public record UserRow(
     Instant createdAt,
     @Column(TIME) Instant modifiedAt)
     implements Row {
-  /** The row with another name and email address. */
+  /** Returns a copy with the given name and email address. */
   public UserRow with(String name, @Nullable String email, Instant at) {
     return new UserRow(id, name, email, externalId, createdAt, Table.later(modifiedAt, at));
   }
 
-  /** The row without any personal data. */
+  /** Returns a copy without personal data. */
   public UserRow erased(Instant at) {
     return new UserRow(id, "", null, null, createdAt, Table.later(modifiedAt, at));
   }

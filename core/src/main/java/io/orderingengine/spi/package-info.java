@@ -1,7 +1,22 @@
 /**
- * The store SPI: the interfaces and rows that a store implements and stores. An application that
- * uses one of the provided stores needs it only to tune {@link io.orderingengine.spi.Grouping} or
- * to name a {@link io.orderingengine.spi.Table} in an import.
+ * The service provider interface (SPI) for stores: the interfaces that a store implements and the
+ * rows that it persists. To write a store, start with {@link io.orderingengine.spi.OrderingStore}.
+ *
+ * <p>The engine uses optimistic concurrency control. A <em>guard</em> is an optimistic check that a
+ * store makes when it commits an update: for example, that an order's status has not changed since
+ * it was read, or that the stock does not become negative. If a guard fails, the store writes
+ * nothing, and the engine reads the rows again and re-evaluates the command. {@link
+ * io.orderingengine.spi.Column.Kind} defines the guard of each column.
+ *
+ * <p>An application that uses a provided store needs this package only to name a {@link
+ * io.orderingengine.spi.Table} in a data import, or to tune group commit with {@link
+ * io.orderingengine.spi.Grouping}:
+ *
+ * <pre>{@code
+ * // Four commit threads, and at most 500 rows per group.
+ * OrderingEngine engine =
+ *     OrderingEngine.builder().store(store).grouping(Grouping.of(4, 500)).build();
+ * }</pre>
  */
 @NullMarked
 package io.orderingengine.spi;

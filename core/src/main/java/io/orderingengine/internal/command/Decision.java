@@ -74,7 +74,7 @@ public sealed interface Decision<T> {
           throw failure;
         }
         throw new OutcomeUnknownException(
-            "the command was carried out, but its result could not be read: look it up", failure);
+            "the command was applied, but its result could not be read: look it up", failure);
       }
     }
   }

@@ -27,7 +27,8 @@ public interface RepeatableCommand<T> extends Command<T> {
   default <R> R visible(@Nullable R row) {
     if (row == null) {
       throw new HostTransactionLostException(
-          new StoreConflictException("its snapshot is too old for the result of this key"));
+          new StoreConflictException(
+              "the snapshot is too old to read the result for this idempotency key"));
     }
     return row;
   }

@@ -82,7 +82,8 @@ final class EventDispatcher {
     int delivered = finish(claim, free);
     if (isLame) {
       throw new IllegalStateException(
-          MAX_LOST + " handlers hang and ignore interrupts: add timeouts to the handler");
+          MAX_LOST
+              + " event handlers are blocked and ignore interrupts: add timeouts to the handler");
     }
     return delivered;
   }

@@ -314,7 +314,7 @@ public final class Outbox {
     }
     LOGGER.log(
         Level.WARNING,
-        "events of {0} were set aside after {1} attempts to deliver event {2}: {3}",
+        "events of subject {0} became dead letters after {1} attempts to deliver event {2}: {3}",
         String.valueOf(EventSubject.id(delay.subjectId())),
         failures,
         String.valueOf(delay.eventId()),

@@ -59,7 +59,7 @@ final class CommandQueue {
   void enter(QueuedCommand<?> command) {
     if (lanes.isCalling()) {
       throw new IllegalStateException(
-          "the engine was called from inside its own store or clock: call it after that returns");
+          "the engine was called from inside its own store or clock: reentrant calls are not allowed");
     }
     if (size.get() + locked.size() >= MAX_WAITING) {
       throw new StoreUnavailableException(

@@ -31,7 +31,7 @@ public final class ReliableExecutor implements Executor {
   private final Workers givers = new Workers("ordering-engine-async", THREADS, this::give);
   private final Workers rescuers = new Workers("ordering-engine-rescue", THREADS, this::rescue);
   private final FailureLog refusals =
-      new FailureLog("the executor rejected a task, which a thread of the engine runs instead");
+      new FailureLog("the executor rejected a task; an engine thread runs it instead");
   private final Executor host;
   private final Duration patience;
 
