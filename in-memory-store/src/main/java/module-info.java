@@ -1,6 +1,6 @@
 /**
- * A store in memory: for tests, and for shops whose orders need not outlive the process. For tests
- * there is also a whole shop, in {@code io.orderingengine.testing}.
+ * Provides an in-memory store, for tests and for shops whose orders need not outlive the process,
+ * and a testing kit in {@code io.orderingengine.testing}.
  */
 module io.orderingengine.memory {
   requires transitive io.orderingengine.core;

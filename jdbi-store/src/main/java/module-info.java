@@ -1,4 +1,4 @@
-/** A store in a relational database, built on JDBI. */
+/** Provides a store for relational databases, built on JDBI. */
 module io.orderingengine.jdbi {
   requires transitive io.orderingengine.core;
   requires transitive io.orderingengine.imports;

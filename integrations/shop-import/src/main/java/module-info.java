@@ -1,4 +1,4 @@
-/** Copies the tables of an existing shop into any store. */
+/** Imports the data of an existing shop into any store. */
 module io.orderingengine.imports {
   requires transitive io.orderingengine.core;
   requires static transitive org.jspecify;

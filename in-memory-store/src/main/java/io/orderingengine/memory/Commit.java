@@ -68,7 +68,7 @@ final class Commit {
       }
     }
     if (!ascends && rows.stream().map(row -> ((Row) row).id()).distinct().count() < rows.size()) {
-      throw new StoreGuardException("an id is twice in one commit to " + table);
+      throw new StoreGuardException("duplicate id in one commit to " + table);
     }
   }
 
@@ -82,7 +82,7 @@ final class Commit {
       List<?> rows = changes.inserts(table);
       for (int i = 0; i < rows.size(); i++) {
         if (rows.get(i) instanceof Row row && tables.find(table, row.id()) != null) {
-          throw new StoreGuardException("the id is taken: " + row);
+          throw new StoreGuardException("the id is already in use: " + row);
         }
       }
     }
@@ -91,7 +91,7 @@ final class Commit {
     }
     for (UniqueKey<?> key : keys.keySet()) {
       if (tables.isTaken(key)) {
-        throw new StoreGuardException("the key is taken: " + key);
+        throw new StoreGuardException("the key is already in use: " + key);
       }
     }
   }

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory store. Its rows live as long as the object: closing it releases nothing, and another
- * engine can be built on it. Thread-safe.
+ * An in-memory store. Its data lives as long as this object: closing the store releases nothing,
+ * and another engine can be built on it. Thread-safe.
  *
  * <p>An order of three items with an idempotency key takes about 1,000 bytes, including its
  * payment, its event and its balance history (measured on a 64-bit JVM with compressed pointers).
@@ -37,7 +37,7 @@ public final class InMemoryStore implements OrderingStore {
 
   private InMemoryStore() {}
 
-  /** An empty store. */
+  /** Creates an empty store. */
   public static InMemoryStore create() {
     return new InMemoryStore();
   }
@@ -57,7 +57,7 @@ public final class InMemoryStore implements OrderingStore {
     return queries;
   }
 
-  /** Blocks commits until the reads are done. */
+  /** Runs the reads on a consistent snapshot, blocking commits until the reads have finished. */
   @Override
   public <R> R atOneMoment(Function<StoreQueries, R> reads) {
     return tables.read(() -> reads.apply(new InMemoryQueries(tables, UNGUARDED)));

@@ -1,4 +1,12 @@
-/** A store that keeps its rows in memory. */
+/**
+ * An in-memory store, for tests and for shops whose orders need not outlive the process.
+ *
+ * <pre>{@code
+ * try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
+ *   User ada = engine.users().register(NewUser.named("Ada")).orElseThrow();
+ * }
+ * }</pre>
+ */
 @NullMarked
 package io.orderingengine.memory;
 

@@ -17,14 +17,14 @@ import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
 import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 
 /**
- * Gives each JUnit test its own {@link TestShop}, and closes it after the test. Add
- * {@code @ExtendWith(OrderingEngineExtension.class)} to the test class, and a parameter of type
+ * A JUnit extension that gives each test its own {@link TestShop}, and closes it after the test.
+ * Add {@code @ExtendWith(OrderingEngineExtension.class)} to the test class, and a parameter of type
  * {@link TestShop} to a test, to its {@code @BeforeEach} methods, or to the constructor. Within one
  * test they all get the same shop.
  *
- * <p>A shop that is requested once for all tests of a class, in {@code @BeforeAll} or in the
- * constructor with {@code Lifecycle.PER_CLASS}, is shared by them and closed after the last. Runs
- * on JUnit 5.10 and newer. Thread-safe.
+ * <p>A shop that is injected into {@code @BeforeAll}, or into the constructor with {@code
+ * Lifecycle.PER_CLASS}, is shared by all tests of the class and closed after the last test.
+ * Requires JUnit 5.10 or newer. Thread-safe.
  */
 @SuppressWarnings("exports") // only tests that use this class need JUnit
 public final class OrderingEngineExtension
@@ -43,15 +43,16 @@ public final class OrderingEngineExtension
 
   private final UnaryOperator<OrderingEngineBuilder> settings;
 
-  /** Called by JUnit. */
+  /** Creates an extension with the default engine settings. JUnit calls this constructor. */
   public OrderingEngineExtension() {
     this(engine -> engine);
   }
 
   /**
-   * For a static field with {@code @RegisterExtension}, if the engine needs more settings.
+   * Creates an extension with custom engine settings, for a static field annotated with
+   * {@code @RegisterExtension}.
    *
-   * @param settings what to set; see {@link TestShop#open(UnaryOperator)}
+   * @param settings configures the engine's builder; see {@link TestShop#open(UnaryOperator)}
    */
   public OrderingEngineExtension(UnaryOperator<OrderingEngineBuilder> settings) {
     this.settings = Objects.requireNonNull(settings, "settings");
@@ -90,7 +91,7 @@ public final class OrderingEngineExtension
     return shop;
   }
 
-  /** Discards the shop of a constructor that has failed. */
+  /** Discards any shop left over from a test constructor that failed. */
   @Override
   public void preConstructTestInstance(
       TestInstanceFactoryContext factory, ExtensionContext context) {

@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The result of a race that has passed all checks. Immutable.
+ * The result of a concurrency test, such as {@link ShopFixtures#race}, that passed all consistency
+ * checks. Immutable.
  *
  * @param orders the accepted orders, as they were returned to the buyers
- * @param rejected how many buyers were rejected for each reason, by its code, such as {@code
- *     OUT_OF_STOCK}
- * @param coupons the issued coupons of a race for coupons, as they were returned
+ * @param rejected the number of rejected buyers per rejection code, such as {@code OUT_OF_STOCK}
+ * @param coupons the coupons returned to the buyers in {@link ShopFixtures#raceCoupons}
  */
 public record RaceResult(
     List<Order> orders, Map<String, Integer> rejected, List<IssuedCoupon> coupons) {
-  /** A result with copies of the collections. */
+  /** Creates a result with copies of the collections. */
   public RaceResult {
     orders = List.copyOf(orders);
     rejected = Map.copyOf(rejected);
@@ -26,7 +26,7 @@ public record RaceResult(
   }
 
   /**
-   * A result without coupons.
+   * Creates a result without coupons.
    *
    * @deprecated Use the canonical constructor.
    */
@@ -44,12 +44,12 @@ public record RaceResult(
     return new RaceResult(orders, rejected, List.of());
   }
 
-  /** How many buyers were accepted. */
+  /** Returns the number of buyers whose call succeeded. */
   public int accepted() {
     return orders.size() + coupons.size();
   }
 
-  /** Such as {@code 5 accepted, rejected: {OUT_OF_STOCK=95}}. */
+  /** Returns a summary such as {@code 5 accepted, rejected: {OUT_OF_STOCK=95}}. */
   @Override
   public String toString() {
     return accepted() + " accepted, rejected: " + new TreeMap<>(rejected);

@@ -3,10 +3,10 @@ package io.orderingengine.testing;
 import io.orderingengine.user.User;
 
 /**
- * The code under test in a race: it returns its result, or throws an exception. It is called from
- * many threads at once.
+ * The code under test in a concurrency test. It returns a result or throws an exception, and is
+ * called from many threads at once.
  *
- * @param <T> the result
+ * @param <T> the result type
  */
 @FunctionalInterface
 public interface ServiceCall<T> {

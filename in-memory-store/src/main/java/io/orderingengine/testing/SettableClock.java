@@ -8,7 +8,7 @@ import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A clock that stands still until a test moves it. Thread-safe. */
+/** A clock whose time changes only when a test sets or advances it. Thread-safe. */
 public final class SettableClock extends Clock {
   private final AtomicReference<Instant> now;
   private final ZoneId zone;
@@ -18,18 +18,18 @@ public final class SettableClock extends Clock {
     this.zone = Objects.requireNonNull(zone, "zone");
   }
 
-  /** A clock in UTC that shows this time. */
+  /** Creates a UTC clock set to the given time. */
   public static SettableClock at(Instant time) {
     return new SettableClock(
         new AtomicReference<>(Objects.requireNonNull(time, "time")), ZoneOffset.UTC);
   }
 
-  /** Moves the clock to a time, which may be earlier. */
+  /** Sets the clock to the given time, which may be earlier than its current time. */
   public void set(Instant time) {
     now.set(Objects.requireNonNull(time, "time"));
   }
 
-  /** Moves the clock forward. */
+  /** Advances the clock by the given duration. */
   public void advance(Duration time) {
     now.updateAndGet(instant -> instant.plus(time));
   }
@@ -44,7 +44,7 @@ public final class SettableClock extends Clock {
     return zone;
   }
 
-  /** The same clock in another time zone: if one of them is moved, so is the other. */
+  /** Returns a view of this clock in another time zone. Changing either clock changes both. */
   @Override
   public SettableClock withZone(ZoneId other) {
     return new SettableClock(now, other);

@@ -19,12 +19,12 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Creates test data in one line each, and runs races, on any engine. For an engine in memory, open
- * a {@link TestShop}; for one that the application has built, such as a bean on a real database,
- * use {@link #over}. Thread-safe.
+ * Test data factories and concurrency tests (races) for any engine. For an in-memory engine, open a
+ * {@link TestShop}. For an engine that the application has built, such as a bean on a real
+ * database, use {@link #over}. Thread-safe.
  */
 public sealed class ShopFixtures permits TestShop {
-  /** The balance of each buyer in a {@link #race}. */
+  /** The opening balance of each buyer in a {@link #race}. */
   public static final long BUYER_BALANCE = 1_000_000_000;
 
   private final OrderingEngine engine;
@@ -33,29 +33,29 @@ public sealed class ShopFixtures permits TestShop {
     this.engine = Objects.requireNonNull(engine, "engine");
   }
 
-  /** Fixtures on an existing engine, which they never close. */
+  /** Returns fixtures for an existing engine. The fixtures never close the engine. */
   public static ShopFixtures over(OrderingEngine engine) {
     return new ShopFixtures(engine);
   }
 
-  /** The engine, to be passed to the code under test. */
+  /** Returns the engine, to pass to the code under test. */
   public final OrderingEngine engine() {
     return engine;
   }
 
-  /** Registers a user with this balance. */
+  /** Registers a user with the given opening balance. */
   public final User user(String name, long balance) {
     NewUser user = NewUser.named(name).openingBalance(Money.of(balance));
     return engine.users().register(user).orElseThrow();
   }
 
-  /** Adds a product with a single option, which can be ordered at once. */
+  /** Adds a product with a single option, and returns the option, ready to be ordered. */
   public final ProductOption product(String name, long price, long stock) {
     NewProduct product = NewProduct.of("Acme", name).option("standard", Money.of(price), stock);
     return engine.catalog().add(product).orElseThrow().options().get(0);
   }
 
-  /** Creates a coupon with this discount and issues it to the user. */
+  /** Creates a coupon with the given discount and issues it to the user. */
   public final IssuedCoupon coupon(User user, long discount) {
     return coupon(user, NewCoupon.of(Money.of(discount), 1));
   }
@@ -66,28 +66,28 @@ public sealed class ShopFixtures permits TestShop {
     return engine.coupons().issue(created.id(), user.id()).orElseThrow();
   }
 
-  /** The user's present balance. */
+  /** Returns the user's current balance. */
   public final long balance(User user) {
     return engine.balances().find(user.id()).orElseThrow().amount().amount();
   }
 
-  /** The option's present stock. */
+  /** Returns the option's current stock. */
   public final long stock(ProductOption option) {
     return engine.catalog().findOption(option.id()).orElseThrow().stock();
   }
 
   /**
-   * Lets many buyers order at the same moment, and then checks the store: {@link
-   * OrderingEngine#audit} finds nothing, each returned order is stored as it was returned, and the
-   * buyers have no other orders. Call it outside transactions. For code that throws instead of
+   * Runs one purchase per buyer concurrently, and then verifies that {@link OrderingEngine#audit}
+   * finds no inconsistency, that each returned order equals the stored order, and that the buyers
+   * have no other orders. Call this method outside any transaction. For code that throws instead of
    * returning an outcome, use {@link #raceOrders}; for coupons, {@link #raceCoupons}.
    *
    * @param buyers the number of buyers, at least 1, each on its own thread
    * @param purchase the code under test; it is called once for each buyer, a new user with a
    *     balance of {@link #BUYER_BALANCE}
-   * @return how many were accepted, and how many were rejected for each reason
-   * @throws AssertionError if a check fails, a purchase throws an exception, or not all finish
-   *     within a minute; the message says which
+   * @return the accepted orders and the number of rejections per code
+   * @throws AssertionError if a check fails, a purchase throws an exception, or the purchases do
+   *     not all finish within a minute
    */
   public final RaceResult race(int buyers, Function<User, Outcome<Order>> purchase) {
     Objects.requireNonNull(purchase, "purchase");
@@ -99,12 +99,13 @@ public sealed class ShopFixtures permits TestShop {
 
   /**
    * Runs a {@link #race} of a service that returns an order or throws an exception. A {@link
-   * RejectedException}, also as a cause, counts as a rejection under its reason's code.
+   * RejectedException}, whether thrown directly or as the cause of another exception, is counted
+   * under its rejection code.
    *
-   * @param rejections the service's own exceptions that count as rejections, each under its simple
-   *     class name
-   * @throws AssertionError if a check fails, a call throws any other exception, or not all finish
-   *     within a minute
+   * @param rejections the service's own exception types that count as rejections; each is counted
+   *     under its simple class name
+   * @throws AssertionError if a check fails, a call throws any other exception, or the calls do not
+   *     all finish within a minute
    */
   @SafeVarargs
   @SuppressWarnings("varargs") // the array is only copied
@@ -118,13 +119,14 @@ public sealed class ShopFixtures permits TestShop {
   }
 
   /**
-   * Lets many new users claim a coupon at the same moment, and then checks the store: {@link
-   * OrderingEngine#audit} finds nothing, and the users hold exactly the returned coupons.
-   * Exceptions count as in {@link #raceOrders}. Call it outside transactions.
+   * Runs one coupon claim per new user concurrently, and then verifies that {@link
+   * OrderingEngine#audit} finds no inconsistency and that the users hold exactly the returned
+   * coupons. Exceptions are counted as in {@link #raceOrders}. Call this method outside any
+   * transaction.
    *
    * @param buyers the number of users, at least 1, each on its own thread
-   * @throws AssertionError if a check fails, a call throws an exception that is no rejection, or
-   *     not all finish within a minute
+   * @throws AssertionError if a check fails, a call throws an exception that is not a rejection, or
+   *     the calls do not all finish within a minute
    */
   @SafeVarargs
   @SuppressWarnings("varargs") // the array is only copied

@@ -4,8 +4,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A call to the store that waits for the test. Between {@link #awaitCall} and {@link #release} the
- * test can make other calls. Closing the shop releases the call as well. Thread-safe.
+ * A store call that blocks until the test releases it. Between {@link #awaitCall} and {@link
+ * #release}, the test can make other calls. Closing the shop also releases the call. Thread-safe.
  */
 public final class Stall {
   private static final int PATIENCE_SECONDS = 30;
@@ -16,18 +16,18 @@ public final class Stall {
   Stall() {}
 
   /**
-   * Waits until the call has started and is stalled.
+   * Waits until the call has started and is blocked.
    *
-   * @throws AssertionError if it does not start within 30 seconds
+   * @throws AssertionError if the call does not start within 30 seconds
    */
   public void awaitCall() {
     if (!await(reached)) {
       throw new AssertionError(
-          "the call to stall did not start: check that the code under test makes it");
+          "the store call that should stall did not start: check that the code under test makes it");
     }
   }
 
-  /** Lets the call go on. Releasing it again has no effect. */
+  /** Unblocks the call. Releasing it again has no effect. */
   public void release() {
     released.countDown();
   }

@@ -8,9 +8,9 @@ import java.time.Instant;
 import java.util.function.UnaryOperator;
 
 /**
- * A new engine in memory for one test, with its fixtures, its clock, and a store that fails on
- * demand. Events and best sellers are on. With JUnit, {@link OrderingEngineExtension} opens and
- * closes it; without, use try-with-resources. Thread-safe.
+ * An in-memory engine for one test, with fixtures, a settable clock and fault injection. Events and
+ * best-seller counting are enabled. With JUnit, {@link OrderingEngineExtension} opens and closes
+ * the shop; otherwise, use try-with-resources. Thread-safe.
  */
 public final class TestShop extends ShopFixtures implements AutoCloseable {
   /** The initial time of the clock: noon in UTC, so that most time zones have the same date. */
@@ -31,10 +31,10 @@ public final class TestShop extends ShopFixtures implements AutoCloseable {
   }
 
   /**
-   * Opens an empty shop whose engine has more settings.
+   * Opens an empty shop with custom engine settings.
    *
-   * @param settings what to set, such as {@code engine -> engine.repayments(true)}; the store and
-   *     the clock are always those of the shop
+   * @param settings configures the engine's builder, such as {@code engine ->
+   *     engine.repayments(true)}; the shop always uses its own store and clock
    */
   public static TestShop open(UnaryOperator<OrderingEngineBuilder> settings) {
     var clock = SettableClock.at(START);
@@ -48,12 +48,12 @@ public final class TestShop extends ShopFixtures implements AutoCloseable {
     return new TestShop(engine, clock, store);
   }
 
-  /** The engine's clock, which stands still until the test moves it. */
+  /** Returns the engine's clock, whose time changes only when the test sets or advances it. */
   public SettableClock clock() {
     return clock;
   }
 
-  /** Makes the engine's store fail or stall. */
+  /** Returns the controls that make the engine's store fail or stall. */
   public TestStore store() {
     return store;
   }
@@ -68,7 +68,7 @@ public final class TestShop extends ShopFixtures implements AutoCloseable {
     return engine().maintenance().runOnce().orElseThrow();
   }
 
-  /** Ends all faults and closes the engine. */
+  /** Clears all injected faults and closes the engine. */
   @Override
   public void close() {
     store.recover();

@@ -11,12 +11,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store of a {@link TestShop}, which fails or stalls on demand. Thread-safe.
+ * Injects failures and stalls into the store of a {@link TestShop}. Thread-safe.
  *
- * <p>Reads and commits are counted separately, from the moment the fault is planned: 1 is the next
- * call. Most lookups read once. A command reads once and then commits once, unless it is rejected;
- * fixtures are commands too. An order of an option with a limit for each customer reads twice. Some
- * commands, such as {@code topUp}, read their result after the commit.
+ * <p>Reads and commits are counted separately, starting when the fault is scheduled: {@code n = 1}
+ * is the next call. Most lookups read once. A command reads once and then commits once, unless it
+ * is rejected; fixtures are commands too. Ordering an option that has a per-customer limit reads
+ * twice. Some commands, such as {@code topUp}, read their result after the commit.
  */
 public final class TestStore {
   private final CallSequence reads = new CallSequence();
@@ -44,8 +44,8 @@ public final class TestStore {
   }
 
   /**
-   * Loses the response to the nth commit: everything is written, but the caller gets an {@link
-   * OutcomeUnknownException}.
+   * Simulates a lost response to the nth commit: everything is written, but the caller gets an
+   * {@link OutcomeUnknownException}.
    */
   public void loseAnswer(int n) {
     commits.plan(
@@ -56,12 +56,15 @@ public final class TestStore {
             }));
   }
 
-  /** Stalls the nth read until it is released. */
+  /** Blocks the nth read until the returned stall is released. */
   public Stall stallRead(int n) {
     return stall(reads, n);
   }
 
-  /** Stalls the nth commit until it is released; nothing is written before. */
+  /**
+   * Blocks the nth commit until the returned stall is released. The commit writes nothing until
+   * then.
+   */
   public Stall stallCommit(int n) {
     return stall(commits, n);
   }
@@ -74,24 +77,25 @@ public final class TestStore {
   }
 
   /**
-   * Takes the store down: every call fails with a {@link StoreUnavailableException} until {@link
-   * #recover}.
+   * Simulates an outage: every call fails with a {@link StoreUnavailableException} until {@link
+   * #recover} is called.
    */
   public void goDown() {
     failAll(StoreUnavailableException::new);
   }
 
   /**
-   * Makes every call fail until {@link #recover}. The engine retries after some exceptions as
-   * usual, but without its pauses, and then throws the last one.
+   * Makes every call fail until {@link #recover} is called. The engine retries retryable exceptions
+   * as usual, but without backoff, and then throws the last exception.
    *
-   * @param exception makes the exception from a message, such as {@code StoreTimeoutException::new}
+   * @param exception creates the exception from a message, such as {@code
+   *     StoreTimeoutException::new}
    */
   public void failAll(Function<String, ? extends RuntimeException> exception) {
     outage = exception;
   }
 
-  /** Ends all faults: discards planned ones, and releases stalled calls. */
+  /** Clears all faults: ends an outage, discards scheduled faults and releases stalled calls. */
   public void recover() {
     outage = null;
     reads.clear();

@@ -4,19 +4,22 @@ import io.orderingengine.exception.StoreException;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown when the database reports an error, which is the cause. Nothing was written. */
+/**
+ * Thrown when the database reports an error. The cause is the {@link SQLException}. Nothing was
+ * written.
+ */
 public final class DatabaseException extends StoreException {
   private static final long serialVersionUID = 1;
 
   private final @Nullable String sqlState;
 
-  /** Creates an exception with a message and the error. */
+  /** Creates an exception with the given message and cause. */
   public DatabaseException(String message, SQLException cause) {
     super(message, cause);
     sqlState = cause.getSQLState();
   }
 
-  /** Returns the SQL state of the error, or null if it has none. */
+  /** Returns the SQLSTATE of the database error, or null if the error has none. */
   public @Nullable String sqlState() {
     return sqlState;
   }

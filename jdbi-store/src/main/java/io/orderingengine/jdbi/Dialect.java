@@ -12,13 +12,13 @@ import java.util.Arrays;
 
 /** The supported databases. */
 public enum Dialect {
-  /** H2, from 2.3.232. */
+  /** H2 2.3.232 or newer. */
   H2("H2"),
-  /** PostgreSQL, from 15. */
+  /** PostgreSQL 15 or newer. */
   POSTGRESQL("PostgreSQL"),
-  /** MariaDB, from 10.11, with its own driver. */
+  /** MariaDB 10.11 or newer, with MariaDB's own JDBC driver. */
   MARIADB("MariaDB"),
-  /** MySQL, from 8.0.19, with Connector/J. */
+  /** MySQL 8.0.19 or newer, with Connector/J. */
   MYSQL("MySQL");
 
   private final String product;

@@ -5,13 +5,14 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Returns the connection of the transaction that the host application has open on the calling
- * thread, from a {@link ThreadLocal}, a JDBI handle, Spring, or wherever the host keeps it. The
- * store neither closes the connection nor ends its transaction.
+ * Supplies the connection of the application's open transaction on the calling thread, for example
+ * from a {@link ThreadLocal}, a JDBI handle or Spring. The store neither closes the connection nor
+ * ends its transaction.
  *
- * <p>It is called several times for each command, and also on the engine's own threads, where it
- * must return null. The connection must lead to the same database as the store. If it wrongly
- * returns null inside a transaction, the engine commits on its own and reports no error.
+ * <p>The store calls {@link #current} several times per command. It also calls the method on the
+ * engine's own threads, where the method must return null. The connection must be to the store's
+ * database. If the method wrongly returns null inside a transaction, the engine commits the command
+ * in a separate transaction and reports no error.
  */
 @FunctionalInterface
 public interface HostConnection {

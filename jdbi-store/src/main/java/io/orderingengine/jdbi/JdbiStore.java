@@ -22,8 +22,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store in a relational database. It uses the host's {@link DataSource}, never closes it, and
- * returns each connection with its original settings. Thread-safe.
+ * A store backed by a relational database. It uses the application's {@link DataSource}, never
+ * closes it, and returns each connection with its original settings. Thread-safe.
  *
  * <pre>{@code
  * Schema.in(dataSource).migrate();
@@ -34,28 +34,31 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A commit waits for each locked row for at most the lock timeout, and a read waits for its
- * result for at most the answer timeout. After that it fails with nothing written, and the engine
- * may retry it. If the response to a commit is lost, the store asks the database whether the commit
- * took effect. If it cannot find out in time, the call throws an {@link
+ * result for at most the {@linkplain JdbiStoreBuilder#answerTimeout answer timeout}. After a
+ * timeout, the call fails with nothing written, and the engine may retry it. If the response to a
+ * commit is lost, the store queries the database to determine whether the commit took effect. If
+ * the store cannot determine that in time, the call throws an {@link
  * io.orderingengine.exception.OutcomeUnknownException}.
  *
  * <h2>The connection reserve</h2>
  *
  * <p>The application's threads may hold connections while they wait for the engine, as web requests
- * do with Spring's open-in-view. If they held the whole pool, the engine could not run their
- * commands. So an open store keeps two connections of the pool, or one if the pool has only two or
- * three, and exchanges them every second. Stores on the same {@code DataSource} share them. Size
- * the pool accordingly, or turn the reserve off with {@link JdbiStoreBuilder#reserveConnections}.
+ * do with Spring's open-in-view. If these threads held every connection of the pool, the engine
+ * could not run their commands. An open store therefore reserves two connections, or one if the
+ * pool has only two or three, and exchanges them with the pool every second. Stores on the same
+ * {@code DataSource} share the reserve. Size the pool accordingly, or turn the reserve off with
+ * {@link JdbiStoreBuilder#reserveConnections}.
  *
- * <p>There is no reserve if the pool has a single connection, if it may be empty (HikariCP's {@code
- * minimumIdle=0}), or if the store cannot read its size. Without a reserve, a thread should not
- * hold a connection while it calls the engine, unless the engine joins its transaction.
+ * <p>There is no reserve if the pool has a single connection, if the pool may shrink to zero
+ * connections (HikariCP's {@code minimumIdle=0}), or if the store cannot read the pool's size.
+ * Without a reserve, a thread should not hold a connection while it calls the engine, unless the
+ * engine joins its transaction.
  *
- * <p>The reserve follows the pool when it is resized at run time. While the pool is suspended or
+ * <p>The reserve adapts when the pool is resized at run time. While the pool is suspended or
  * closed, the store returns its connections and starts no transaction of its own. The engine
  * retries calls until their timeout, and then throws a {@link
  * io.orderingengine.exception.StoreUnavailableException}. Closing the last store on a pool returns
- * the reserved connections and ends the reserve's threads.
+ * the reserved connections and stops the reserve's threads.
  */
 public final class JdbiStore implements OrderingStore {
   private final Transactions transactions;
@@ -93,8 +96,8 @@ public final class JdbiStore implements OrderingStore {
   /**
    * Returns a builder for a store.
    *
-   * @param dataSource the host's connection pool. Its connections must not be in a transaction; any
-   *     autoCommit mode and isolation level will do
+   * @param dataSource the application's connection pool. Its connections must not be in a
+   *     transaction, and may have any autoCommit mode and isolation level
    */
   public static JdbiStoreBuilder of(DataSource dataSource) {
     return new JdbiStoreBuilder(dataSource);
@@ -135,7 +138,10 @@ public final class JdbiStore implements OrderingStore {
     transactions.requireUnused(key);
   }
 
-  /** Leaves at least half of the connections to the application, if it has more than a few. */
+  /**
+   * Returns the group commit settings. Unless the pool is very small, commit threads use at most
+   * half of its connections.
+   */
   @Override
   public Grouping grouping() {
     Grouping best = tables.database().grouping();
@@ -164,7 +170,10 @@ public final class JdbiStore implements OrderingStore {
     ids.reserveUpTo(last);
   }
 
-  /** Gives all connections back, and leaves the {@link DataSource} open: it is the host's. */
+  /**
+   * Returns all connections to the pool. Does not close the {@link DataSource}, which belongs to
+   * the application.
+   */
   @Override
   public void close() {
     closing.run();

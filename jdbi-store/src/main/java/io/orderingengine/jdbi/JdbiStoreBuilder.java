@@ -49,9 +49,9 @@ public final class JdbiStoreBuilder {
   }
 
   /**
-   * Lets commands join the host's transactions. A command on a thread with an open transaction
-   * becomes part of it: it takes effect when the host commits, and the host's rollback undoes it.
-   * The engine commits all other commands itself.
+   * Makes commands join the application's transactions. A command called on a thread with an open
+   * transaction becomes part of that transaction, and is committed or rolled back with it. The
+   * engine commits all other commands itself.
    *
    * <p>A joined command runs under a savepoint. If it is rejected or fails, it changes nothing and
    * the transaction can continue, unless the transaction itself is lost: see {@link
@@ -68,12 +68,13 @@ public final class JdbiStoreBuilder {
   }
 
   /**
-   * Lets commands join the transactions that the host opens with JDBI, in the same way. A command
-   * becomes part of the transaction of the {@link org.jdbi.v3.core.Handle} that its thread has
-   * opened last. The {@link SqlLogger} of the {@code Jdbi} also sees the statements of the store.
+   * Makes commands join the application's JDBI transactions, as described in {@link
+   * #joining(HostConnection)}. A command becomes part of the transaction of the {@link
+   * org.jdbi.v3.core.Handle} that the calling thread opened most recently. The {@link SqlLogger} of
+   * {@code jdbi} also receives the store's statements.
    *
-   * @param jdbi connects to the same database as the {@link DataSource}. Handles that it has opened
-   *     before this call cannot be joined
+   * @param jdbi must connect to the same database as the {@link DataSource}. Handles opened before
+   *     this call cannot be joined
    */
   public JdbiStoreBuilder joining(Jdbi jdbi) {
     logger = Require.present("jdbi", jdbi).getConfig(SqlStatements.class).getSqlLogger();
@@ -87,15 +88,17 @@ public final class JdbiStoreBuilder {
   }
 
   /**
-   * Lets commands join the JTA transactions of Quarkus or a Jakarta EE server, in the same way. The
-   * {@link DataSource} must take part in them itself, as it does there by default. If it does not,
-   * a call inside a transaction throws an {@link IllegalStateException}.
+   * Makes commands join the JTA transactions of Quarkus or a Jakarta EE server, as described in
+   * {@link #joining(HostConnection)}. The {@link DataSource} must enlist its connections in JTA
+   * transactions, which is the default on these platforms. Otherwise, a call inside a transaction
+   * throws an {@link IllegalStateException}.
    *
    * <p>A command in a transaction that has timed out throws a {@link HostTransactionLostException}.
-   * After a commit, in its callbacks, the engine commits on its own.
+   * A command called from a callback after the commit runs in the engine's own transaction.
    *
-   * @param status returns the status of the calling thread's transaction: {@code
-   *     registry::getTransactionStatus}, of the {@code TransactionSynchronizationRegistry}
+   * @param status returns the status of the calling thread's transaction; pass {@code
+   *     registry::getTransactionStatus}, where {@code registry} is the {@code
+   *     TransactionSynchronizationRegistry}
    */
   public JdbiStoreBuilder joiningJta(IntSupplier status) {
     Require.present("status", status);
@@ -103,7 +106,7 @@ public final class JdbiStoreBuilder {
     return this;
   }
 
-  /** Sets the kind of database. By default, the store detects it from the connection. */
+  /** Sets the SQL dialect. By default, the store detects it from the connection. */
   public JdbiStoreBuilder dialect(Dialect dialect) {
     this.dialect = dialect;
     return this;
@@ -119,9 +122,9 @@ public final class JdbiStoreBuilder {
   }
 
   /**
-   * Sets whether the store keeps connections of the pool for itself, by default true. See {@link
-   * JdbiStore} for what the reserve prevents. Without it, each call borrows a connection and
-   * returns it at once.
+   * Sets whether the store reserves connections from the pool, by default true. The reserve
+   * prevents the application's threads from starving the engine of connections; see {@link
+   * JdbiStore}. Without the reserve, each call borrows a connection and returns it immediately.
    */
   public JdbiStoreBuilder reserveConnections(boolean reserve) {
     reserveConnections = reserve;
@@ -132,13 +135,13 @@ public final class JdbiStoreBuilder {
    * Sets how long one attempt waits for a row that another transaction has locked. MariaDB and
    * MySQL round up to whole seconds.
    *
-   * <p>The default is 250 ms. After that, commands that do not need the row continue without the
-   * ones that do; those are retried until the engine's {@link
+   * <p>The default is 250 ms. After this timeout, commands that do not need the locked row proceed.
+   * Commands that need the row are retried until the engine's {@link
    * io.orderingengine.OrderingEngineBuilder#commandTimeout commandTimeout}. On H2, the store is
-   * faster if the URL already sets it: {@code LOCK_TIMEOUT=250}.
+   * faster if the JDBC URL sets the same timeout: {@code LOCK_TIMEOUT=250}.
    *
-   * <p>In the host's transactions, a command by default waits for locked rows until the {@code
-   * commandTimeout}. If a lock timeout is set, it limits that total wait instead.
+   * <p>In the application's transactions, a command by default waits for locked rows until the
+   * {@code commandTimeout}. If a lock timeout is set, it limits that total wait instead.
    */
   public JdbiStoreBuilder lockTimeout(Duration timeout) {
     lockTimeout = within("lockTimeout", timeout);
@@ -147,10 +150,10 @@ public final class JdbiStoreBuilder {
 
   /**
    * Sets how long the store waits for the response to one round trip, by default 30 seconds.
-   * PostgreSQL, MariaDB and MySQL cancel a read after that time (in whole seconds for pages and
-   * look-ups), but never a commit. If the network is silent for longer than this plus the {@code
-   * lockTimeout}, the store closes the connection. If it was committing, the store then asks the
-   * database whether the commit took effect.
+   * PostgreSQL, MariaDB and MySQL cancel a read after that time (in whole seconds for paged queries
+   * and lookups), but never cancel a commit. If no response arrives within this timeout plus the
+   * {@code lockTimeout}, the store closes the connection. If a commit was in progress, the store
+   * then queries the database to determine whether the commit took effect.
    */
   public JdbiStoreBuilder answerTimeout(Duration timeout) {
     answerTimeout = within("answerTimeout", timeout);
@@ -158,7 +161,7 @@ public final class JdbiStoreBuilder {
   }
 
   /**
-   * Sets how long the store tries to find out whether a commit took effect after its response was
+   * Sets how long the store tries to determine whether a commit took effect after its response was
    * lost, by default 30 seconds.
    */
   public JdbiStoreBuilder outcomeTimeout(Duration timeout) {
@@ -174,8 +177,7 @@ public final class JdbiStoreBuilder {
    * Checks the database and creates the store.
    *
    * @throws IllegalStateException if the database is not supported, is configured in a way that
-   *     could lose committed data, or has no tables with this prefix; the message says how to fix
-   *     it
+   *     could lose committed data, or has no tables with this prefix; the message explains the fix
    * @throws io.orderingengine.exception.StoreException if the database fails or cannot be reached
    */
   public JdbiStore build() {

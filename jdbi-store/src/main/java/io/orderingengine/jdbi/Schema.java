@@ -24,8 +24,9 @@ import org.jdbi.v3.core.statement.SqlLogger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables of one store, in the current schema of the connections. Immutable, thread-safe, and
- * safe to use from several processes at once.
+ * Creates, upgrades and validates the tables of one store, in the current database schema of the
+ * data source's connections. Immutable, thread-safe, and safe to use from several processes at
+ * once.
  *
  * <p>To create the tables with your own migration tool, run the scripts under {@code
  * META-INF/ordering-engine}, where each database has a folder. Flyway runs them unchanged, with the
@@ -54,14 +55,14 @@ public final class Schema {
     this.foreignKeys = foreignKeys;
   }
 
-  /** Returns the tables with the prefix {@code ordering_}. */
+  /** Returns the schema in the given database, with the table prefix {@code ordering_}. */
   public static Schema in(DataSource dataSource) {
     return in(dataSource, null);
   }
 
   /**
-   * Returns the tables with the prefix {@code ordering_} in a given kind of database, or null to
-   * detect it.
+   * Returns the schema in the given database, with the table prefix {@code ordering_} and the given
+   * dialect. If {@code dialect} is null, it is detected from a connection.
    */
   public static Schema in(DataSource dataSource, @Nullable Dialect dialect) {
     Require.present("dataSource", dataSource);
@@ -70,15 +71,15 @@ public final class Schema {
     return new Schema(dataSource, dialect, Prefix.DEFAULT, Script::of, true);
   }
 
-  /** Returns the tables with another prefix. */
+  /** Returns a copy that uses the given table prefix. */
   public Schema tablePrefix(String tablePrefix) {
     return new Schema(dataSource, dialect, new Prefix(tablePrefix), scripts, foreignKeys);
   }
 
   /**
-   * Returns the same tables without foreign keys. Foreign keys protect against errors of other
-   * programs that write to the tables, and cost about a third of the database's work for a
-   * checkout.
+   * Returns a copy that creates and validates the tables without foreign keys. Foreign keys protect
+   * against bugs in other programs that write to the tables, and cost about a third of the
+   * database's work for a checkout.
    */
   public Schema withoutForeignKeys() {
     return new Schema(dataSource, dialect, prefix, scripts, false);
@@ -90,12 +91,14 @@ public final class Schema {
   }
 
   /**
-   * Creates the tables if there are none, and upgrades older ones. Processes that know only tables
-   * before version 5 must be stopped first: their commands fail from then on. An upgrade logs its
-   * progress. If a test cleaner has emptied the table of versions, this method restores its rows.
+   * Creates the tables if there are none, and upgrades tables of an older version. First stop any
+   * process whose library supports only schema versions before 5, because its commands fail after
+   * the upgrade. An upgrade logs its progress. If a test's database cleanup has emptied the version
+   * table, this method restores its rows.
    *
    * @throws SchemaException if the upgrade would break one of your views, triggers or other
-   *     objects, or if the version of the tables is too new or unknown; nothing has changed then
+   *     objects, or if the version of the tables is too new or unknown; nothing is changed in
+   *     either case
    */
   public void migrate() {
     StoreTables tables = tables();
@@ -115,10 +118,11 @@ public final class Schema {
   }
 
   /**
-   * Checks that the tables are as the store needs them. Your own columns, indexes and checks are
-   * ignored.
+   * Checks that the tables match the definitions that the store requires. Your own columns, indexes
+   * and check constraints are ignored.
    *
-   * @throws SchemaException if anything is missing or different, with all differences
+   * @throws SchemaException if anything is missing or different; the exception lists all
+   *     differences
    */
   public void validate() {
     StoreTables tables = tables();
@@ -135,8 +139,8 @@ public final class Schema {
   }
 
   /**
-   * Deletes the rows of all users, products, coupons and orders: for tests that share a database.
-   * Engines can stay open.
+   * Deletes the rows of all users, products, coupons and orders. Intended for tests that share a
+   * database. Engines can stay open during the call.
    */
   public void deleteAllRows() {
     List<Table<?>> childrenFirst = new ArrayList<>(Table.ALL);

@@ -28,11 +28,11 @@ final class CommandMetrics implements EngineListener {
             .withRegistry(registry);
     retries =
         Counter.builder("ordering.engine.retries")
-            .description("Retries of commands after conflicts with others")
+            .description("Retries of commands after conflicts with concurrent commands")
             .withRegistry(registry);
     groups =
         DistributionSummary.builder("ordering.engine.groups")
-            .description("Commands per shared transaction")
+            .description("Commands per group commit")
             .baseUnit("commands")
             .register(registry);
   }

@@ -10,31 +10,33 @@ import org.springframework.boot.convert.DurationUnit;
 import org.springframework.util.unit.DataSize;
 
 /**
- * The settings of the engine.
+ * The configuration properties of the engine.
  *
- * @param schema What to do with the tables when the application starts.
+ * @param schema Schema action to run at startup.
  * @param tablePrefix Prefix of all table names.
  * @param foreignKeys Whether tables are created and validated with foreign keys.
- * @param primaryDataSource Lookup key of the primary, if the DataSource is an
+ * @param primaryDataSource Lookup key of the primary database, if the DataSource is an
  *     AbstractRoutingDataSource over a primary and its replicas; "default" for its default target.
- * @param reserveConnections Whether the store keeps up to two connections of the pool for itself.
- * @param events Whether each change writes an event. By default only if there is an
- *     OrderingEventHandler bean.
+ * @param reserveConnections Whether the store reserves up to two connections from the pool.
+ * @param events Whether each change writes an event to the transactional outbox. By default true
+ *     only if there is an OrderingEventHandler bean.
  * @param repayments Whether provider refunds are tracked. By default true if there is a
- *     RefundHandler or RepaymentHandler bean; otherwise the engine follows the shop.
- * @param sharedRefunds Whether refunds of new orders go back to the balance and outside in
- *     proportion. By default they go back outside first.
+ *     RefundHandler or RepaymentHandler bean; otherwise the setting stored in the database applies,
+ *     which the first recorded payment event turns on.
+ * @param sharedRefunds Whether refunds of new orders are split proportionally between the balance
+ *     and provider payments. By default provider payments are refunded first.
  * @param bestSellers Whether sold units are counted for catalog().bestSellers().
  * @param commandTimeout How long a command may wait in the queue and for locked rows.
  * @param lockTimeout How long a command inside a transaction may wait for locked rows, by default
- *     for the command timeout. Outside transactions it limits each attempt, by default to 250 ms.
- * @param answerTimeout How long the store waits for the response to one round trip.
- * @param outcomeTimeout How long the store tries to find out whether a commit took effect after its
- *     response was lost.
+ *     the command timeout. Outside transactions, the lock wait of each attempt, by default 250 ms.
+ * @param answerTimeout How long the store waits for the database's response to one round trip.
+ * @param outcomeTimeout How long the store tries to determine whether a commit took effect after
+ *     its response was lost.
  * @param unpaidOrdersExpireAfter How long a placed order may stay unpaid.
  * @param jobs Whether this application runs the background jobs: cancelling expired unpaid orders,
  *     delivering events, sending refunds and deleting old idempotency keys.
- * @param forgetKeysAfter Age at which idempotency keys are deleted. By default never.
+ * @param forgetKeysAfter Age at which idempotency keys are deleted. By default they are never
+ *     deleted.
  * @param problemDetails Whether the engine's rejections and exceptions are returned as problem
  *     details (RFC 9457).
  * @param maxCartSize Maximum size of a request body that contains checkout items, on Spring MVC.

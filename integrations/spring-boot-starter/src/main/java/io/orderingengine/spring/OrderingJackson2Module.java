@@ -2,7 +2,10 @@ package io.orderingengine.spring;
 
 import com.fasterxml.jackson.databind.module.SimpleModule;
 
-/** The JSON format of the engine's types for Jackson 2, which finds it on the class path. */
+/**
+ * A Jackson 2 module that defines the JSON format of the engine's types. Jackson's module discovery
+ * finds it on the class path.
+ */
 public final class OrderingJackson2Module extends SimpleModule {
   private static final long serialVersionUID = 1;
 

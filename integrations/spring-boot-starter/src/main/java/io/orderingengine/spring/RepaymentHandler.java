@@ -4,8 +4,9 @@ import io.orderingengine.order.Repayment;
 import io.orderingengine.order.Repayments;
 
 /**
- * Returns money through a payment provider. If the application declares one as a bean, the starter
- * calls it for each repayment that is due, every minute, and then reports the repayment done.
+ * Sends refunds to a payment provider. If the application declares this handler as a bean, the
+ * starter calls it every minute for each pending provider refund (repayment), and then marks the
+ * refund as done.
  *
  * @deprecated Declare a {@link io.orderingengine.payment.RefundHandler} bean instead. An
  *     application cannot have both.
@@ -14,29 +15,29 @@ import io.orderingengine.order.Repayments;
 @FunctionalInterface
 public interface RepaymentHandler {
   /**
-   * Returns the money, which counts as returned when this method returns. After a crash, and from
-   * several processes, it can be called again for the same repayment. So pass {@link
+   * Sends the refund, which counts as done when this method returns. This method can be called
+   * again for the same refund, after a crash or from another process, so pass {@link
    * Repayment#key()} to the provider as the idempotency key.
    *
-   * @throws Exception if the money could not be returned; it stays due
+   * @throws Exception if the refund could not be sent; it stays pending
    */
   void handle(Repayment due) throws Exception;
 
   /**
-   * Reports the refunds that the provider has already made of a payment, with {@link
-   * Repayments#returned}. It is called before each attempt, and {@link #handle} only if the money
-   * is still due then. So nothing goes back twice after an outage in which the provider has
-   * forgotten a key. Does nothing by default.
+   * Records the refunds that the provider has already made for a payment, by calling {@link
+   * Repayments#returned}. The starter calls this method before each attempt, and calls {@link
+   * #handle} only if the refund is still pending. This prevents a duplicate refund after an outage
+   * that outlasts the provider's idempotency keys. Does nothing by default.
    *
-   * @param reference the payment
-   * @throws Exception if the provider cannot be asked; then no money is sent
+   * @param reference the provider's reference for the payment
+   * @throws Exception if the provider cannot be queried; the refund is then not sent
    */
   default void reconcile(String reference, Repayments repayments) throws Exception {}
 
   /**
-   * Whether the provider pays once if it gets the same key twice, as is assumed by default. If not,
-   * each attempt {@linkplain Repayments#claim claims} its repayment for ten minutes, in which no
-   * process sends it again.
+   * Returns whether the provider deduplicates refunds by idempotency key, by default true. If
+   * false, each attempt {@linkplain Repayments#claim claims} its refund for ten minutes, during
+   * which no process sends the refund again.
    */
   default boolean isIdempotent() {
     return true;

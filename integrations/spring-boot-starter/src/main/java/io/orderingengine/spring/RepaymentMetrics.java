@@ -29,13 +29,13 @@ record RepaymentMetrics(OrderingEngine engine, Clock clock) implements MeterBind
         new BackgroundRead<>(
             "ordering-engine-health", () -> engine.payments().pendingRefunds(OLDEST).items());
     Gauge.builder("ordering.engine.repayments.due", () -> measured(due, List::size))
-        .description("Repayments that are due, up to 1,000")
+        .description("Pending provider refunds, up to 1,000")
         .register(registry);
     TimeGauge.builder(
             "ordering.engine.repayments.age",
             () -> measured(due, this::ageMillis),
             TimeUnit.MILLISECONDS)
-        .description("Age of the oldest repayment that is due")
+        .description("Age of the oldest pending provider refund")
         .register(registry);
   }
 

@@ -2,15 +2,15 @@ package io.orderingengine.spring;
 
 import io.orderingengine.jdbi.Schema;
 
-/** What to do with the tables when the application starts. */
+/** The schema action to run at startup. */
 enum SchemaAction {
   /** Creates the tables if there are none, and upgrades older ones. */
   MIGRATE,
   /** Does the same as {@link #MIGRATE}, for existing configurations. */
   CREATE,
-  /** Refuses to start if anything is missing or different. */
+  /** Fails startup if the tables are missing or differ from the required definitions. */
   VALIDATE,
-  /** Leaves the tables to the application. */
+  /** Does nothing: the application manages the tables. */
   NONE;
 
   void run(Schema schema) {

@@ -57,7 +57,7 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
     }
     configure(maintenance);
     if (properties.jobs()) {
-      RepaymentHandler payer = only(repayments, properties.repayments(), "money is returned by");
+      RepaymentHandler payer = only(repayments, properties.repayments(), "refunds are sent by");
       returning = payer == null ? null : new RepaymentJob(engine.repayments(), payer, clock);
       running = maintenance.start();
       if (returning != null) {

@@ -1,8 +1,24 @@
 /**
- * Spring Boot auto-configuration for the engine, as beans of the engine's own types.
+ * Spring Boot auto-configuration. The starter creates an {@link io.orderingengine.OrderingEngine}
+ * bean on the application's {@code DataSource}, configured by the {@code ordering-engine.*}
+ * properties. Commands join Spring's transactions. Inject the engine like any other bean:
+ *
+ * <pre>{@code
+ * class CheckoutService {
+ *   private final OrderingEngine engine;
+ *
+ *   CheckoutService(OrderingEngine engine) {
+ *     this.engine = engine;
+ *   }
+ *
+ *   Order buy(Checkout cart, String idempotencyKey) {
+ *     return engine.orders().checkout(cart, idempotencyKey).orElseThrow();
+ *   }
+ * }
+ * }</pre>
  *
  * <p>One artifact supports Spring Boot 3.4, 3.5 and 4. It is compiled against 3.5; classes that
- * have moved since are referred to by name, or in separate nested configurations.
+ * moved in later versions are referenced by name or from separate nested configurations.
  */
 @NullMarked
 package io.orderingengine.spring;

@@ -99,7 +99,8 @@ record StripeEvents(StripeClient client, StripeCurrency currency) {
     List<T> items = new ArrayList<>();
     for (T item : firstPage.autoPagingIterable()) {
       if (items.size() == MAX_ITEMS) {
-        throw new IllegalStateException("Stripe lists over " + MAX_ITEMS + " items for a payment");
+        throw new IllegalStateException(
+            "Stripe returned more than " + MAX_ITEMS + " items for a payment");
       }
       items.add(item);
     }

@@ -26,8 +26,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shop's payments through Stripe: creates PaymentIntents, records webhooks in the engine's
- * ledger, and sends refunds as its {@link RefundHandler}. On Spring Boot it is a bean. Thread-safe.
+ * Connects an engine to Stripe. It creates PaymentIntents, records webhook events in the engine's
+ * payment ledger, and sends refunds as the engine's {@link RefundHandler}. Spring Boot
+ * auto-configures it as a bean. Thread-safe.
  */
 public final class StripePayments implements RefundHandler {
   private final OrderingEngine engine;
@@ -54,7 +55,7 @@ public final class StripePayments implements RefundHandler {
     webhook = new StripeWebhook(engine, events, settings.webhookSecret, shop, isLive);
   }
 
-  /** Returns a builder, which needs an API key, a webhook secret and a currency. */
+  /** Returns a builder. An API key, a webhook secret and a currency are required. */
   public static Builder builder() {
     return new Builder();
   }
@@ -64,16 +65,17 @@ public final class StripePayments implements RefundHandler {
    * the order is cancelled. While the order is unchanged, repeated calls within a day return the
    * same PaymentIntent, in the state in which it was created.
    *
-   * @throws IllegalArgumentException if there is no such order, or the amount due is a fraction of
-   *     Stripe's unit
-   * @throws StripeException if Stripe refuses or cannot be reached; the call can be repeated
+   * @throws IllegalArgumentException if the order does not exist, or the amount due is not a whole
+   *     multiple of Stripe's smallest unit for the currency
+   * @throws StripeException if Stripe rejects the request or cannot be reached; the call is safe to
+   *     retry
    */
   public Optional<PaymentIntent> createPaymentIntent(OrderId orderId) throws StripeException {
     return createPaymentIntent(orderId, params -> {});
   }
 
   /**
-   * Creates a PaymentIntent like {@link #createPaymentIntent(OrderId)}, with more parameters.
+   * Creates a PaymentIntent like {@link #createPaymentIntent(OrderId)}, with additional parameters.
    *
    * @param options sets parameters such as the receipt's email address, which must be the same when
    *     the call is repeated. It cannot change the amount or the currency
@@ -106,11 +108,12 @@ public final class StripePayments implements RefundHandler {
   }
 
   /**
-   * Verifies a webhook and records its payment. Call it outside any transaction.
+   * Verifies a webhook's signature and records the payment that it reports. Call this method
+   * outside any transaction.
    *
-   * @param body the unchanged request body, of which at most 1 MiB is accepted
+   * @param body the raw request body, at most 1 MiB
    * @param signature the {@code Stripe-Signature} header, or null if there is none
-   * @return the HTTP status of the response: 200 if the event is recorded or ignored, 400 if the
+   * @return the HTTP status to respond with: 200 if the event is recorded or ignored, 400 if the
    *     signature or the event is invalid, 413 if the body is too large, 503 if Stripe must retry
    * @throws IOException if the body cannot be read
    */
@@ -163,7 +166,7 @@ public final class StripePayments implements RefundHandler {
     return RequestOptions.builder().setIdempotencyKey(key).build();
   }
 
-  /** The settings of {@link StripePayments}. Not thread-safe. */
+  /** A builder for {@link StripePayments}. Not thread-safe. */
   public static final class Builder {
     private String apiKey = "";
     private String webhookSecret = "";
@@ -192,22 +195,22 @@ public final class StripePayments implements RefundHandler {
     }
 
     /**
-     * Sets the name that marks this shop's payments in a shared Stripe account: by default {@code
-     * shop}. Do not change it while payments are in progress.
+     * Sets the name that identifies this shop's payments in a shared Stripe account, by default
+     * {@code shop}. Do not change it while payments are in progress.
      */
     public Builder shop(String shop) {
       this.shop = shop;
       return this;
     }
 
-    /** Sets the base URL of Stripe's API, such as that of a mock. */
+    /** Sets the base URL of Stripe's API, for example to use a mock server. */
     public Builder apiBase(String apiBase) {
       this.apiBase = apiBase;
       return this;
     }
 
     /**
-     * Returns the payments of this engine, without calling Stripe.
+     * Creates the Stripe integration for the given engine. Makes no request to Stripe.
      *
      * @throws IllegalStateException if a setting is missing or malformed
      */

@@ -136,7 +136,7 @@ public final class MySql extends InnoDb {
                 + " group_replication_consistency to BEFORE");
     if (!sendsSeveral) {
       ServerSettings.log(
-          "every statement takes a round trip of its own: set allowMultiQueries=true in the URL",
+          "every statement needs a separate round trip: set allowMultiQueries=true in the URL",
           "false");
     }
   }

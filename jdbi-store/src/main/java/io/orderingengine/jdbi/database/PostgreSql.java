@@ -327,8 +327,8 @@ public final class PostgreSql implements Database {
     String message = Database.super.message(e);
     return LOST_STATEMENT.contains(String.valueOf(e.getSQLState()))
         ? message
-            + ": PgBouncer in transaction mode follows prepared statements from version 1.21 on, with"
-            + " max_prepared_statements above 0; with older ones, add prepareThreshold=0 to the URL"
+            + ": PgBouncer in transaction mode supports prepared statements from version 1.21 on, with"
+            + " max_prepared_statements above 0; with older versions, add prepareThreshold=0 to the URL"
         : message;
   }
 

@@ -11,7 +11,7 @@ public final class JtaDataSources {
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
 
   private static final String WARNING =
-      "the ordering engine does not join your JTA transactions, so an order stays when its"
+      "the ordering engine does not join your JTA transactions, so an order is kept even if your"
           + " transaction is rolled back: add .joiningJta(registry::getTransactionStatus) to"
           + " JdbiStore.of(dataSource), or .joining(() -> null) if you never call it in a"
           + " transaction; see docs/quarkus-micronaut-jakarta.md";

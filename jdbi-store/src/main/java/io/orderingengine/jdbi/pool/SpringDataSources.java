@@ -25,7 +25,7 @@ public final class SpringDataSources {
   public static void refuseTenants(DataSource dataSource) {
     if (isWrapperFor(dataSource, "lookup.AbstractRoutingDataSource")) {
       throw new IllegalStateException(
-          "the DataSource chooses a database by the calling thread, but the engine runs commands"
+          "the DataSource selects a database based on the calling thread, but the engine runs commands"
               + " on its own threads. If it routes between a primary and replicas, give the store the"
               + " primary and join your transactions; with the Spring Boot starter, set"
               + " ordering-engine.primary-data-source to the primary's lookup key. If it routes"

@@ -197,7 +197,7 @@ final class CommitMarkers {
             throw new OutcomeUnknownException(
                 "the connection was lost during a commit, and for "
                     + patience
-                    + " the database could not be asked whether it took effect: repeat the command"
+                    + " the database could not be asked whether it took effect: retry the command"
                     + " only with the same idempotency key",
                 lost);
           }

@@ -199,7 +199,7 @@ final class HostTransaction {
 
   private static IllegalStateException readOnly(Exception cause) {
     return new IllegalStateException(
-        "the open transaction is read-only, so the engine can write nothing in it: annotate the"
+        "the open transaction is read-only, so the engine cannot write in it: annotate the"
             + " method that begins it with @Transactional, or begin it without readOnly",
         cause);
   }

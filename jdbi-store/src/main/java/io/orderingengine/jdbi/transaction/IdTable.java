@@ -110,8 +110,8 @@ public final class IdTable {
     long last = Math.max(blocks(), largest(from, from + FAR) / OrderingStore.MAX_IDS + 1);
     LOG.log(
         Level.INFO,
-        "{0} continues after {1}, because ids before that are in use. The application has chosen"
-            + " them, or the database gave out numbers twice, as it may after a failover.",
+        "{0} skips ahead past {1}, because lower ids are already in use. The application assigned"
+            + " them, or the database issued ids twice, as it may after a failover.",
         table,
         String.valueOf(last));
     transactions.run(database.skip(table, last));

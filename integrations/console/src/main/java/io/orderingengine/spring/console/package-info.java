@@ -1,4 +1,15 @@
-/** The operator's console: pages about the running shop, built without a UI framework. */
+/**
+ * A web console in which operators monitor a shop and correct orders, prices, stock and refunds. It
+ * requires Spring MVC and uses no UI framework. Enable it with these properties, and then open
+ * {@code /ordering-engine}:
+ *
+ * <pre>{@code
+ * ordering-engine.console=true
+ * ordering-engine.console-currency=USD
+ * }</pre>
+ *
+ * <p>By default, remote access requires the role {@code ADMIN}.
+ */
 @NullMarked
 package io.orderingengine.spring.console;
 

@@ -9,7 +9,7 @@ enum Habit {
   PAYMENTS_TELL_COST("an order cost what its amounts add up to, whatever its payment_amount says"),
   DISCOUNT_WITH_ITEMS("the discount of an order contains those of its items"),
   DISCOUNT_WITH_POINTS("the discount of an order contains what came from the balance"),
-  COUPON_BESIDE_DISCOUNT("what a coupon took off is in no other discount"),
+  COUPON_BESIDE_DISCOUNT("the coupon's discount is not included in any other discount"),
   DISCOUNT_PER_UNIT("the discount of an item is that of one unit"),
   TAX_IN_PRICES("the tax is in the prices"),
 

@@ -1,13 +1,14 @@
 package io.orderingengine.jdbi.imports;
 
 /**
- * A problem with a row of an existing shop, and what the import does about it.
+ * A problem with a row of an existing shop, and how the import handles it.
  *
  * @param row the table and the id, such as {@code order 61}
  * @param value the column and its value, such as {@code status = KEPT}; empty if there is none
  * @param problem what is wrong
- * @param solution what the import does; if the finding is open, what you have to do first
- * @param isOpen whether this finding blocks the copy until you have decided
+ * @param solution how the import handles the row or, if the finding is open, what you must do
+ *     before copying
+ * @param isOpen whether this finding blocks the copy until you resolve it
  */
 public record ImportFinding(
     String row, String value, String problem, String solution, boolean isOpen) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The findings of an import, and what the import does about them. Print it to get a readable
+ * The findings of an import, and how the import handles them. {@link #toString} returns a readable
  * report. Immutable.
  */
 public final class ImportReport {
@@ -42,14 +42,17 @@ public final class ImportReport {
     this.audit = audit;
   }
 
-  /** Returns whether the shop can be copied: no finding is open. */
+  /**
+   * Returns whether the shop can be copied, which is the case when no finding is {@linkplain
+   * ImportFinding#isOpen() open}.
+   */
   public boolean isReady() {
     return kinds.stream().noneMatch(kind -> kind.isOpen);
   }
 
   /**
-   * Returns the first 1,000 findings of each kind, the open ones first. {@link
-   * ShopImport#onFinding} gets all.
+   * Returns the first 1,000 findings of each kind, open findings first. To receive every finding,
+   * use {@link ShopImport#onFinding}.
    */
   public List<ImportFinding> findings() {
     return kinds.stream().flatMap(kind -> kind.first.stream()).toList();

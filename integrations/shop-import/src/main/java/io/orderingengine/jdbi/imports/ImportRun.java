@@ -152,20 +152,20 @@ final class ImportRun {
                 "The stock is what can still be sold: unpaid orders have taken their units."),
             when(
                 hasCoupons && !tables.has(Table.COUPONS, "quantity_left"),
-                "The quantity of a coupon is what is left."),
+                "A coupon's quantity is the number that can still be issued."),
             when(
                 hasCoupons && !tables.has(Table.COUPONS, "valid_days"),
                 "Coupons that are issued from now on are valid for a year, or until the coupon ends."),
             when(
                 hasOrders && !tables.has(Table.ORDERS, "expires_at"),
-                "Unpaid orders are over: the first maintenance run cancels them."),
+                "Unpaid orders count as expired: the first maintenance run cancels them."),
             when(
                 hasOrders && !tables.has(Table.ORDERS, "shipped_at"),
                 "Only orders whose status says so were shipped. All others can be cancelled."),
             when(
                 tables.all().stream().anyMatch(tables::hasTextIds),
-                "Ids that are texts become numbers, and the texts external ids."),
-            list("These words were explained, but no row has them: ", words.unused()),
+                "Text ids are replaced by numeric ids, and kept as external ids."),
+            list("These values were mapped, but no row has them: ", words.unused()),
             list("Columns with other names: ", tables.renamed()),
             list("Not copied: ", tables.leftBehind()))
         .filter(text -> !text.isEmpty())

@@ -16,9 +16,9 @@ enum Problem {
   UNREAD_COLUMN("this column of %s is not known", "%2$s", null),
   LEFT_OUT("your SELECT of %s leaves out this column", "%2$s", null),
   UNREAD_TABLE(
-      "%s may say what has become of orders",
+      "%s may record shipments or refunds of orders",
       "join it in select(Table.ORDERS, ...), such as AS shipped_at or AS refunded_amount",
-      "it is left behind, and money that went back only there goes back again"),
+      "the table is not copied, so refunds recorded only there can be made a second time"),
   SEVERAL_READINGS("the amounts of all orders add up in two ways", "%s; or %s", null),
   FRACTION(
       "this amount is not a whole number of the smallest unit",
@@ -44,11 +44,11 @@ enum Problem {
   ORDER_BELOW_ZERO(
       "the order has an amount below zero",
       "if it is a refund, leave it out, and select the amount AS refunded_amount for the other order",
-      "it cost nothing, and nothing of it goes back"),
+      "its total becomes 0, and nothing can be refunded"),
   COUPON_USED_BY_NOBODY(
       "the coupon is used, but by no order",
       "select its order_id, or issued_coupon_id for the orders",
-      "it does not come back if an order is cancelled"),
+      "it is not restored if an order is cancelled"),
   ORDER_DELETED(
       "the order is marked as deleted, but not cancelled",
       "leave it out, with select(Table.ORDERS, \"SELECT … WHERE …\"), or keep it, with ignore(Table.ORDERS, %s)",
@@ -56,60 +56,60 @@ enum Problem {
   AMOUNTS_DIFFER(
       "items, discounts, taxes and fees do not add up to what the order cost",
       "select what is missing, AS discount_amount, charge_amount or fee_amount, or the coupon AS issued_coupon_id",
-      "the {} between them become a fee or a discount, and what the order cost can go back"),
+      "the difference of {} becomes a fee or a discount, and what the order cost can be refunded"),
   TAX_OF_FEE(
       "does the tax include that of the fee?",
       "select the fee with its tax AS fee_amount, and the rest AS charge_amount",
-      "no: all {} go back with the goods"),
+      "no: all {} are refunded with the goods"),
   PARTLY_PAID(
       "the order is not paid yet, but a part of the money has arrived",
       "let the buyer pay the rest, or cancel it, in the old shop",
-      "the rest is still to be paid; the engine returns the {} after a cancellation if its repayments are on"),
+      "the rest is still due; the engine refunds the {} after a cancellation if refund tracking is on"),
   UNDERPAID(
-      "the order is marked as paid, but less came than it cost",
+      "the order is marked as paid, but its payments are less than its total",
       "correct the payments",
-      "the other {} count as a discount, so that only what came can go back"),
+      "the other {} count as a discount, so that only the amount received can be refunded"),
   ORDER_NOT_PAID(
       "the order is marked as paid, but its payment is not",
       "correct one of them",
-      "all {} count as a discount, so that nothing can go back"),
+      "all {} count as a discount, so that nothing can be refunded"),
   ORDER_WITHOUT_PAYMENT(
       "the order is marked as paid, but nothing says how",
       "select its payment",
-      "all {} came from outside, and can go back there"),
+      "all {} count as a provider payment, and can be refunded through the provider"),
   ORDER_WITHOUT_STATUS(
       "the order has no status",
       "select one",
       "it is paid if its money is there; otherwise, the buyer still has to pay"),
   PAID_TWICE(
-      "more came than the order cost",
+      "the payments exceed the order's total",
       "if one is a refund, select its amount with a minus, and leave out copies",
       "none of them is a refund, and the shop has settled the other {}"),
   SOURCE_UNCLEAR(
       "was the order paid from the balance? An entry has its amount, but may be of another order",
       "say fromBalance(\"…\") with the methods that mean it, or select order_id for the entries",
-      "the {} came from outside, and go back there"),
+      "the {} count as a provider payment, and are refunded through the provider"),
   PAYMENT_KEPT(
       "the order is cancelled, but nothing says that its money went back",
-      "correct the payment's status, or say means(\"…\", OrderStatus.PAID) if only a part went back",
+      "correct the payment's status, or say means(\"…\", OrderStatus.PAID) if it was only partly refunded",
       "all {} went back, and nobody owes them"),
   REFUND_UNCLEAR(
-      "money of the order went back, but how much is not clear",
+      "the order has a refund whose amount is unclear",
       "select it AS refunded_amount",
-      "the {} in doubt count as returned, and never go back"),
+      "the {} in doubt count as refunded, and cannot be refunded again"),
   TOP_UP_OF_ORDER(
       "this entry added money for an order: is it a refund?",
       "say means(\"…\", BalanceEntryType.REFUND), or select a type of its own",
-      "it is none: the whole price can still go back, besides these {}"),
+      "no: the whole price can still be refunded, in addition to these {}"),
   RETURNED_FOR_LESS(
       "units were returned for less than they cost",
       "select refunded_amount with what they cost, or refunded_quantity without them",
-      "the other {} never go back"),
+      "the other {} cannot be refunded"),
   REFUND_WITHOUT_ORDER(
       "this entry returned money, but names no order",
       "select its order_id",
-      "it was for the order named here, and the {} never go back again"),
-  NO_STOCK("the option has no stock: is it endless?", "select a number for it", "it becomes 0"),
+      "it was for the order named here, and the {} cannot be refunded again"),
+  NO_STOCK("the option has no stock: is it unlimited?", "select a number for it", "it becomes 0"),
   STOCK_RESERVED(
       "units of the stock are reserved: can they be sold?",
       "select stock - … AS available_stock",
@@ -129,7 +129,7 @@ enum Problem {
 
   COUPON_BELOW_ZERO("fewer than 0 coupons are left", "none is left"),
   COUPON_TWICE(
-      "the user has this coupon once more", "copied as one of a second coupon of this kind"),
+      "the user has this coupon more than once", "copied as issued from a duplicate of the coupon"),
   COUPON_WITHOUT_USER("the issued coupon belongs to no user", "left out"),
   COUPON_DELETED("users have this coupon, but it was deleted", "copied, but nobody can use it"),
   COUPON_USED_TWICE(
@@ -147,14 +147,16 @@ enum Problem {
 
   USER_DELETED("the user was deleted", "copied without a name"),
   ORDER_WITHOUT_USER("the order belongs to no user", "it goes to a user named Guest"),
-  ORDER_WITHOUT_ITEMS("the order has no items", "it gets one without a name"),
+  ORDER_WITHOUT_ITEMS("the order has no items", "an unnamed item is added"),
   ORDER_REFUNDED("the order is not cancelled, but its payment was returned", "copied as cancelled"),
   ORDER_PAID("the order is not marked as paid, but all its money is there", "copied as paid"),
   PAYMENT_REPEATED("the same payment is there twice", "it counts once"),
   PAID_OUTSIDE(
       "the payment has no reference, and no entry of the balance belongs to it",
-      "copied as paid outside, under the number of the payment"),
-  REFERENCE_SHARED("several orders have the same payment", "it is found for one of them"),
+      "copied as a provider payment, with a reference made from the payment's id"),
+  REFERENCE_SHARED(
+      "several orders have the same payment",
+      "a lookup by its reference finds only one of the orders"),
   ITEM_WITHOUT_ORDER("the item belongs to no order", "left out"),
   ITEM_EMPTY("quantity or price of the item is below zero, or it has no quantity", "left out"),
   PAYMENT_WITHOUT_ORDER("the payment belongs to no order", "left out");

@@ -103,7 +103,8 @@ final class RowWriter implements AutoCloseable {
           : new IllegalStateException(e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted; copy again, and it goes on", e);
+      throw new IllegalStateException(
+          "the import was interrupted; call copyTo again to resume it", e);
     }
   }
 

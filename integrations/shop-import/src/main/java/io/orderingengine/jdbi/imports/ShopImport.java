@@ -19,17 +19,18 @@ import javax.sql.DataSource;
 
 /**
  * Copies an existing shop into an empty store: users with their balances, coupons, products, orders
- * and payments. The rows keep their ids. Each method returns a changed copy; immutable.
+ * and payments. The rows keep their ids. Immutable: each configuration method returns a modified
+ * copy.
  *
  * <pre>{@code
  * ShopImport old = ShopImport.from(oldDatabase);
- * System.out.println(old.check()); // what does not fit, and what is done about it
+ * System.out.println(old.check()); // a dry run that reports data problems
  * System.out.println(old.copyTo(store));
  * }</pre>
  *
- * <p>The old tables can be in any database with a JDBC driver, and are only read, on up to 8
- * connections at once. Nobody should write to them meanwhile. If a copy is interrupted, copy again:
- * it goes on where it stopped.
+ * <p>The source tables can be in any database with a JDBC driver. The import only reads them, using
+ * up to 8 connections at once. Stop all writes to the source tables during the import. If a copy is
+ * interrupted, call {@link #copyTo} again to resume it.
  */
 public final class ShopImport {
   private static final int MAX_DECIMALS = 9;
@@ -42,8 +43,8 @@ public final class ShopImport {
   }
 
   /**
-   * Returns an import of the shop in a database. By default, amounts have no decimals, and times
-   * are in the JVM's time zone.
+   * Returns an import that reads from the given source database. By default, amounts have no
+   * decimals, and times are in the JVM's time zone.
    */
   public static ShopImport from(DataSource oldDatabase) {
     return new ShopImport(new ImportSettings(Require.present("oldDatabase", oldDatabase)));
@@ -56,8 +57,9 @@ public final class ShopImport {
   }
 
   /**
-   * Sets the SELECT that supplies a table's rows, if they are not in a table of that name. The
-   * columns must have the model's names, such as {@code SELECT no AS id, nick AS name FROM member}.
+   * Sets the SELECT that supplies a table's rows, for when the source has no table of that name.
+   * Alias the columns to the names that the import expects, as in {@code SELECT no AS id, nick AS
+   * name FROM member}.
    */
   public ShopImport select(Table<?> table, String select) {
     Require.present("table", table);
@@ -65,7 +67,7 @@ public final class ShopImport {
     return with(next -> next.selects.put(table, select));
   }
 
-  /** Ignores columns that the import asks about, such as {@code "memo"}. */
+  /** Ignores source columns that the report asks about, such as {@code "memo"}. */
   public ShopImport ignore(Table<?> table, String... columns) {
     Require.present("table", table);
     return with(
@@ -78,8 +80,9 @@ public final class ShopImport {
   }
 
   /**
-   * Accepts the import's default for these questions, or one of the answers that it offers. For
-   * each question, the report describes the default and gives the name to pass here.
+   * Resolves open findings (questions) by accepting the import's default, or one of the
+   * alternatives that the report offers. For each question, the report describes the default and
+   * gives the name to pass here.
    *
    * @throws IllegalArgumentException if the import has no such question, or the question has no
    *     default
@@ -88,14 +91,17 @@ public final class ShopImport {
     return with(next -> Stream.of(questions).map(Problem::accepted).forEach(next.accepted::add));
   }
 
-  /** Copies only these tables, such as just the users if the old orders stay in the old shop. */
+  /**
+   * Restricts the import to the given tables, for example to the users if the old orders stay in
+   * the old shop.
+   */
   public ShopImport only(Table<?>... tables) {
     Set<Table<?>> wanted = Set.of(tables);
     return without(
         OldTable.all().filter(table -> !wanted.contains(table)).toArray(Table<?>[]::new));
   }
 
-  /** Says that the shop has no such table. */
+  /** Excludes the given tables, for example because the source database does not have them. */
   public ShopImport without(Table<?>... tables) {
     return with(
         next -> {
@@ -105,20 +111,23 @@ public final class ShopImport {
         });
   }
 
-  /** Says what a status of orders means. */
+  /** Maps an order status value in the source database to an {@link OrderStatus}. */
   public ShopImport means(String word, OrderStatus status) {
     return with(word, status);
   }
 
   /**
-   * Says which order statuses mean paid and shipped. Such orders can be returned, but not
+   * Declares which order status values mean paid and shipped. Such orders can be returned, but not
    * cancelled.
    */
   public ShopImport shipped(String... words) {
     return with(next -> next.vocabulary = next.vocabulary.shipped(words));
   }
 
-  /** Says which payment methods take the money from the balance; all others do not. */
+  /**
+   * Declares which payment methods debit the user's balance. All other methods are treated as
+   * provider payments.
+   */
   public ShopImport fromBalance(String... methods) {
     return with(
         next -> {
@@ -128,17 +137,20 @@ public final class ShopImport {
         });
   }
 
-  /** Says what a status of payments means. A payment that failed is CANCELLED. */
+  /**
+   * Maps a payment status value in the source database to a {@link PaymentStatus}. Map failed
+   * payments to {@code CANCELLED}.
+   */
   public ShopImport means(String word, PaymentStatus status) {
     return with(word, status);
   }
 
-  /** Says what a status of issued coupons means. */
+  /** Maps a coupon status value in the source database to an {@link IssuedCouponStatus}. */
   public ShopImport means(String word, IssuedCouponStatus status) {
     return with(word, status);
   }
 
-  /** Says what a type of balance entries means. */
+  /** Maps a balance entry type in the source database to a {@link BalanceEntryType}. */
   public ShopImport means(String word, BalanceEntryType type) {
     return with(word, type);
   }
@@ -150,15 +162,18 @@ public final class ShopImport {
   }
 
   /**
-   * Says how many decimals amounts have: with 2, a price of 12.50 becomes 1250 of the smallest
-   * unit.
+   * Sets the number of decimal places of the currency. With 2, a price of 12.50 becomes 1250 minor
+   * units.
    */
   public ShopImport decimals(int decimals) {
     Require.within(0, MAX_DECIMALS, "decimals", decimals);
     return with(next -> next.decimals = decimals);
   }
 
-  /** Sets the time zone of columns that have none. The default is that of this JVM. */
+  /**
+   * Sets the time zone for timestamps that are stored without one. The default is the JVM's time
+   * zone.
+   */
   public ShopImport zone(ZoneId zone) {
     Require.present("zone", zone);
     return with(next -> next.zone = zone);
@@ -177,7 +192,7 @@ public final class ShopImport {
   }
 
   /**
-   * Reads everything and writes nothing.
+   * Performs a dry run: reads all source rows and reports the findings, without writing anything.
    *
    * @throws IllegalArgumentException if a table or a column is missing
    */
@@ -186,13 +201,13 @@ public final class ShopImport {
   }
 
   /**
-   * Checks the shop, copies it, and audits the copy. Build the engine after that.
+   * Checks the shop, copies it, and audits the copy. Build the engine after this method returns.
    *
    * @param store an empty store, or one with a complete or interrupted copy by the same import. If
    *     only users and balances are copied, the store may already have products and coupons.
    * @throws IllegalArgumentException if a table or a column is missing
-   * @throws IllegalStateException if there is something to decide first, or if the store has other
-   *     rows; nothing is written in either case
+   * @throws IllegalStateException if a finding is still open, or if the store has other rows;
+   *     nothing is written in either case
    */
   public ImportReport copyTo(OrderingStore store) {
     return run().copyTo(Require.present("store", store));

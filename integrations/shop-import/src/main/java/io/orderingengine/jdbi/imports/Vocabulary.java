@@ -177,7 +177,7 @@ record Vocabulary(Map<Word, Enum<?>> meanings, Set<Word> explained) {
       String means = "means(\"%s\", %s.…)".formatted(text, type.getSimpleName());
       if (type == OrderStatus.class) {
         return means
-            + " (CANCELLED if it is over and the money went back), or shipped(\""
+            + " (CANCELLED if it was cancelled and refunded), or shipped(\""
             + text
             + "\") if it was paid and sent";
       }

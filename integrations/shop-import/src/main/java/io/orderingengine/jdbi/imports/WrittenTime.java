@@ -52,7 +52,7 @@ final class WrittenTime {
   private static Instant since1970(BigDecimal number) {
     int digits = number.precision() - number.scale();
     if (digits < FEWEST_SECONDS) {
-      throw new IllegalArgumentException(number + " is no time of a shop");
+      throw new IllegalArgumentException(number + " is too small to be a Unix timestamp");
     }
     int shift = digits <= MAX_SECONDS ? 6 : digits <= MAX_MILLIS ? 3 : 0;
     long micros = number.movePointRight(shift).longValue();

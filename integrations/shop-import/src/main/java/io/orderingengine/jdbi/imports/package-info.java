@@ -1,4 +1,17 @@
-/** Copies the tables of an existing shop into a store. */
+/**
+ * Imports the users, balances, coupons, products, orders and payments of an existing shop from its
+ * database. Configure a {@link io.orderingengine.jdbi.imports.ShopImport}, resolve the open
+ * findings of its dry run, and then copy the data into an empty store.
+ *
+ * <pre>{@code
+ * ShopImport source = ShopImport.from(oldDatabase).decimals(2).shipped("DELIVERED");
+ * ImportReport report = source.check(); // writes nothing
+ * System.out.println(report);
+ * if (report.isReady()) {
+ *   source.copyTo(store);
+ * }
+ * }</pre>
+ */
 @NullMarked
 package io.orderingengine.jdbi.imports;
 
