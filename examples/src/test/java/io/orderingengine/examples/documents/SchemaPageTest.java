@@ -1,0 +1,103 @@
+package io.orderingengine.examples.documents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Compares docs/schema.md with the tables of a migrated database. */
+final class SchemaPageTest {
+  private static final Pattern TABLE = Pattern.compile("(?m)^[|-] `(\\w+)`");
+  private static final Pattern BUSINESS_TABLE =
+      Pattern.compile("(?m)^\\| `(\\w+)` \\|[^|]*\\|(.*)\\|$");
+  private static final Pattern COLUMN = Pattern.compile("`(\\w+)`");
+  private static final Pattern QUALIFIED_COLUMN = Pattern.compile("`(\\w+\\.\\w+)`");
+
+  /** The groups are the parent table, the line style, the child table and its column. */
+  private static final Pattern RELATION =
+      Pattern.compile("(?m)^ +(\\w+) [|}o]{2}(--|\\.\\.)[|{o]{2} (\\w+) ?: (\\w+)$");
+
+  private final String page;
+  private final JdbiShop shop;
+
+  SchemaPageTest() throws IOException {
+    page = Files.readString(Path.of("..", "docs", "schema.md"));
+    shop = new JdbiShop();
+  }
+
+  @AfterEach
+  void close() {
+    shop.close();
+  }
+
+  @Test
+  void listsEveryTableOnce() {
+    List<String> tables =
+        query("SELECT table_name FROM information_schema.tables WHERE table_schema = 'PUBLIC'");
+    assertThat(find(TABLE, page))
+        .map(table -> table.group(1))
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(tables);
+  }
+
+  @Test
+  void namesOnlyColumnsThatExist() {
+    List<String> columns =
+        query(
+            "SELECT table_name || '.' || column_name FROM information_schema.columns"
+                + " WHERE table_schema = 'PUBLIC'");
+    assertThat(namedColumns()).contains("product_details.stock").isSubsetOf(columns);
+  }
+
+  @Test
+  void drawsExactlyTheForeignKeysAsSolidLines() {
+    List<String> foreignKeys =
+        query(
+            """
+            SELECT child.table_name || '.' || child.column_name || ' -> ' || parent.table_name
+            FROM information_schema.referential_constraints r
+            JOIN information_schema.key_column_usage child
+              ON child.constraint_name = r.constraint_name
+            JOIN information_schema.table_constraints parent
+              ON parent.constraint_name = r.unique_constraint_name
+            """);
+    assertThat(find(RELATION, page))
+        .filteredOn(relation -> relation.group(2).equals("--"))
+        .map(relation -> column(relation) + " -> " + relation.group(1))
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(foreignKeys);
+  }
+
+  private List<String> namedColumns() {
+    List<String> named = new ArrayList<>();
+    for (MatchResult row : find(BUSINESS_TABLE, page)) {
+      String table = row.group(1) + ".";
+      named.addAll(List.of(table + "id", table + "created_at")); // promised for every table
+      find(COLUMN, row.group(2)).forEach(column -> named.add(table + column.group(1)));
+    }
+    find(QUALIFIED_COLUMN, page).forEach(column -> named.add(column.group(1)));
+    find(RELATION, page).forEach(relation -> named.add(column(relation)));
+    return named;
+  }
+
+  private static String column(MatchResult relation) {
+    return relation.group(3) + "." + relation.group(4);
+  }
+
+  private static List<MatchResult> find(Pattern pattern, String text) {
+    return pattern.matcher(text).results().toList();
+  }
+
+  /** Returns the query's only column as the page spells names: in lower case, without prefix. */
+  private List<String> query(String sql) {
+    String names = "SELECT REPLACE(LOWER(name), 'ordering_', '') FROM (" + sql + ") AS q (name)";
+    return shop.jdbi.withHandle(handle -> handle.select(names).mapTo(String.class).list());
+  }
+}
