@@ -48,13 +48,11 @@ final class TestingPageTest {
 
   @Test
   void withoutJUnit() {
-    // tag::plain[]
     try (TestShop shop = TestShop.open()) {
       User ada = shop.user("Ada", 10_000);
       IssuedCoupon coupon = shop.coupon(ada, 500); // the discount
       assertEquals(ada.id(), coupon.userId());
     }
-    // end::plain[]
   }
 
   @Test
@@ -69,14 +67,12 @@ final class TestingPageTest {
 
   @Test
   void thePast() {
-    // tag::past[]
     Instant today = shop.clock().instant();
     shop.clock().set(today.minus(Duration.ofDays(30)));
     service.buy(ada, mug, "request-1").orElseThrow(); // a sale of last month
     NewCoupon forAWeek = NewCoupon.of(Money.of(500), 1).validFor(Duration.ofDays(7));
     IssuedCoupon expired = shop.coupon(ada, forAWeek);
     shop.clock().set(today);
-    // end::past[]
     assertEquals(
         IssuedCouponStatus.EXPIRED,
         shop.engine().coupons().findIssued(expired.id()).orElseThrow().status());
@@ -122,12 +118,10 @@ final class TestingPageTest {
 
   @Test
   void raceCoupons() {
-    // tag::raceCoupons[]
     Coupons coupons = shop.engine().coupons();
     CouponId sale = coupons.create(NewCoupon.of(Money.of(500), 10)).orElseThrow().id();
     RaceResult claims = shop.raceCoupons(100, user -> coupons.issue(sale, user.id()).orElseThrow());
     assertEquals(Map.of("COUPON_SOLD_OUT", 90), claims.rejected());
-    // end::raceCoupons[]
   }
 
   @Test

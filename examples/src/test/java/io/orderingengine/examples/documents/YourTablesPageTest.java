@@ -71,7 +71,6 @@ final class YourTablesPageTest {
 
   /** The service of a shop, before. */
   private final class OldService {
-    // tag::before[]
     /** Two buyers at the same moment get the same unit, and a retry buys twice. */
     void buy(long memberId, long optionId, long units) {
       jdbi.useTransaction(
@@ -89,7 +88,6 @@ final class YourTablesPageTest {
                 units);
           });
     }
-    // end::before[]
   }
 
   // tag::after[]

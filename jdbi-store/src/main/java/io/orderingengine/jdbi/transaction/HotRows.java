@@ -25,7 +25,7 @@ final class HotRows {
   private static final String WARNING =
       "commands inside your transactions keep waiting for %s, because a transaction holds its"
           + " locks until it ends. Call the engine outside the transaction and write your own rows"
-          + " afterwards: see docs/recipes.md#rows-of-your-own-in-a-crowd";
+          + " afterwards: see docs/recipes.md#your-own-rows-under-high-load";
 
   private final StoreTables tables;
   private volatile boolean hasWarned;
