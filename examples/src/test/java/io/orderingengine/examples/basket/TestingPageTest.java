@@ -81,7 +81,7 @@ final class TestingPageTest {
   @Test
   void faults() {
     // tag::faults[]
-    shop.store().loseAnswer(1); // the next commit is written, but its caller is not told
+    shop.store().loseAnswer(1); // the next commit succeeds, but its response is lost
     service.buy(ada, mug, "request-1").orElseThrow();
     assertEquals(4, shop.stock(mug)); // the service has tried again, and bought one
 

@@ -109,7 +109,7 @@ final class PaymentsPageTest {
   void aParcelIsPaidOnDelivery() {
     OrderId order = placed().id();
     // tag::accept[]
-    engine.orders().acceptUnpaid(order).orElseThrow(); // it awaits shipping now
+    engine.orders().acceptUnpaid(order).orElseThrow(); // now AWAITING_SHIPMENT
     engine.orders().ship(order).orElseThrow();
     // end::accept[]
     assertEquals(Money.of(7_000), engine.orders().find(order).orElseThrow().toPay());

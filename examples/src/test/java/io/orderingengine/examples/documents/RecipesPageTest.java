@@ -58,7 +58,7 @@ final class RecipesPageTest {
   }
 
   // tag::missing[]
-  /** The items of which there is too little, with what is left of each. */
+  /** Returns the items with insufficient stock, and the stock of each. */
   Map<ProductOptionId, Long> missing(Checkout cart) {
     Map<ProductOptionId, Long> left = new LinkedHashMap<>();
     for (CheckoutItem item : cart.items()) {
@@ -90,7 +90,7 @@ final class RecipesPageTest {
   }
 
   // tag::code[]
-  /** The customer's coupon for a code, however it was typed; empty if there is no such code. */
+  /** Returns the customer's coupon for a code, ignoring case and punctuation. */
   Optional<IssuedCoupon> couponFor(UserId customer, String typed) {
     Coupons coupons = engine.coupons();
     String code = typed.toUpperCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
@@ -131,8 +131,8 @@ final class RecipesPageTest {
         .orders()
         .checkout(box.externalId("subscription-" + subscription + "-" + month))
         .rejection()
-        .filter(reason -> !(reason instanceof ExternalIdTaken)) // this month's order is there
-        .ifPresent(reason -> mail(box.userId(), reason.message())); // tomorrow is the next try
+        .filter(reason -> !(reason instanceof ExternalIdTaken)) // already ordered this month
+        .ifPresent(reason -> mail(box.userId(), reason.message())); // retried tomorrow
   }
 
   // end::renew[]
@@ -160,7 +160,7 @@ final class RecipesPageTest {
   }
 
   // tag::open[]
-  /** What is still open for a customer who wants to be erased. */
+  /** Returns a customer's open orders and remaining balance. */
   List<String> openFor(UserId customer) {
     List<String> open = new ArrayList<>();
     var newest = PageRequest.newestFirst(100);

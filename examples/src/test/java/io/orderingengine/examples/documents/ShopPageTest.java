@@ -38,7 +38,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The snippets of docs/shop.md. */
+/** The snippets of docs/shop.md, docs/coupons.md and docs/stock.md. */
 @ExtendWith(OrderingEngineExtension.class)
 final class ShopPageTest {
   private final OrderingEngine engine;
@@ -52,7 +52,7 @@ final class ShopPageTest {
   }
 
   // tag::page[]
-  /** What each coupon would take off this cart. */
+  /** Returns each coupon's discount on this total. */
   List<String> couponPage(UserId user, Money total) {
     var newest = PageRequest.newestFirst(20);
     return engine.coupons().issuedTo(user, IssuedCouponStatus.ISSUED, newest).items().stream()
@@ -155,7 +155,7 @@ final class ShopPageTest {
   }
 
   // tag::history[]
-  /** What has changed a stock, the newest first. */
+  /** Returns the latest stock changes, newest first. */
   List<String> stockPage(ProductOptionId option) {
     var newest = PageRequest.newestFirst(20);
     return engine.catalog().stockHistory(option, newest).items().stream()

@@ -94,12 +94,12 @@ final class TransactionRecipesTest {
   }
 
   // tag::transfer[]
-  /** Moves money from one customer to another, or nothing. */
+  /** Transfers money between two customers atomically. */
   void transfer(UserId from, UserId to, Money amount, String key) {
-    String once = from + " to " + to + ": " + key; // new for both customers, or for neither
+    String once = from + " to " + to + ": " + key; // one key for both commands
     Supplier<Outcome<Balance>> taken = () -> engine.balances().withdraw(from, amount, once);
     Supplier<Outcome<Balance>> given = () -> engine.balances().topUp(to, amount, once);
-    boolean isTakenFirst = from.value() < to.value(); // the lower id, whoever gives
+    boolean isTakenFirst = from.value() < to.value(); // lock the lower id first
     jdbi.useTransaction(
         handle -> {
           (isTakenFirst ? taken : given).get().orElseThrow();
@@ -187,7 +187,7 @@ final class TransactionRecipesTest {
   }
 
   // tag::afterwards[]
-  /** Orders a cart, and then notes the order in its row. */
+  /** Orders a cart, and then stores the order id in the cart's row. */
   Order order(long cart, Checkout items) {
     String name = "cart-" + cart;
     Order order = engine.orders().checkout(items.externalId(name), name).orElseThrow();
@@ -200,7 +200,7 @@ final class TransactionRecipesTest {
     jdbi.useHandle(handle -> handle.execute(note, order.id().value(), cart));
   }
 
-  /** Runs every minute, and notes the orders of processes that died before they could. */
+  /** Runs every minute, and stores the order ids that are missing after a crash. */
   void noteTheRest() {
     String rest =
         "SELECT c.id FROM cart c JOIN ordering_order o ON o.external_id = CONCAT('cart-', c.id)"

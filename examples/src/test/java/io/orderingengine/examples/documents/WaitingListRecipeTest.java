@@ -43,7 +43,7 @@ final class WaitingListRecipeTest {
   }
 
   // tag::arrived[]
-  /** New units go to those who wait, in their order, and what is left goes on sale. */
+  /** Adds stock, and places orders for waiting customers in sequence. */
   void arrived(ProductOptionId option, long units, String delivery) {
     String inOrder = "SELECT user_id FROM waiting WHERE option_id = ? ORDER BY id FOR UPDATE";
     String served = "DELETE FROM waiting WHERE option_id = ? AND user_id = ?";
@@ -56,7 +56,7 @@ final class WaitingListRecipeTest {
             if (order.isAccepted()) {
               handle.execute(served, option.value(), user);
             } else if (order.rejection().orElseThrow() instanceof OutOfStock) {
-              break; // the others go on waiting
+              break; // the others keep waiting
             }
           }
         });

@@ -99,7 +99,7 @@ final class YourTablesPageTest {
   // end::after[]
 
   // tag::member[]
-  /** Both rows, or none. */
+  /** Inserts both rows atomically. */
   void signUp(String nickname) {
     jdbi.useTransaction(
         handle -> {
