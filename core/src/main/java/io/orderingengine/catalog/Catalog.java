@@ -120,7 +120,7 @@ public interface Catalog {
    *
    * <p>If more units are reserved than were counted, no units are available and the result has a
    * {@linkplain StockLevel#shortage shortage}. Units that are added later, or released by cancelled
-   * and expired orders, cover the shortage before they go on sale.
+   * and expired orders, cover the shortage before they become available.
    *
    * <p>Rejections: {@link ProductOptionNotFound}.
    *

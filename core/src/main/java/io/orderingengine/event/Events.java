@@ -62,7 +62,7 @@ public interface Events {
   boolean retry(DelayedEvents events);
 
   /**
-   * {@linkplain #retry Retries} all failed deliveries now.
+   * Retries all failed deliveries now, as {@link #retry} does for one subject.
    *
    * @return the number of subjects, such as orders, whose events are retried
    */

@@ -267,7 +267,7 @@ public interface Orders {
   Outcome<Order> returnUnpaid(OrderId orderId);
 
   /**
-   * Restores the coupon of a shipped order after all units were {@linkplain #refundItems refunded}.
+   * Restores the coupon of a shipped order once every unit is {@linkplain #refundItems refunded}.
    * The customer can use the coupon again until it expires, and {@link Order#issuedCouponId}
    * becomes null. Repeating the call changes nothing, even if the coupon has since been used again.
    * An order without a coupon is left unchanged.

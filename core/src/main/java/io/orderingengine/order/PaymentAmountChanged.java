@@ -7,7 +7,7 @@ import io.orderingengine.value.Rejection;
  * The payment amount differs from the expected amount, because a price or a discount has changed.
  *
  * @param expected the amount passed to {@link Checkout#expectPayment}
- * @param actual the current payment amount, after all discounts
+ * @param actual the current payment amount, net of discounts
  */
 public record PaymentAmountChanged(Money expected, Money actual) implements Rejection {
   @Override

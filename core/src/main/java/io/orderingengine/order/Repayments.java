@@ -67,8 +67,8 @@ public interface Repayments {
 
   /**
    * Records a refund or chargeback that the provider reports, and adjusts the due repayments. The
-   * report may arrive before or after {@link #done}, or concern a refund that was made outside the
-   * engine. Repeating the call changes nothing.
+   * report may arrive before or after {@link #done}, or concern a refund made directly at the
+   * provider. Repeating the call changes nothing.
    *
    * <p>Rejections: {@link PaymentNotFound}.
    *
