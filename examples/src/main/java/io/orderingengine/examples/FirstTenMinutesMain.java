@@ -9,7 +9,6 @@ import io.orderingengine.jdbi.Schema;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
@@ -29,7 +28,7 @@ public final class FirstTenMinutesMain {
   private static void sell(DataSource dataSource) {
     // tag::first[]
     Schema.in(dataSource).migrate(); // creates the tables
-    OrderingStore store = JdbiStore.of(dataSource).build();
+    JdbiStore store = JdbiStore.of(dataSource).build();
     try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
       User ada = engine.users().register(NewUser.named("Ada")).orElseThrow();
       Product mug = engine.catalog().add(NewProduct.named("Mug", Money.of(1_900), 5)).orElseThrow();
