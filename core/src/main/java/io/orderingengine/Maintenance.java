@@ -33,12 +33,14 @@ public interface Maintenance {
 
   /**
    * Runs tasks once on the calling thread, in the order in which {@link MaintenanceTask} declares
-   * them. Use this method in tests or from the application's own scheduler. Event handlers run on
-   * other threads so that they can time out, and this method waits for them. An interrupt ends the
-   * run early.
+   * them. Use this method in tests or from the application's own scheduler. Interrupting the
+   * calling thread ends the run early.
    *
-   * <p>One run handles at most 10,000 orders, 10,000 refunds, and about 100,000 events and
-   * idempotency keys.
+   * <p>Only event handlers run on other threads, so that they can time out. The run waits for those
+   * handlers.
+   *
+   * <p>One run handles at most 10,000 orders, 10,000 refunds, about 100,000 events and about
+   * 100,000 idempotency keys.
    *
    * @param only the tasks to run; if empty, all enabled tasks
    * @return a report of the completed work and the failures; in tests, call {@link

@@ -8,9 +8,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configures {@link Maintenance} after the engine is built. Use this class for a handler that
- * depends on the engine and therefore cannot be passed to the builder. A change applies only to
- * tasks that are started or run afterwards. Thread-safe.
+ * Configures {@link Maintenance} after the engine is built. Use this class if a handler needs a
+ * reference to the engine, because such a handler cannot be created before the engine is built. A
+ * change applies only to tasks that are started or run afterwards. Thread-safe.
  *
  * <pre>{@code
  * MaintenanceSettings.of(engine.maintenance()).eventDelivery(Delivery.to(new Mailer(engine)));
@@ -24,7 +24,10 @@ public final class MaintenanceSettings {
 
   MaintenanceSettings() {}
 
-  /** Returns the settings of an instance obtained from {@link OrderingEngine#maintenance}. */
+  /**
+   * Returns the settings of {@code maintenance}, which must be the result of {@link
+   * OrderingEngine#maintenance}.
+   */
   public static MaintenanceSettings of(Maintenance maintenance) {
     if (Require.present("maintenance", maintenance) instanceof MaintenanceRunner runner) {
       return runner.settings();

@@ -27,8 +27,8 @@ public enum MaintenanceTask {
   KEY_PURGE,
 
   /**
-   * Merges the sales counts behind the best-seller list, and deletes expired counts. Runs every 10
-   * minutes. Enabled by {@link OrderingEngineBuilder#bestSellers}.
+   * Merges the sales counts from which the best-seller list is computed, and deletes expired
+   * counts. Runs every 10 minutes. Enabled by {@link OrderingEngineBuilder#bestSellers}.
    */
   BEST_SELLER_COMPACTION
 }

@@ -38,27 +38,30 @@ import java.util.function.DoubleConsumer;
  *
  * <p>An idempotency key makes a command safe to retry. The key is the last argument: 1 to 255
  * characters that identify one call, such as the id of a web request. A retry with the same key and
- * the same arguments changes nothing, and returns the current state of the original result. A call
- * with the same key and different arguments is rejected with {@link KeyReused}. Rejections are not
- * stored, so a rejected command runs again when it is retried.
+ * the same arguments changes nothing, and returns the current state of the object that the first
+ * call returned, such as the order. A call with the same key and different arguments is rejected
+ * with {@link KeyReused}. Rejections are not stored, so a rejected command runs again when it is
+ * retried.
  *
- * <p>A command accepts a key if it creates or adds something, or if repeating it would be rejected.
- * These commands take no key:
+ * <p>A command takes a key if the command creates or adds something, or if a retry without a key
+ * would be rejected. These commands take no key:
  *
  * <ul>
  *   <li>Commands that set a value, such as {@code rename} or {@code ship}. They are already
  *       idempotent.
- *   <li>The commands of {@link Payments}. Payment ids and refund ids identify them.
+ *   <li>The commands of {@link Payments}. They detect retries by the payment id or refund id.
  *   <li>{@link Orders#returnUnpaid} and conditional commands, such as {@link
  *       Catalog#compareAndSetPrice}. Their retries may be rejected.
  * </ul>
  *
- * <p>Keys are scoped to the user for checkouts, placed orders, top-ups, withdrawals, issued coupons
- * and all commands of {@link Orders#forUser}. For all other commands, keys are scoped to the shop.
- * For example, {@code orders().pay(id, key)} is not a retry of {@code
- * orders().forUser(user).pay(id, key)}. Different commands may use the same key, except {@code
- * checkout} and {@code place}, which both create an order. Keys are kept forever unless {@link
- * OrderingEngineBuilder#forgetKeysAfter} is set.
+ * <p>Keys are scoped to the user when checking out, placing an order, topping up, withdrawing or
+ * issuing a coupon, and for all commands of {@link Orders#forUser}. For all other commands, keys
+ * are scoped to the shop. For example, {@code orders().pay(id, key)} is not a retry of {@code
+ * orders().forUser(user).pay(id, key)}.
+ *
+ * <p>Different commands may use the same key, except {@code checkout} and {@code place}, which both
+ * create an order. Keys are kept forever unless {@link OrderingEngineBuilder#forgetKeysAfter} is
+ * set.
  */
 public interface OrderingEngine extends AutoCloseable {
   /** Returns a new builder. */
@@ -111,10 +114,13 @@ public interface OrderingEngine extends AutoCloseable {
    * maintenance().start()}; otherwise expired orders keep their stock reserved. The Spring Boot
    * starter starts the tasks automatically.
    *
-   * <p>A custom implementation of this interface, such as a decorator, should override this method.
-   * The default implementation returns a new instance on each call, and {@link #close} does not
-   * stop that instance. Its reports count refund attempts instead of accepted refunds, and omit
-   * handler failures.
+   * <p>A custom implementation of this interface, such as a decorator, should override this method,
+   * because the default implementation is limited:
+   *
+   * <ul>
+   *   <li>Each call returns a new {@code Maintenance}, which {@link #close} does not stop.
+   *   <li>Reports count refund attempts instead of accepted refunds, and omit handler failures.
+   * </ul>
    */
   default Maintenance maintenance() {
     return new MaintenanceRunner(new LegacyMaintenanceWork(this), new MaintenanceSettings());
@@ -138,9 +144,9 @@ public interface OrderingEngine extends AutoCloseable {
    * adjustments and orders, coupon counts match the issued and used coupons, and orders match their
    * items, payments and refunds.
    *
-   * <p>The audit reads one snapshot of all rows in constant memory, and can take minutes. Commands
-   * keep running meanwhile, except on the in-memory store, which blocks commits until the audit
-   * ends.
+   * <p>The audit reads all rows from one snapshot. It uses a constant amount of memory, but can
+   * take minutes. Commands keep running meanwhile, except on the in-memory store, which blocks
+   * commits until the audit ends.
    *
    * @throws UnsupportedOperationException if the calling thread has a transaction open
    */
@@ -161,8 +167,8 @@ public interface OrderingEngine extends AutoCloseable {
    * timeout for running calls, and closes the store. Queued calls fail with an {@link
    * IllegalStateException} and write nothing. Closing a closed engine has no effect.
    *
-   * <p>The engine's threads terminate. A blocked thread delays this method by up to a few more
-   * seconds, and terminates when its blocking call returns.
+   * <p>Closing also stops the engine's threads. If a thread is blocked, closing waits up to a few
+   * more seconds and then returns. That thread terminates as soon as it is unblocked.
    */
   @Override
   void close();

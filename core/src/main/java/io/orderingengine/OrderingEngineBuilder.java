@@ -98,7 +98,7 @@ public final class OrderingEngineBuilder {
 
   /**
    * Enables {@link #events}, and sets how {@link Maintenance} delivers them. If the event handler
-   * depends on the engine, use {@link MaintenanceSettings} instead.
+   * needs a reference to the engine, use {@link MaintenanceSettings} instead.
    */
   public OrderingEngineBuilder eventDelivery(Delivery delivery) {
     maintenance.eventDelivery(delivery);
@@ -107,7 +107,7 @@ public final class OrderingEngineBuilder {
 
   /**
    * Sets the handler that {@link Maintenance} uses to send pending refunds to the payment provider.
-   * Each order has at most one refund attempt in flight, across all processes.
+   * At most one refund attempt per order runs at a time, across all processes.
    *
    * <p>If the handler throws an exception, the engine stores the error with the refund and retries
    * later. The delay doubles after each attempt. After ten attempts, the refund {@linkplain
@@ -129,14 +129,18 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Overrides refund tracking, which stores each refund that is owed through a payment provider as
-   * a pending refund. By default, the engine uses the shop's stored setting, and the first event
-   * recorded with {@link OrderingEngine#payments} enables that setting.
+   * Overrides the shop's refund tracking setting. With tracking, the engine stores each provider
+   * refund as a pending refund until the refund is sent.
    *
-   * <p>With {@code true}, building the engine enables tracking for the whole shop. This is required
-   * once if the shop has recorded provider payments without tracking; earlier refunds then count as
-   * sent. With {@code false}, this engine assumes that the application sends each provider refund
-   * itself, and counts the refund as sent immediately.
+   * <ul>
+   *   <li>By default, the engine follows the shop's stored setting. Tracking is enabled when the
+   *       first payment event is recorded with {@link OrderingEngine#payments}.
+   *   <li>With {@code true}, building the engine enables tracking for the whole shop. A shop that
+   *       has recorded provider payments without tracking must build an engine with {@code true}
+   *       once. Its earlier refunds then count as sent.
+   *   <li>With {@code false}, the application must send each provider refund itself. This engine
+   *       immediately counts each refund as sent.
+   * </ul>
    */
   public OrderingEngineBuilder repayments(boolean repayments) {
     this.repayments = repayments;
@@ -145,9 +149,10 @@ public final class OrderingEngineBuilder {
 
   /**
    * Sets how refunds are split for orders that were paid partly from the balance and partly through
-   * a provider. With {@code true}, each refund goes to both in proportion. By default, refunds go
-   * to the provider payment until it is fully refunded, and then to the balance. Each order keeps
-   * the setting that applied when it was placed.
+   * a provider. With {@code true}, each refund is split between the balance and the provider in
+   * proportion to the amounts paid. By default, the provider payment is refunded first, and any
+   * remainder is credited to the balance. Each order keeps the setting that applied when it was
+   * placed.
    */
   public OrderingEngineBuilder sharedRefunds(boolean shared) {
     sharesRefunds = shared;

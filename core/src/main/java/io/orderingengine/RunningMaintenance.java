@@ -13,8 +13,9 @@ public final class RunningMaintenance implements AutoCloseable {
   }
 
   /**
-   * Stops all tasks. Waits for running event handlers until their timeout, and for other tasks up
-   * to 5 seconds, and then interrupts them. {@link Maintenance#start} can restart the tasks.
+   * Stops all tasks. Running event handlers may continue until their timeout, and other running
+   * tasks for up to 5 seconds. Any work that is still running is then interrupted. {@link
+   * Maintenance#start} can restart the tasks.
    */
   @Override
   public void close() {

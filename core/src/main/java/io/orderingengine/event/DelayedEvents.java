@@ -4,8 +4,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failed delivery: the events of one subject, such as an order, that are blocked because the
- * first event could not be delivered. Immutable.
+ * A failed delivery: an event that could not be delivered, and the later events of the same
+ * subject, which it blocks. The subject is the object that changed, such as an order. Immutable.
  *
  * @param subjectId the id of the order, user, product, option, coupon or issued coupon
  * @param eventId the id of the first blocked event

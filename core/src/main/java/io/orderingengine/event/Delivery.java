@@ -31,7 +31,7 @@ public final class Delivery {
 
   /**
    * Sets the number of threads that call the handler, from 2 to 1,000. The default is 8. A quarter
-   * of the threads, and at least one, are reserved for retries.
+   * of the threads (at least one thread) are reserved for retries.
    */
   public Delivery threads(int threads) {
     Require.within(2, MAX_THREADS, "threads", threads);

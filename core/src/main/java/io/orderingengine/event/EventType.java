@@ -30,19 +30,22 @@ public enum EventType {
   COUPON_CREATED,
   /** A coupon was issued to a user. */
   COUPON_ISSUED,
-  /** An order was placed, to be paid later; the amount is its payment amount. */
+  /** An order was placed, to be paid later; the amount is the order's payment amount. */
   ORDER_PLACED,
   /**
    * An order was paid, at checkout or later; the amount is the order's payment amount minus any
-   * deductions by earlier refunds.
+   * refunds that were granted while the order was unpaid.
    */
   ORDER_PAID,
   /**
-   * Items or an amount of an order were refunded; the amount is the refunded amount. If the subtype
-   * is {@link EventSubtype#COUPON_RETURNED}, the order's coupon was restored instead.
+   * An order was refunded in full or in part; the amount is the refunded amount. If the subtype is
+   * {@link EventSubtype#COUPON_RETURNED}, the order's coupon was restored instead.
    */
   ORDER_REFUNDED,
-  /** An order was cancelled; the amount is its payment amount, including earlier refunds. */
+  /**
+   * An order was cancelled; the amount is the order's full payment amount, even if part of that
+   * amount was refunded earlier.
+   */
   ORDER_CANCELLED,
   /** An order was cancelled because it was not paid in time. */
   ORDER_EXPIRED,
@@ -62,8 +65,8 @@ public enum EventType {
   /** A coupon was stopped and can no longer be issued or used. */
   COUPON_STOPPED,
   /**
-   * Money was received or returned for an order without changing the order's status; the amount is
-   * the amount due.
+   * Money was received or returned for an order, but the order's status did not change; the amount
+   * is the order's new amount due.
    */
   ORDER_MONEY_CHANGED,
   /** An order was accepted without payment and can be shipped; the amount is its payment amount. */

@@ -6,14 +6,15 @@ import io.orderingengine.value.PageRequest;
 import java.util.Optional;
 
 /**
- * Monitors and retries the delivery of events from the transactional outbox. Each change writes its
- * event in the same transaction. The engine's maintenance passes the event to a handler and then
- * deletes it. Thread-safe.
+ * Monitors and retries the delivery of events from the transactional outbox. Each event is written
+ * in the same transaction as the change that it describes. The engine's maintenance passes the
+ * event to a handler and then deletes the event. Thread-safe.
  *
- * <p>Each event is delivered at least once. An event is redelivered if the process dies or the
- * database becomes unreachable after the handler returns and before the event is deleted. The
- * events of one order are delivered sequentially, in version order; events of different orders are
- * delivered concurrently. Any number of processes can deliver at the same time.
+ * <p>Each event is delivered at least once. If the process dies or the database becomes unreachable
+ * before a handled event is deleted, the event is delivered again.
+ *
+ * <p>The events of one order are delivered sequentially, in version order; events of different
+ * orders are delivered concurrently. Any number of processes can deliver at the same time.
  *
  * <p>A failed event blocks only the later events of the same order, and is retried with exponential
  * backoff. After the last attempt, the event and the events that it blocks become dead letters,
@@ -54,8 +55,8 @@ public interface Events {
   Optional<DelayedEvents> delayed(OrderId orderId);
 
   /**
-   * Retries a failed delivery now, even if its events are dead letters, and resets its failure
-   * count. Has no effect while a handler is processing the first event.
+   * Resets the failure count of a failed delivery and retries the delivery now, even if the events
+   * are dead letters. Has no effect while a handler is processing the first of these events.
    *
    * @return false if the events have since been delivered
    */

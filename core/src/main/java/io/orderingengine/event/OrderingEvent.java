@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
  * An event that describes a committed change. Immutable.
  *
  * @param id the event's id, which stays the same if the event is redelivered
- * @param subjectId the id of the user, product, option, coupon, issued coupon or order that
- *     changed, depending on the type
+ * @param subjectId the id of the object that changed. Depending on the event type, the object is a
+ *     user, product, option, coupon, issued coupon or order
  * @param userId the affected user, or null
  * @param amount an amount whose meaning depends on the type, or 0
  * @param version the order's version after the change, or 0 if no order changed. Versions can have
  *     gaps, because not every change to a payment ledger produces an event
- * @param subtype the specific change if the type alone does not describe it, such as a rename
- *     reported as {@link EventType#COUPON_EXTENDED}; otherwise null. Always null for events written
- *     before schema version 6
+ * @param subtype the specific kind of change, or null if the type alone describes the change. For
+ *     example, renaming a coupon has the type {@link EventType#COUPON_EXTENDED} and the subtype
+ *     {@link EventSubtype#COUPON_RENAMED}. Always null for events written before schema version 6
  */
 public record OrderingEvent(
     long id,

@@ -2,8 +2,8 @@ package io.orderingengine.event;
 
 /**
  * Forwards events to another system. The handler is called concurrently, so it must be thread-safe.
- * It should respond to interrupts or use its own timeouts, because delivery pauses while 100
- * handler threads are stuck.
+ * The handler should also respond to interrupts or use its own timeouts: if 100 handler threads are
+ * blocked past the delivery timeout, event delivery pauses.
  */
 @FunctionalInterface
 public interface OrderingEventHandler {

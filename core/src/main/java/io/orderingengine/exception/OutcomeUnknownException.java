@@ -3,9 +3,13 @@ package io.orderingengine.exception;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown if a command may or may not have taken effect. Either the connection was lost during the
- * commit and the store could not determine the outcome in time, or the result could not be read
- * after the commit.
+ * Thrown if a command may or may not have taken effect. There are two causes:
+ *
+ * <ul>
+ *   <li>The connection was lost during the commit, and the store could not determine in time
+ *       whether the commit succeeded.
+ *   <li>The result could not be read after the commit.
+ * </ul>
  *
  * <p>Retry the call with the same idempotency key. If the call had no key, first check whether it
  * took effect: a repeated {@code topUp}, for example, would add the money twice.

@@ -4,8 +4,8 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * The order was accepted for shipment before payment, so the amount paid from the balance cannot be
- * reduced.
+ * The amount paid from the balance cannot be reduced, because the order was {@linkplain
+ * Orders#acceptUnpaid accepted unpaid}.
  *
  * @param orderId the order
  * @param fromBalance the amount already paid from the balance

@@ -103,9 +103,9 @@ public final class Checkout {
   }
 
   /**
-   * Adds an order-level discount that the application has calculated. Like a coupon's discount, it
-   * is allocated across the items, and the refund for a returned unit is reduced by that unit's
-   * share. The total of all discounts is capped at the price of the goods.
+   * Adds an order-level discount that the application has calculated. Like a coupon's discount,
+   * this discount is allocated across the items. The refund for a returned unit is reduced by that
+   * unit's share of the discount. The total of all discounts is capped at the price of the goods.
    *
    * @param amount zero or more
    */
@@ -116,9 +116,11 @@ public final class Checkout {
 
   /**
    * Adds a discount on one item, such as a product-specific promotion or a bundle price. An item's
-   * discounts are capped at the price of its units. A coupon's percentage and minimum order amount
-   * apply to the discounted price. The refund for a returned unit is reduced by that unit's share
-   * of the discount.
+   * discounts are capped at the price of its units. The refund for a returned unit is reduced by
+   * that unit's share of the discount.
+   *
+   * <p>Item discounts are subtracted before a coupon's percentage is applied and before the
+   * coupon's minimum order amount is checked.
    *
    * @param optionId a product option that was already added to this checkout
    * @param amount the total discount for all units of the item, zero or more
@@ -239,10 +241,15 @@ public final class Checkout {
   }
 
   /**
-   * Sets the maximum amount to pay from the user's balance. {@link Orders#place} debits the balance
-   * immediately, and the remaining {@linkplain Order#toPay amount due} is paid later. {@link
-   * Orders#checkout} pays the whole order from the balance, so it is rejected with {@link
-   * RemainderUnpaid} if this limit is below the payment amount.
+   * Sets the maximum amount to pay from the user's balance. The effect depends on the command:
+   *
+   * <ul>
+   *   <li>{@link Orders#place} debits the balance immediately. The remaining {@linkplain
+   *       Order#toPay amount due} is paid later.
+   *   <li>{@link Orders#checkout} must pay the whole order from the balance. If {@code amount} is
+   *       less than the order's payment amount, the checkout is rejected with {@link
+   *       RemainderUnpaid}.
+   * </ul>
    *
    * @param amount zero or more; no more than the order's payment amount is debited
    */
@@ -252,9 +259,11 @@ public final class Checkout {
   }
 
   /**
-   * Sets the amount that the customer has agreed to pay. If the {@link Order#paymentAmount}
-   * differs, the order is rejected with {@link PaymentAmountChanged}. The payment amount includes
-   * the coupon and all discounts, charges and fees, as well as the part paid from the balance.
+   * Sets the final price that the customer has agreed to pay. The order is rejected with {@link
+   * PaymentAmountChanged} if its {@link Order#paymentAmount} differs from this price.
+   *
+   * <p>The final price is the price of the items, plus charges and fees, minus all discounts,
+   * including the coupon's discount. Do not subtract the amount paid from the balance.
    *
    * @param amount zero or more
    */
@@ -294,8 +303,8 @@ public final class Checkout {
 
   /**
    * Checks that the deprecated {@code charge} setter has not replaced a charge that was added
-   * earlier. The engine calls this method for each new order. A retry whose idempotency key already
-   * has an order skips the check and returns that order.
+   * earlier. The engine calls this method for each new order. If an order was already created with
+   * the same idempotency key, the engine skips the check and returns that order.
    *
    * @throws InvalidArgumentException if a charge was replaced
    */
@@ -325,7 +334,7 @@ public final class Checkout {
     return fields.issuedCouponId;
   }
 
-  /** Returns the order-level discount, excluding the coupon and item discounts. */
+  /** Returns the order-level discount, which excludes item discounts and the coupon's discount. */
   public Money discount() {
     return fields.discount;
   }

@@ -3,7 +3,8 @@ package io.orderingengine.order;
 import io.orderingengine.value.Rejection;
 
 /**
- * The order is already cancelled, or it is paid and the command cancels only unpaid orders.
+ * The order cannot be cancelled. Either the order is already cancelled, or a command for unpaid
+ * orders, such as {@link Orders#returnUnpaid}, was called for a paid order.
  *
  * @param orderId the order
  * @param status the order's status

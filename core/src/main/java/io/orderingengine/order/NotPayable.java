@@ -13,7 +13,7 @@ import io.orderingengine.value.Rejection;
  *     Use {@code engine.payments()} instead
  */
 public record NotPayable(OrderId orderId, OrderStatus status, Money toReturn) implements Rejection {
-  /** Creates the rejection of a balance payment, which leaves nothing to refund. */
+  /** Creates a rejection for an attempt to pay from the balance. {@code toReturn} is zero. */
   public NotPayable(OrderId orderId, OrderStatus status) {
     this(orderId, status, Money.ZERO);
   }

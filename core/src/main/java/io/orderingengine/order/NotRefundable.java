@@ -3,8 +3,8 @@ package io.orderingengine.order;
 import io.orderingengine.value.Rejection;
 
 /**
- * The order cannot be refunded, because it is cancelled, or is unpaid and was not accepted for
- * shipment.
+ * The order cannot be refunded, because it is cancelled or unpaid. An order that was {@linkplain
+ * Orders#acceptUnpaid accepted unpaid} can be refunded until it is cancelled.
  *
  * @param orderId the order
  * @param status the order's status

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the id that the engine assigned
  * @param userId the user who placed the order
- * @param issuedCouponId the coupon that the order uses, or null if there is none or {@link
- *     Orders#returnCoupon} has restored it
+ * @param issuedCouponId the coupon that the order uses; null if the order has no coupon, or if the
+ *     coupon was restored with {@link Orders#returnCoupon}
  * @param status whether the order is placed, paid or cancelled; {@code state} is more detailed
  * @param totalAmount the total before discounts: the items at their unit prices, plus charges and
  *     fees
@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
  * @param payment the payment
  * @param shippedAt when the order was shipped, or null
  * @param feeAmount the total of the order-level fees, such as for delivery
- * @param balanceAmount the part of the payment that came from the user's balance
- * @param otherRefunds the amount refunded without returned units, minus the amount {@linkplain
- *     ReturnedItem#keep withheld} from refunds for returned units
- * @param toPay the amount due, after the balance payment and the provider payments so far. A
- *     chargeback can make an amount due again on a paid order
+ * @param balanceAmount the amount paid from the user's balance
+ * @param otherRefunds the total refunded with {@link Orders#refund}, minus the total {@linkplain
+ *     ReturnedItem#keep withheld} from item refunds
+ * @param toPay the amount due, which the customer still has to pay. After a chargeback, even a paid
+ *     order can have an amount due
  * @param toReturn deprecated: the provider refund for a cancelled order. It can be nonzero even if
  *     the engine sends that refund, as with {@code repayments(true)}. Use {@code engine.payments()}
  *     instead
@@ -63,9 +63,9 @@ public record Order(
     Money toReturn,
     OrderState state) {
   /**
-   * Creates an order with an immutable copy of the items. Derives any amounts that are missing in
-   * JSON from an earlier version. The state is also derived: the {@code state} argument only
-   * distinguishes an expired order from a cancelled order.
+   * Creates an order with an immutable copy of the items. Amounts that are null, as in JSON written
+   * by an earlier version, are derived from the other arguments. The state is always derived; the
+   * {@code state} argument is used only to distinguish an expired order from a cancelled order.
    */
   public Order {
     items = List.copyOf(items);
@@ -346,8 +346,8 @@ public record Order(
   }
 
   /**
-   * Returns the total refunded so far, with or without returned units. The total never exceeds the
-   * payment amount.
+   * Returns the total refunded so far by {@link Orders#refundItems} and {@link Orders#refund}. The
+   * total never exceeds the payment amount.
    */
   public Money refundedAmount() {
     return refunded(items, otherRefunds, paymentAmount);

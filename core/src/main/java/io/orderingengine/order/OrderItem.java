@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param optionId the option that was ordered
  * @param unitPrice the price of one unit when the order was placed
  * @param quantity the number of units
- * @param discountShare the item's part of the order's discount
+ * @param discountShare the portion of {@link Order#discountAmount} that is allocated to this item
  * @param refunded the number of refunded units
  * @param refundedAmount the amount refunded for those units
  * @param name the brand, product name and option at the time of the order, such as {@code Acme Mug,
@@ -29,7 +29,10 @@ public record OrderItem(
     Money refundedAmount,
     @Nullable String name,
     Money charge) {
-  /** Creates an item. A charge that is missing in JSON from an earlier version defaults to zero. */
+  /**
+   * Creates an item. If {@code charge} is null, as in JSON written by an earlier version, the
+   * charge is zero.
+   */
   public OrderItem {
     charge = Objects.requireNonNullElse(charge, Money.ZERO);
   }

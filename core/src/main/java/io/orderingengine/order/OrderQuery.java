@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param states the states to include, at least one
  * @param userId the user who placed the order, or null for any
  * @param optionId a product option that the order must contain, or null for any
- * @param couponId the coupon that the order uses, or null for all orders
+ * @param couponId the coupon that the order must use, or null to include orders with any coupon or
+ *     no coupon
  * @param since the earliest creation time, inclusive, or null
  * @param before the latest creation time, exclusive, or null
  */

@@ -27,7 +27,7 @@ public record OrderReason(long version, Change change, String text, Instant crea
     ACCEPTED,
     /** The order was shipped. */
     SHIPPED,
-    /** Units or an amount were refunded. */
+    /** The order was refunded in full or in part. */
     REFUNDED,
     /** The coupon was restored to the customer. */
     COUPON_RETURNED,

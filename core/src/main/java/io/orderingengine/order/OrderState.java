@@ -15,7 +15,7 @@ public enum OrderState {
    * The order is paid or {@linkplain Orders#acceptUnpaid accepted unpaid}, and is ready to ship.
    */
   AWAITING_SHIPMENT,
-  /** The order was shipped on invoice or for payment on delivery, and is not paid yet. */
+  /** The order was shipped but is not paid yet, as with an invoice or cash on delivery. */
   SHIPPED_UNPAID,
   /** The order is shipped and paid. It may be partly refunded. */
   SHIPPED,
@@ -26,8 +26,8 @@ public enum OrderState {
   PAYMENT_REVERSED,
   /**
    * The order was paid, and either all units or the whole payment amount were refunded. The order
-   * may have been shipped. If only money was refunded, the units stay reserved until the order is
-   * cancelled or shipped free of charge.
+   * may have been shipped. If the payment was refunded with {@link Orders#refund} before shipment,
+   * the units stay reserved until the order is cancelled or shipped.
    */
   REFUNDED,
   /** The engine cancelled the order because it was not paid in time. */

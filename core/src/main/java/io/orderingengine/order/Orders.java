@@ -73,19 +73,20 @@ public interface Orders {
   Outcome<Order> place(Checkout checkout);
 
   /**
-   * Runs {@link #place(Checkout)} with an idempotency key. The key must not have been used for
-   * {@code checkout}.
+   * Runs {@link #place(Checkout)} with an idempotency key. The key must not have been used for a
+   * call to {@link #checkout(Checkout, String)}.
    */
   Outcome<Order> place(Checkout checkout, String key);
 
   /**
-   * Pays a placed order in full from the user's balance, unless the order has expired. If the order
-   * already has a partial provider payment, the balance still pays the full amount, and the
-   * provider payment becomes a pending refund. To debit only the {@linkplain Order#toPay amount
-   * due}, use {@link #payFromBalance}.
+   * Pays a placed order in full from the user's balance, unless the order has expired. The full
+   * payment amount is paid from the balance even if the order was partly paid through a provider.
+   * That provider payment then becomes a pending refund. To debit only the {@linkplain Order#toPay
+   * amount due}, use {@link #payFromBalance}.
    *
    * <p>If a paid order has an amount due again, for example after a chargeback, this method debits
-   * only the amount due. If the chargeback is later reversed, the balance is refunded first.
+   * only the amount due. If the provider later returns the charged-back funds to the shop, the
+   * resulting overpayment is refunded to the balance first.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotPayable}, {@link InsufficientBalance}.
@@ -97,21 +98,26 @@ public interface Orders {
 
   /**
    * Sets how much of a placed order is paid from the user's balance, for example when the customer
-   * redeems points on the payment page. The amount replaces the previous balance payment: repeating
-   * the call changes nothing, and zero refunds the whole balance payment. The remainder is the
-   * {@linkplain Order#toPay amount due}, and the order becomes paid when nothing is due. A card
-   * payment for the previous amount due may still be in progress, so record each provider payment
-   * with its actual amount.
+   * redeems points on the payment page. The new amount replaces any amount paid from the balance
+   * earlier. Repeating the call therefore changes nothing, and passing zero refunds the earlier
+   * amount. The order becomes paid when no {@linkplain Order#toPay amount due} remains.
    *
-   * <p>After the order is {@linkplain #acceptUnpaid accepted unpaid}, the balance payment cannot be
-   * reduced. For a paid order that has an amount due again, this method behaves like {@link #pay},
-   * and {@code amount} must cover the whole amount due.
+   * <p>Special cases:
+   *
+   * <ul>
+   *   <li>A card payment that started before this call may arrive with the previous amount due.
+   *       Always record the amount that the provider actually received.
+   *   <li>If the order was {@linkplain #acceptUnpaid accepted unpaid}, the amount paid from the
+   *       balance cannot be reduced.
+   *   <li>If a paid order has an amount due again, the call behaves like {@link #pay}, and {@code
+   *       amount} must cover the whole amount due.
+   * </ul>
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotPayable}, {@link AlreadyAccepted}, {@link WrongPaymentAmount}, {@link InsufficientBalance},
    * {@link AmountOutOfRange}.
    *
-   * @param amount zero or more; any excess over what the order needs stays in the balance
+   * @param amount zero or more; only as much as is needed to pay the order in full is debited
    */
   Outcome<Order> payFromBalance(OrderId orderId, Money amount);
 
@@ -165,14 +171,14 @@ public interface Orders {
 
   /**
    * Refunds individual units of a paid order. Each unit is refunded at the amount that was paid for
-   * it. The balance's share is credited immediately, and the provider's share becomes a pending
-   * refund in {@code engine.payments()}. The shop can {@linkplain ReturnedItem#keep withhold} part
-   * of the refund, such as for the return label. The coupon stays used until the order is cancelled
-   * or {@link #returnCoupon} restores the coupon.
+   * it, unless the shop {@linkplain ReturnedItem#keep withholds} part of the refund. An order's
+   * refunds never exceed its payment amount. The coupon stays used until you cancel the order or
+   * call {@link #returnCoupon}.
    *
-   * <p>If the order was {@linkplain #acceptUnpaid accepted unpaid} and is not paid yet, the refund
-   * reduces the {@linkplain Order#toPay amount due} instead. The order becomes paid when nothing is
-   * due. An order's refunds never exceed its payment amount.
+   * <p>A refund to the balance is credited immediately. A refund through the provider becomes a
+   * pending refund in {@code engine.payments()}. If the order was {@linkplain #acceptUnpaid
+   * accepted unpaid} and is not paid yet, the refund reduces the {@linkplain Order#toPay amount
+   * due} instead. The order becomes paid when nothing is due.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotRefundable}, {@link TooManyReturned}, {@link AmountOutOfRange}.
@@ -189,8 +195,8 @@ public interface Orders {
   Outcome<Refund> refundItems(OrderId orderId, List<ReturnedItem> items, String key);
 
   /**
-   * Refunds an amount of a paid order without returning any units, such as the delivery fee or a
-   * goodwill credit. Even if units are returned later, the order's refunds never exceed its payment
+   * Refunds an amount, such as the delivery fee or a goodwill credit, for a paid order. No units
+   * are returned. Even if units are returned later, the order's refunds never exceed its payment
    * amount. For an order that was accepted unpaid, the refund reduces the amount due, as with
    * {@link #refundItems}.
    *
@@ -206,8 +212,8 @@ public interface Orders {
 
   /**
    * Cancels a paid or unpaid order. Restocks the units, restores the coupon, and refunds any
-   * payment that is not refunded yet. The provider's share becomes a pending refund in {@code
-   * engine.payments()}.
+   * payment that is not refunded yet. A refund through the provider becomes a pending refund in
+   * {@code engine.payments()}.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotCancellable}, {@link AlreadyShipped}, {@link AmountOutOfRange}.
@@ -237,9 +243,11 @@ public interface Orders {
   /**
    * Accepts a placed order for shipment before payment: for cash on delivery, an invoice, or a card
    * that is charged on dispatch. The order no longer expires, and {@linkplain
-   * OrderState#AWAITING_SHIPMENT awaits shipment}. Record its payment as for any other order. If
-   * the customer refuses the parcel, call {@link #returnUnpaid}. This method changes nothing if the
-   * order is already paid or accepted.
+   * OrderState#AWAITING_SHIPMENT awaits shipment}. Accepting an order that is already paid or
+   * accepted changes nothing.
+   *
+   * <p>When the customer pays, record the payment as for any other order. If the customer refuses
+   * the parcel, call {@link #returnUnpaid}.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotPayable}.
@@ -258,8 +266,8 @@ public interface Orders {
 
   /**
    * Cancels an order that was shipped unpaid, for example because the customer refused the parcel.
-   * Restocks the units, restores the coupon, and refunds any balance payment. An order that was
-   * paid in the meantime stays paid.
+   * Restocks the units, restores the coupon, and refunds any balance payment. If the order has been
+   * paid since it was shipped, the command is rejected.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotCancellable}, {@link AmountOutOfRange}.
@@ -300,9 +308,9 @@ public interface Orders {
   Optional<Order> findByExternalId(String externalId);
 
   /**
-   * Returns the order that a provider payment belongs to. Any recorded event links the payment to
-   * its order, even if the payment was too small, late or a duplicate. Payments that the deprecated
-   * {@code confirmPayment} rejected are not found.
+   * Returns the order that a provider payment belongs to. The order is found once any event of the
+   * payment has been recorded, even if the payment was too small, late or a duplicate. Payments
+   * that the deprecated {@code confirmPayment} rejected are not found.
    *
    * @param reference the provider's id of the payment, 1 to 255 characters
    */
@@ -320,8 +328,8 @@ public interface Orders {
    * Returns one page of the orders that match a query, ordered by creation time.
    *
    * <p>Queries by user, product option or coupon use an index, as do queries for orders that await
-   * payment or shipment. A query that filters only by another state may scan all paid or all
-   * cancelled orders in its time range if few orders match.
+   * payment or shipment. Other queries by state can be slow if few orders match, because the store
+   * may scan all paid or all cancelled orders in the query's time range.
    */
   default Page<Order> page(OrderQuery query, PageRequest request) {
     throw new UnsupportedOperationException("these orders cannot be queried");
@@ -369,8 +377,9 @@ public interface Orders {
    * specifies whether to restock.
    *
    * <p>If a product option has a {@linkplain io.orderingengine.catalog.StockLevel#shortage
-   * shortage}, the engine assumes that the cancelled units are the missing units. If other units
-   * were damaged too, count the stock again.
+   * shortage}, the engine assumes that the cancelled order's units are the missing units, and
+   * reduces the shortage. If those units were lost or damaged in addition to the shortage, count
+   * the stock again.
    */
   default Orders withoutRestocking() {
     throw new UnsupportedOperationException("these orders always restock");

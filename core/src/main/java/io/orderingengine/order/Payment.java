@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the payment's id, unique among all payments
  * @param status the status
- * @param amount the amount to pay
+ * @param amount the order's {@linkplain Order#paymentAmount payment amount}
  * @param paidAt when the order was paid, or null
  * @param reference the provider's id of the payment, or null if the order was not paid through a
  *     provider

@@ -6,7 +6,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund of some units of an order, or of an amount. Immutable.
+ * A refund for an order, made with {@link Orders#refundItems} or {@link Orders#refund}. Immutable.
  *
  * @param id the refund's id, unique among all refunds
  * @param orderId the order
@@ -32,8 +32,9 @@ public record Refund(
     Money deducted,
     Money toReturn) {
   /**
-   * Creates a refund. Derives any amounts that are missing in JSON from an earlier version, in
-   * which a refund went entirely to the balance or entirely to the provider.
+   * Creates a refund. Amounts that are null, as in JSON written by an earlier version, are derived
+   * from the other arguments. If {@code toBalance} is null, the refund is assumed to go entirely to
+   * the provider, or entirely to the balance if {@code reference} is also null.
    */
   public Refund {
     toBalance = Objects.requireNonNullElse(toBalance, reference == null ? amount : Money.ZERO);

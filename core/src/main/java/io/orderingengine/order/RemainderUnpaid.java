@@ -4,8 +4,8 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * A checkout must be paid in full from the balance, but the cart limits the balance payment to a
- * lower amount.
+ * The limit set with {@link Checkout#fromBalance(Money)} is less than the order's payment amount.
+ * {@link Orders#checkout} must pay the whole order from the balance.
  *
  * @param required the order's payment amount
  * @param fromBalance the limit passed to {@link Checkout#fromBalance(Money)}

@@ -5,15 +5,15 @@ package io.orderingengine.order;
  * default case.
  */
 public enum RepaymentReason {
-  /** Units or an amount of the order were refunded. */
+  /** The shop granted a refund with {@link Orders#refundItems} or {@link Orders#refund}. */
   REFUND,
   /** The order was cancelled. */
   CANCELLATION,
   /** The payment was an overpayment, arrived too late, or was a duplicate. */
   UNUSABLE_PAYMENT,
   /**
-   * Money that the shop did not owe was returned to the payer, for example manually or by a
-   * chargeback.
+   * The payer received money back although the shop owed no refund, for example through a manual
+   * refund or a chargeback.
    */
   RETURNED_ELSEWHERE
 }

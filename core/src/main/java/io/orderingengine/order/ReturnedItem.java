@@ -44,8 +44,8 @@ public record ReturnedItem(ProductOptionId optionId, long quantity, boolean rest
 
   /**
    * Returns a copy that withholds part of the refund, such as for the return label, a restocking
-   * fee or wear. A later {@link Orders#refund} can refund the withheld amount. {@link
-   * Orders#cancel} also refunds it, but is possible only before shipment.
+   * fee or wear. A later {@link Orders#refund} can refund the withheld amount. Cancelling the order
+   * before shipment also refunds the withheld amount.
    *
    * @param amount the total to withhold for these units, zero or more; capped at the refund for
    *     these units

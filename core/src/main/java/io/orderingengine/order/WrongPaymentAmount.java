@@ -4,14 +4,16 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * The payment does not match the amount due. The amount due is unchanged.
+ * The payment does not match the amount due. The amount due is unchanged, and nothing is debited
+ * from the balance.
+ *
+ * <p>If the deprecated {@code confirmPayment} returns this rejection and refund tracking is
+ * enabled, the provider payment becomes a pending refund. Without tracking, the application must
+ * refund the payment, unless the customer pays the remainder under the same payment reference.
  *
  * @param orderId the order
  * @param due the amount due
- * @param paid the amount offered from the balance, which is not debited, or the provider payment
- *     that the deprecated {@code confirmPayment} rejected. With refund tracking, a rejected
- *     provider payment becomes a pending refund. Without tracking, the application must refund it,
- *     unless the remainder is paid under the same reference
+ * @param paid the amount of the rejected balance payment or provider payment
  */
 public record WrongPaymentAmount(OrderId orderId, Money due, Money paid) implements Rejection {
   @Override

@@ -6,16 +6,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An event that a payment provider reports, usually by webhook: a payment, a refund or a
- * chargeback. An event is identified by its {@code type}, {@code paymentId} and {@code id}. A
- * refund and its failure have the same id, and must have the same amount. Immutable.
+ * chargeback. An event is identified by its {@code type}, {@code paymentId} and {@code id}. The
+ * {@code REFUNDED} and {@code REFUND_FAILED} events of one refund have the same {@code id}, and
+ * must have the same amount. Immutable.
  *
  * @param type the type of event
  * @param paymentId the provider's id of the payment: 1 to 255 characters, unique among all
  *     providers
- * @param id the provider's id of the refund or chargeback, 1 to 255 characters; for {@code
- *     RECEIVED} the payment's id
+ * @param id the provider's id of the refund or chargeback, 1 to 255 characters; for a {@code
+ *     RECEIVED} event, equal to {@code paymentId}
  * @param amount the amount; must be positive, except that {@code RECEIVED} allows zero
- * @param refundKey the {@link RefundRequest#key} that caused a refund, or null
+ * @param refundKey the {@linkplain RefundRequest#key idempotency key} of the request that caused
+ *     this refund, or null
  */
 public record PaymentEvent(
     Type type, String paymentId, String id, Money amount, @Nullable String refundKey) {
@@ -32,7 +34,10 @@ public record PaymentEvent(
      * a returned direct debit.
      */
     REVERSED,
-    /** Reversed funds were returned to the shop, for example after it won a dispute. */
+    /**
+     * The provider returned the funds of a reversed payment to the shop, for example because the
+     * shop won a dispute.
+     */
     REINSTATED
   }
 
@@ -57,14 +62,16 @@ public record PaymentEvent(
     return new PaymentEvent(Type.RECEIVED, paymentId, paymentId, total, null);
   }
 
-  /** Creates an event for a refund. Also use it for a refund that the provider lists as pending. */
+  /**
+   * Creates an event for a refund. The refund may be completed, or still pending at the provider.
+   */
   public static PaymentEvent refunded(String paymentId, String refundId, Money amount) {
     return new PaymentEvent(Type.REFUNDED, paymentId, refundId, amount, null);
   }
 
   /**
-   * Creates an event for a failed refund. The refund no longer counts, even if its {@link
-   * #refunded} event is recorded later.
+   * Creates an event for a failed refund. The engine treats the amount as not refunded, even if the
+   * {@link #refunded} event of the same refund is recorded later.
    */
   public static PaymentEvent refundFailed(String paymentId, String refundId, Money amount) {
     return new PaymentEvent(Type.REFUND_FAILED, paymentId, refundId, amount, null);
@@ -81,18 +88,20 @@ public record PaymentEvent(
   }
 
   /**
-   * Creates an event for reversed funds that were returned to the shop, in full or in part.
+   * Creates an event for funds that the provider returned to the shop after a chargeback or another
+   * reversal. The amount may be less than the reversed amount.
    *
-   * @param id unique among the payment's reinstatements; it may equal the id of the reversal
+   * @param id the event's id, unique among the payment's {@code REINSTATED} events; may equal the
+   *     id of the reversal
    */
   public static PaymentEvent reinstated(String paymentId, String id, Money amount) {
     return new PaymentEvent(Type.REINSTATED, paymentId, id, amount, null);
   }
 
   /**
-   * Returns a copy of this refund event with the {@linkplain RefundRequest#key idempotency key} of
-   * the request that caused it. Set the key if the provider echoes it, for example in metadata. The
-   * engine can then match the event to a refund attempt whose response was lost.
+   * Returns a copy of this event with the {@linkplain RefundRequest#key idempotency key} of the
+   * refund request. Set the key if the provider reports it, for example in the refund's metadata.
+   * The engine can then match the event to a refund attempt whose response was lost.
    *
    * @param key the key, or null if the provider reports none. An unknown key is ignored
    */

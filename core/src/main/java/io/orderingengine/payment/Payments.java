@@ -20,15 +20,19 @@ import java.util.List;
  * }</pre>
  *
  * <p>A payment's net amount is the amount received, minus refunds and chargebacks. The engine
- * compares an order's net payments with the amount that the shop is entitled to. A shortfall is the
- * customer's {@linkplain Order#toPay amount due}. An excess becomes a {@link PendingRefund}, which
- * {@code engine.maintenance()} sends through the {@link RefundHandler}. Both amounts depend only on
- * the set of recorded events, so webhooks may arrive more than once and in any order. Thread-safe.
+ * compares the sum of an order's net amounts with the amount that the customer must pay through a
+ * provider. A shortfall is the {@linkplain Order#toPay amount due}. An excess becomes a {@link
+ * PendingRefund}, which {@code engine.maintenance()} sends through the {@link RefundHandler}. The
+ * result depends only on which events were recorded, so webhooks may arrive more than once and in
+ * any order. Thread-safe.
  *
  * <p>The first recorded event enables refund tracking for all engines of the shop. All methods
- * except {@link #history} throw an {@link IllegalStateException} if the engine was built with
- * {@code repayments(false)}, or if the shop has provider payments but has never enabled refund
- * tracking.
+ * except {@link #history} throw an {@link IllegalStateException} in these cases:
+ *
+ * <ul>
+ *   <li>The engine was built with {@code repayments(false)}.
+ *   <li>The shop already has provider payments, but has never enabled refund tracking.
+ * </ul>
  */
 public interface Payments {
   /**
@@ -43,8 +47,8 @@ public interface Payments {
 
   /**
    * Returns an order's payment events, oldest first. Each payment has one {@code RECEIVED} event,
-   * with the largest recorded total. Refunds and chargebacks that were recorded through the
-   * deprecated API both appear as refunds.
+   * with the largest recorded total. A chargeback that was recorded through the deprecated {@code
+   * Repayments} API appears as a refund.
    */
   List<RecordedPaymentEvent> history(OrderId orderId);
 
@@ -75,27 +79,27 @@ public interface Payments {
    * Schedules another attempt to send a pending refund. Maintenance makes the attempt as soon as
    * the previous attempt's {@linkplain RefundHandler#lease lease} has expired.
    *
-   * <p>If the refund needs an operator and the handler cannot {@linkplain RefundHandler#events list
-   * the provider's events}, first check with the provider whether an earlier attempt for the order
-   * succeeded. Record any such refund before you retry.
+   * <p>If the refund's status is {@code NEEDS_OPERATOR} and the handler does not implement {@link
+   * RefundHandler#events}, an earlier attempt for the order may have succeeded without being
+   * recorded. Check with the provider, and record any successful refund before you retry.
    *
    * <p>Rejections: {@link RefundNotPending}, {@link RefundInProgress}.
    */
   Outcome<Order> retryRefund(long refundId);
 
   /**
-   * Records that an operator paid a pending refund outside the provider, such as by bank transfer.
-   * Repeating the call changes nothing. Do not use this method for a refund made in the provider's
-   * dashboard, because the provider's webhook reports that refund.
+   * Records that an operator paid a pending refund without using the payment provider, such as by
+   * bank transfer. Repeating the call changes nothing. Do not use this method for a refund made in
+   * the provider's dashboard, because the provider's webhook reports that refund.
    *
    * <p>Rejections: {@link RefundNotPending}, {@link RefundInProgress}.
    */
   Outcome<Order> recordManualRefund(long refundId);
 
   /**
-   * Returns a view whose commands change an order only if it has the given version; see {@link
-   * io.orderingengine.order.Orders#ifVersion}. Use this optimistic check for operator actions, not
-   * for webhooks.
+   * Returns a view whose commands change an order only if the order has the given version; see
+   * {@link io.orderingengine.order.Orders#ifVersion}. Use this optimistic check for operator
+   * actions, not for webhooks.
    */
   Payments ifVersion(long version);
 

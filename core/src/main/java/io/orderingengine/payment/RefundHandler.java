@@ -10,8 +10,9 @@ import java.util.Optional;
  * so set timeouts on all calls to the provider.
  *
  * <p>An attempt that throws an exception may still have succeeded at the provider. Implement {@link
- * #events} so that the engine can check. Without that method, the engine retries only with the same
- * idempotency key and within the {@link #keyLifetime}; after that, the refund needs an operator.
+ * #events} so that the engine can look up the result. Otherwise the engine retries with the same
+ * idempotency key, but only within the {@link #keyLifetime}. When that time has passed, the refund
+ * {@linkplain PendingRefund.Status#NEEDS_OPERATOR needs an operator}.
  */
 @FunctionalInterface
 public interface RefundHandler {
@@ -25,9 +26,9 @@ public interface RefundHandler {
   String refund(RefundRequest request) throws Exception;
 
   /**
-   * Returns all events of a payment from the provider, including refunds that the provider lists as
-   * pending. The engine records these events before each refund attempt. The default implementation
-   * returns an empty optional, which means that the provider cannot list events.
+   * Fetches all of a payment's events from the provider, including refunds that the provider lists
+   * as pending. The engine records these events before each refund attempt. The default
+   * implementation returns an empty optional, which means that the provider cannot list events.
    *
    * @throws Exception if the provider is unavailable; the engine then skips sending the refund
    */
@@ -37,16 +38,17 @@ public interface RefundHandler {
 
   /**
    * Returns the minimum time for which the provider retains idempotency keys. The default is zero,
-   * which means that the provider does not support them.
+   * which means that the provider does not support idempotency keys.
    */
   default Duration keyLifetime() {
     return Duration.ZERO;
   }
 
   /**
-   * Returns how long a refund attempt that has not succeeded blocks further attempts for the same
-   * order. The default is five minutes. The lease must exceed the sum of the provider's maximum
-   * processing time, the engine's command timeout, and the clock skew between your servers.
+   * Returns the duration of a refund attempt's lease. No other attempt for the same order starts
+   * until the attempt succeeds or the lease expires. The default is five minutes. The lease must
+   * exceed the sum of the provider's maximum processing time, the engine's command timeout, and the
+   * clock skew between your servers.
    */
   default Duration lease() {
     return Duration.ofMinutes(5);

@@ -3,7 +3,8 @@ package io.orderingengine.payment;
 import io.orderingengine.value.Rejection;
 
 /**
- * The pending refund does not exist, was already sent, or is no longer owed in this amount.
+ * The refund is not pending: the id is unknown, the refund was already sent, or the amount owed has
+ * changed.
  *
  * @param refundId the requested refund id
  */

@@ -9,8 +9,8 @@ import io.orderingengine.value.Money;
  *
  * @param orderId the order
  * @param paymentId the provider's id of the payment
- * @param amount the amount to refund; never more than the payment's amount after earlier refunds
- *     and chargebacks
+ * @param amount the amount to refund; at most the amount received for the payment, minus earlier
+ *     refunds and chargebacks
  * @param reason why the refund is owed
  * @param key the idempotency key for the provider, at most 36 characters. A retry of this request
  *     has the same key and the same amount
