@@ -1,6 +1,6 @@
 /**
- * Provides an in-memory store, for tests and for shops whose orders need not outlive the process,
- * and a testing kit in {@code io.orderingengine.testing}.
+ * Provides an in-memory store and a testing kit ({@code io.orderingengine.testing}). The store is
+ * for tests and for shops that do not need to keep data after the process exits.
  */
 module io.orderingengine.memory {
   requires transitive io.orderingengine.core;

@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param id the entry's id, unique across all balances
  * @param type the type of change
  * @param amount the change in the balance: positive for a credit, negative for a debit
- * @param issuedCouponId the coupon used by the order that was paid, or null
+ * @param issuedCouponId if the entry is an order payment, the coupon applied to that order;
+ *     otherwise, or if no coupon was applied, null
  * @param createdAt when the balance changed
- * @param orderId the order that was paid or refunded; null for other entries, and for entries
- *     written by an engine version that did not store the order id
+ * @param orderId the order that was paid or refunded, or null for other entries. Also null in
+ *     entries written by older engine versions
  * @param reason the text passed to {@link Balances#withReason} for a manual change, or null
  */
 public record BalanceEntry(

@@ -22,8 +22,8 @@ public interface Balances {
   Outcome<Balance> topUp(UserId userId, Money amount);
 
   /**
-   * Adds money like {@link #topUp(UserId, Money)}, with an idempotency key. May also be rejected
-   * with {@link KeyReused}, which is checked first.
+   * Adds money like {@link #topUp(UserId, Money)}, with an idempotency key. Can also return the
+   * rejection {@link KeyReused}, which takes precedence over the other rejections.
    */
   Outcome<Balance> topUp(UserId userId, Money amount, String key);
 
@@ -40,8 +40,8 @@ public interface Balances {
   Outcome<Balance> withdraw(UserId userId, Money amount, String key);
 
   /**
-   * Returns a view that records {@code reason} on each history entry it writes. An example is
-   * {@code refund of ticket 4711}.
+   * Returns a view of the balances that records a reason, such as {@code refund of ticket 4711}.
+   * Each change made through the view stores the reason in the balance history.
    *
    * @param reason 1 to 255 characters
    */

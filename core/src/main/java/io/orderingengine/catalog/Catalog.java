@@ -17,8 +17,8 @@ import java.util.Optional;
 /**
  * Manages products and their options, prices and stock. Thread-safe.
  *
- * <p>A method with an idempotency key may also be rejected with {@link KeyReused}, which is checked
- * first.
+ * <p>A method that takes an idempotency key can also return the rejection {@link KeyReused}, which
+ * takes precedence over its other rejections.
  */
 public interface Catalog {
   /**
@@ -42,11 +42,14 @@ public interface Catalog {
    */
   Outcome<Product> rename(ProductId id, String name);
 
-  /** Changes the brand of a product. The rules of {@link #rename} apply. */
+  /**
+   * Changes the brand of a product. The length limit, the rejections and the effect on existing
+   * orders are the same as for {@link #rename}.
+   */
   Outcome<Product> changeBrand(ProductId id, String brand);
 
   /**
-   * Changes an option's value, such as {@code red, 43}. Existing orders keep the name that the
+   * Changes an option's value, such as {@code red, 43}. Existing orders keep the value that the
    * option had when it was ordered.
    *
    * <p>Rejections: {@link ProductOptionNotFound}.
@@ -95,8 +98,8 @@ public interface Catalog {
   }
 
   /**
-   * Increases or decreases an option's stock. Added units first cover any {@linkplain
-   * StockLevel#shortage shortage}.
+   * Increases or decreases an option's stock. If the option has a {@linkplain StockLevel#shortage
+   * shortage}, added units reduce the shortage before any become available for sale.
    *
    * <p>Rejections: {@link ProductOptionNotFound}, {@link OutOfStock} if the stock would fall below
    * zero, {@link StockOutOfRange} if it would exceed {@link NewProductOption#MAX_STOCK}.
@@ -115,12 +118,13 @@ public interface Catalog {
    * reserved by unshipped orders; the remaining units are available for sale. The application must
    * record shipments, because units stay reserved until their order is shipped.
    *
-   * <p>This method is safe to call while orders are being placed and cancelled, and when two
-   * callers set the same count concurrently.
+   * <p>It is safe to set the stock on hand while orders are being placed or cancelled. Two callers
+   * can also safely set the same count at the same time.
    *
    * <p>If more units are reserved than were counted, no units are available and the result has a
-   * {@linkplain StockLevel#shortage shortage}. Units that are added later, or released by cancelled
-   * and expired orders, cover the shortage before they become available.
+   * {@linkplain StockLevel#shortage shortage}. Units that are later added, or released by a
+   * cancelled or expired order, first reduce the shortage. Only the remaining units become
+   * available.
    *
    * <p>Rejections: {@link ProductOptionNotFound}.
    *
@@ -175,8 +179,8 @@ public interface Catalog {
   Outcome<ProductOption> setStock(ProductOptionId id, long units, String key);
 
   /**
-   * Returns a view of this catalog that records {@code reason} on each stock history entry it
-   * writes. An example is {@code broken in the warehouse}.
+   * Returns a view of this catalog that records a reason, such as {@code broken in the warehouse}.
+   * Each stock change made through the view stores the reason in the stock history.
    *
    * @param reason 1 to 255 characters
    */
@@ -201,13 +205,16 @@ public interface Catalog {
   Outcome<ProductOption> setForSale(ProductOptionId id, boolean forSale, String key);
 
   /**
-   * Sets a per-customer purchase limit that the given options share, such as all sizes of a shoe.
-   * The limit applies to the sum of these options across all of a customer's orders, excluding
-   * cancelled, expired and refunded units. It replaces the options' previous limits.
+   * Sets one per-customer purchase limit for a group of options, such as all sizes of a shoe. Each
+   * customer can buy at most {@code units} units from the group in total, across all orders.
+   * Cancelled, expired and refunded units do not count. The new limit replaces any previous limits
+   * on these options.
    *
-   * <p>Earlier purchases count if the same options had a limit at the time; otherwise they might
-   * not count. To add an option to a shared limit or remove one, call this method again with the
-   * complete new set of options.
+   * <p>Earlier purchases count toward the limit if the same group of options had a limit when they
+   * were made. Other earlier purchases might not count.
+   *
+   * <p>To add an option to the group or remove an option from it, call {@code limitPerCustomer}
+   * again with the complete new group.
    *
    * <p>Rejections: {@link ProductOptionNotFound}.
    *
@@ -259,9 +266,9 @@ public interface Catalog {
   List<BestSeller> bestSellers(Duration window, int limit);
 
   /**
-   * Returns the products with the most units ordered in a period, such as a day or last month, in
-   * descending order. Periods have a resolution of 15 minutes, so calendar days are also exact in
-   * time zones such as India's and Nepal's.
+   * Returns the best-selling products of a period, such as a day or last month, in descending order
+   * of units ordered. A period can start and end at any quarter of an hour, so it can match a
+   * calendar day even in time zones such as India (UTC+5:30) and Nepal (UTC+5:45).
    *
    * @param from the start, at most 62 days ago; rounded down to a quarter of an hour
    * @param until the end, after the start; rounded up to a quarter of an hour

@@ -5,8 +5,8 @@ import io.orderingengine.value.Rejection;
 /**
  * The order would exceed the per-customer purchase limit.
  *
- * @param optionId the option, or one of several that share the limit
- * @param requested the units requested of all options under this limit
+ * @param optionId the limited option; if several options share the limit, one of those options
+ * @param requested the total units that the order requests under this limit
  * @param left the units that the customer can still buy
  */
 public record CustomerLimitReached(ProductOptionId optionId, long requested, long left)

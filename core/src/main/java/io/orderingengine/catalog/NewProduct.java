@@ -79,8 +79,8 @@ public final class NewProduct {
   }
 
   /**
-   * Sets the product's id, for example to the primary key in the application's own product table.
-   * Set the id either for all products or for none.
+   * Assigns the product's id instead of letting the engine generate it. For example, use the
+   * primary key from the application's own product table. Assign ids to all products or to none.
    */
   public NewProduct id(ProductId id) {
     Require.present("id", id);

@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes an option to add to a product. A new option is for sale immediately. Immutable. */
 public final class NewProductOption {
-  /** The maximum stock, 10<sup>15</sup> units. Concurrent changes may exceed it slightly. */
+  /**
+   * The maximum stock, 10<sup>15</sup> units. Concurrent stock changes can raise the stock slightly
+   * above this maximum.
+   */
   public static final long MAX_STOCK = 1_000_000_000_000_000L;
 
   private final Fields fields;
@@ -70,8 +73,8 @@ public final class NewProductOption {
   }
 
   /**
-   * Sets the option's id, for example to the primary key in the application's own option table. Set
-   * the id either for all options or for none.
+   * Assigns the option's id instead of letting the engine generate it. For example, use the primary
+   * key from the application's own option table. Assign ids to all options or to none.
    */
   public NewProductOption id(ProductOptionId id) {
     Require.present("id", id);

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param createdAt when the option was added
  * @param modifiedAt when the option or its stock last changed
  * @param perCustomer how many units each customer can buy, or null if there is no limit
- * @param sharedLimitId the id of the option that represents the group with which this option
- *     {@linkplain Catalog#limitPerCustomer shares its limit}, or null if the limit is not shared
+ * @param sharedLimitId identifies a {@linkplain Catalog#limitPerCustomer shared purchase limit}, or
+ *     null if this option shares no limit. Options that share a limit have the same value: the
+ *     lowest option id in the group when the limit was set
  */
 public record ProductOption(
     ProductOptionId id,

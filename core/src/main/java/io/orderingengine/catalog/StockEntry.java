@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  * @param id the entry's id
  * @param units the change in stock: positive if units were added, negative if they were ordered or
  *     removed
- * @param orderId the id of the order that took or returned the units, or null if no order was
- *     involved
- * @param reason the text passed to {@link Catalog#withReason}; {@code shortage} if the entry
- *     changes a {@linkplain StockLevel#shortage shortage}; {@code not restocked} if an order was
- *     cancelled without restocking and no reason was given; otherwise null
+ * @param orderId the id of the order that caused the change, or null if no order was involved
+ * @param reason the text passed to {@link Catalog#withReason}, or null. The engine also writes two
+ *     reasons itself: {@code shortage} if the entry changes a {@linkplain StockLevel#shortage
+ *     shortage}, and {@code not restocked} if an order was cancelled without restocking and without
+ *     a reason
  * @param createdAt when the stock changed
  */
 public record StockEntry(

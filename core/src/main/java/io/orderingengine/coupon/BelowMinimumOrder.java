@@ -8,7 +8,7 @@ import io.orderingengine.value.Rejection;
  *
  * @param issuedCouponId the coupon
  * @param minimum the coupon's minimum order amount
- * @param total the price of the goods after the application's own discounts
+ * @param total the price of the order's items after the application's own discounts
  */
 public record BelowMinimumOrder(IssuedCouponId issuedCouponId, Money minimum, Money total)
     implements Rejection {

@@ -10,12 +10,13 @@ import org.jspecify.annotations.Nullable;
  * an {@link IssuedCoupon}. Immutable.
  *
  * @param id the coupon's id in the engine
- * @param discount the fixed discount per order, capped at the price of the goods; zero if the
- *     {@code terms} have a percentage or no discount
+ * @param discount the fixed discount per order, capped at the price of the order's items; zero for
+ *     a percentage coupon or a coupon without a discount
  * @param remaining the number of coupons that can still be issued
- * @param openingQuantity the total quantity, issued or not
- * @param validity how long an issued coupon can be used, unless the campaign ends earlier. If
- *     issued coupons are valid until the campaign ends, this is the length of the campaign
+ * @param openingQuantity the total quantity: the coupons already issued plus those remaining
+ * @param validity how long a coupon can be used after it is issued, unless the campaign ends
+ *     earlier. Equals the length of the campaign if issued coupons stay valid until the campaign
+ *     ends
  * @param issueFrom when issuing begins, or null if there is no start
  * @param issueUntil when issuing ends, or null if there is no end
  * @param externalId the application's own id for this coupon, or null

@@ -6,17 +6,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A coupon's discount and minimum order amount. Immutable.
  *
- * @param amount the fixed discount; zero if the coupon has a percentage or no discount
+ * @param amount the fixed discount; zero for a percentage coupon or a coupon without a discount
  * @param percent the percentage discount, 1 to 100, or 0 if there is none
  * @param atMost the cap on a percentage discount, or null if there is none
- * @param minimumOrder the minimum price of the goods, zero or more
+ * @param minimumOrder the minimum total price of an order's items, zero or more
  */
 public record CouponTerms(Money amount, int percent, @Nullable Money atMost, Money minimumOrder) {
   private static final int WHOLE = 100;
 
   /**
-   * Returns whether the discount depends on the order, because the coupon has a percentage or a
-   * minimum order amount.
+   * Returns whether the discount depends on the order's total. This is true for a percentage coupon
+   * and for a coupon with a minimum order amount.
    */
   public boolean dependsOnOrder() {
     return percent > 0 || minimumOrder.isPositive();
@@ -26,7 +26,7 @@ public record CouponTerms(Money amount, int percent, @Nullable Money atMost, Mon
    * Returns the discount for an order, rounded down, or zero if the order is below the minimum
    * amount.
    *
-   * @param total the price of the goods after the application's own discounts
+   * @param total the price of the order's items after the application's own discounts
    */
   public Money discountOn(Money total) {
     long sum = total.amount();

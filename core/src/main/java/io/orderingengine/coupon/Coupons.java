@@ -16,8 +16,8 @@ import java.util.concurrent.CompletionStage;
  * Creates coupons and issues them to users. A coupon has a limited quantity and is issued first
  * come, first served, at most once per user. Thread-safe.
  *
- * <p>A method with an idempotency key may also be rejected with {@link KeyReused}, which is checked
- * first.
+ * <p>A method that takes an idempotency key can also return the rejection {@link KeyReused}, which
+ * takes precedence over its other rejections.
  */
 public interface Coupons {
   /** Creates a coupon that can then be issued to users. Rejections: {@link ExternalIdTaken}. */
@@ -41,7 +41,8 @@ public interface Coupons {
    * Issues a coupon like {@link #issue(CouponId, UserId)}, but asynchronously. An invalid argument
    * throws immediately; any later failure completes the stage exceptionally.
    *
-   * @throws UnsupportedOperationException if the store joins the transaction of the calling thread
+   * @throws UnsupportedOperationException if the calling thread has an open transaction that the
+   *     store is configured to join
    */
   CompletionStage<Outcome<IssuedCoupon>> issueAsync(CouponId couponId, UserId userId);
 
@@ -62,8 +63,8 @@ public interface Coupons {
   Outcome<Coupon> addQuantity(CouponId id, long coupons, String key);
 
   /**
-   * Renames a coupon, including the coupons already issued. Setting the same name again has no
-   * effect.
+   * Renames a coupon. Coupons already issued to users also get the new name. Setting the same name
+   * again has no effect.
    *
    * <p>Rejections: {@link CouponNotFound}.
    *
@@ -72,16 +73,16 @@ public interface Coupons {
   Outcome<Coupon> rename(CouponId id, String name);
 
   /**
-   * Changes a coupon's end time, to extend or shorten the campaign. This also works for a coupon
-   * that has no end time, and it reactivates a coupon that has ended. Repeating the call has no
+   * Changes a coupon's end time, to extend or shorten the campaign. You can also set an end time on
+   * a coupon that has none, or reactivate a coupon that has ended. Repeating the call has no
    * effect.
    *
    * <ul>
-   *   <li>If the coupon could be issued until the old end time, it can be issued until the new end
-   *       time.
-   *   <li>Issued coupons expire no later than the new end time. Issued coupons whose expiry was
-   *       capped by the old end time now expire at the new end time, or when their {@linkplain
-   *       NewCoupon#validFor validity period} runs out if that is earlier.
+   *   <li>If issuing was due to end at the old end time, it now ends at the new end time.
+   *   <li>Issued coupons expire no later than the new end time.
+   *   <li>If the old end time shortened an issued coupon's {@linkplain NewCoupon#validFor validity
+   *       period}, that coupon now expires at the new end time or at the end of its validity
+   *       period, whichever is earlier.
    *   <li>Orders that have already used the coupon keep their discount.
    * </ul>
    *
@@ -99,8 +100,10 @@ public interface Coupons {
   /**
    * Stops a coupon: it can no longer be issued, and all issued coupons expire now. This is
    * equivalent to calling {@link #changeEnd} with the current time, so it can be slow for a large
-   * campaign and must be repeated if it fails. To stop issuing but keep issued coupons valid,
-   * remove the remaining quantity with {@link #addQuantity(CouponId, long)}.
+   * campaign and must be repeated if it fails.
+   *
+   * <p>To stop issuing but keep issued coupons valid, remove the remaining quantity with {@link
+   * #addQuantity(CouponId, long)}.
    *
    * <p>Rejections: {@link CouponNotFound}.
    */

@@ -22,7 +22,7 @@ public final class NewCoupon {
    */
   public static final Duration DEFAULT_VALIDITY = Duration.ofDays(365);
 
-  /** The quantity of a coupon that can be issued to any number of users. */
+  /** A special quantity that allows a coupon to be issued to any number of users. */
   public static final long UNLIMITED = Long.MAX_VALUE;
 
   private static final int WHOLE = 100;
@@ -87,9 +87,9 @@ public final class NewCoupon {
   }
 
   /**
-   * Creates a coupon whose discount the application calculates, such as a coupon for specific
-   * products. The engine only issues and redeems the coupon; the application adds the discount to
-   * the checkout.
+   * Creates a coupon without a built-in discount. The engine only issues and redeems the coupon.
+   * The application calculates the discount, for example for specific products only, and adds the
+   * discount to the checkout.
    */
   public static NewCoupon withoutDiscount(long quantity) {
     return of(Money.ZERO, 0, quantity);
@@ -121,8 +121,9 @@ public final class NewCoupon {
   }
 
   /**
-   * Sets the minimum price of the goods that an order needs to use the coupon. Both this minimum
-   * and a percentage discount apply to the price after the application's own discounts.
+   * Sets the minimum order amount required to use the coupon. The order amount is the price of the
+   * items after the application's own discounts. A percentage discount is also calculated from that
+   * amount.
    *
    * @param total above zero
    */
@@ -168,15 +169,15 @@ public final class NewCoupon {
   }
 
   /**
-   * Sets the coupon's id, for example to the primary key in the application's own coupon table. Set
-   * the id either for all coupons or for none.
+   * Assigns the coupon's id instead of letting the engine generate it. For example, use the primary
+   * key from the application's own coupon table. Assign ids to all coupons or to none.
    */
   public NewCoupon id(CouponId id) {
     Require.present("id", id);
     return new NewCoupon(fields.with(next -> next.id = id));
   }
 
-  /** Returns the fixed discount, or zero if the coupon has a percentage or no discount. */
+  /** Returns the fixed discount, or zero for a percentage coupon or a coupon without a discount. */
   public Money discount() {
     return fields.discount;
   }
@@ -199,8 +200,8 @@ public final class NewCoupon {
   }
 
   /**
-   * Returns whether issued coupons are valid until the end time rather than for the {@link
-   * #validity} period. This is the case if an end time is set and {@link #validFor} was not called.
+   * Returns true if an end time is set and {@link #validFor} was not called. Issued coupons then
+   * stay valid until the end time, and {@link #validity} does not apply.
    */
   public boolean lastsUntilEnd() {
     return fields.validity == null && fields.usableUntil != null;
@@ -216,7 +217,7 @@ public final class NewCoupon {
     return fields.issueUntil;
   }
 
-  /** Returns the coupon's end time, or null if expiry depends only on the issue time. */
+  /** Returns the coupon's end time, or null if no end time is set. */
   public @Nullable Instant usableUntil() {
     return fields.usableUntil;
   }

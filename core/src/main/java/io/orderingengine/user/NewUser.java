@@ -49,10 +49,12 @@ public final class NewUser {
   }
 
   /**
-   * Sets the user's id, for example to the primary key in the application's own user table, so that
-   * the application never has to look up the engine's id. Registering the same user again returns
-   * the existing user; registering a different user with this id is rejected. Set the id either for
-   * all users or for none.
+   * Assigns the user's id instead of letting the engine generate it. For example, use the primary
+   * key from the application's own user table to avoid looking up the engine's id. Assign ids to
+   * all users or to none.
+   *
+   * <p>Registering the same user again returns the existing user. Registering a different user with
+   * this id is rejected.
    */
   public NewUser id(UserId id) {
     Require.present("id", id);

@@ -35,8 +35,8 @@ public interface Users {
 
   /**
    * Erases a user's name, email address and external id. The external id can then be registered
-   * again. The balance, its history and the orders are kept for accounting; pay out the balance
-   * before erasing the user.
+   * again. The user's balance, balance history and orders are kept for accounting. Pay out the
+   * balance before erasing the user.
    *
    * <p>Rejections: {@link UserNotFound}.
    */
@@ -57,9 +57,9 @@ public interface Users {
   List<User> search(String text);
 
   /**
-   * Returns the users whose name or email address contains the text, ignoring case, newest first.
-   * The search scans all users and takes about one second per million, so use it in back-office
-   * tools, not in customer requests.
+   * Returns the users whose name or email address contains {@code text}, ignoring case. The newest
+   * users come first. The search scans all users and takes about one second per million users, so
+   * use it in back-office tools, not in customer requests.
    *
    * @param text 1 to 255 characters, not blank
    * @param limit the maximum number of users, 1 to 1,000

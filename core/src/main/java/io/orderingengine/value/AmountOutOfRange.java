@@ -4,7 +4,8 @@ package io.orderingengine.value;
  * A total would overflow the 64-bit integer in which amounts are stored.
  *
  * @param field the name of the total, such as {@code balance}
- * @param amount the amount to add; for an order, the unit price of the item that exceeds the limit
+ * @param amount the amount that was to be added; for an order total, the unit price of the item
+ *     that caused the overflow
  */
 public record AmountOutOfRange(String field, Money amount) implements Rejection {
   @Override

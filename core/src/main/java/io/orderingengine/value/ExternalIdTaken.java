@@ -1,7 +1,7 @@
 package io.orderingengine.value;
 
 /**
- * The external id, or the id assigned by the application, is already in use.
+ * An external id or an application-assigned id is already in use.
  *
  * @param externalId the external id or assigned id that is in use
  * @param type the type of the entity that has the id: {@code product}, {@code option}, {@code

@@ -14,7 +14,7 @@ import java.util.function.Function;
 public sealed interface Outcome<T> {
   /**
    * The outcome of a command that succeeded and was committed. If the command joined your
-   * transaction, it takes effect when that transaction commits.
+   * transaction, the command takes effect only when that transaction commits.
    *
    * @param value the command's result
    */
@@ -48,8 +48,8 @@ public sealed interface Outcome<T> {
   }
 
   /**
-   * Applies {@code accepted} to the value or {@code rejected} to the reason, and returns the
-   * function's result.
+   * Converts this outcome to a single result. Calls {@code accepted} with the value if the command
+   * was accepted, or {@code rejected} with the reason if it was rejected.
    */
   @CanIgnoreReturnValue
   default <R> R fold(

@@ -9,9 +9,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request for one page of a list that is ordered by creation time and id. Start with {@link
- * #oldestFirst} or {@link #newestFirst} and continue with {@link Page#next()}. To continue in a
- * later web request, send the {@link #token()} to the client and parse it with {@link #of(String)}.
+ * A request for one page of a list. Lists are ordered by creation time, then by id. Start with
+ * {@link #oldestFirst} or {@link #newestFirst} and continue with {@link Page#next()}. To continue
+ * in a later web request, send the {@link #token()} to the client and parse it with {@link
+ * #of(String)}.
  *
  * <p>Lists use keyset pagination: the last page is as fast as the first, and rows inserted between
  * requests do not shift the pages. Immutable.

@@ -2,9 +2,9 @@ package io.orderingengine.value;
 
 /**
  * The reason why a command was rejected. A rejection is an expected result, not an error, and a
- * rejected command changes nothing. Each implementation is a record that holds the details and is
- * in the package of its feature. A minor version may add rejections, so a {@code switch} over them
- * needs a default branch.
+ * rejected command changes nothing. Each rejection type is a record that holds the details,
+ * declared in the package of the related feature. A minor version may add rejection types, so a
+ * {@code switch} over rejections needs a default branch.
  */
 public interface Rejection {
   /** Returns a stable, machine-readable code, such as {@code OUT_OF_STOCK}. */

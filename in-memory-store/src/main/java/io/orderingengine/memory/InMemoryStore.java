@@ -11,11 +11,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory store. Its data lives as long as this object: closing the store releases nothing,
- * and another engine can be built on it. Thread-safe.
+ * An in-memory store. The data lives as long as the store object. Closing the store keeps the data,
+ * so another engine can be built on the same store. Thread-safe.
  *
- * <p>An order of three items with an idempotency key takes about 1,000 bytes, including its
- * payment, its event and its balance history (measured on a 64-bit JVM with compressed pointers).
+ * <p>A three-item order with an idempotency key uses about 1,000 bytes of memory, including the
+ * payment, event and balance history. This was measured on a 64-bit JVM with compressed pointers.
  *
  * <p>If memory runs out in the middle of a commit, the store rejects every further call, because
  * the commit may be half written.

@@ -1,5 +1,6 @@
 /**
- * An in-memory store, for tests and for shops whose orders need not outlive the process.
+ * An in-memory store, for tests and for shops that do not need to keep data after the process
+ * exits.
  *
  * <pre>{@code
  * try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {

@@ -17,14 +17,16 @@ import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
 import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 
 /**
- * A JUnit extension that gives each test its own {@link TestShop}, and closes it after the test.
- * Add {@code @ExtendWith(OrderingEngineExtension.class)} to the test class, and a parameter of type
- * {@link TestShop} to a test, to its {@code @BeforeEach} methods, or to the constructor. Within one
- * test they all get the same shop.
+ * A JUnit extension that gives each test its own {@link TestShop}, and closes the shop after the
+ * test. Annotate the test class with {@code @ExtendWith(OrderingEngineExtension.class)}. Then
+ * declare a {@link TestShop} parameter on a test method, a {@code @BeforeEach} method or the
+ * constructor. Within one test, all these parameters receive the same shop.
  *
- * <p>A shop that is injected into {@code @BeforeAll}, or into the constructor with {@code
- * Lifecycle.PER_CLASS}, is shared by all tests of the class and closed after the last test.
- * Requires JUnit 5.10 or newer. Thread-safe.
+ * <p>A shop passed to a {@code @BeforeAll} method is shared by all tests of the class and closed
+ * after the last test. With {@code Lifecycle.PER_CLASS}, a shop passed to the constructor is shared
+ * in the same way.
+ *
+ * <p>Requires JUnit 5.10 or newer. Thread-safe.
  */
 @SuppressWarnings("exports") // only tests that use this class need JUnit
 public final class OrderingEngineExtension

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The result of a concurrency test, such as {@link ShopFixtures#race}, that passed all consistency
- * checks. Immutable.
+ * The result of a concurrency test such as {@link ShopFixtures#race}. A result is returned only if
+ * all consistency checks pass. Immutable.
  *
  * @param orders the accepted orders, as they were returned to the buyers
  * @param rejected the number of rejected buyers per rejection code, such as {@code OUT_OF_STOCK}

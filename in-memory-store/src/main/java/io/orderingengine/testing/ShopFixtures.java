@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 
 /**
  * Test data factories and concurrency tests (races) for any engine. For an in-memory engine, open a
- * {@link TestShop}. For an engine that the application has built, such as a bean on a real
+ * {@link TestShop}. For an existing engine, such as your application's engine bean with a real
  * database, use {@link #over}. Thread-safe.
  */
 public sealed class ShopFixtures permits TestShop {
@@ -77,13 +77,20 @@ public sealed class ShopFixtures permits TestShop {
   }
 
   /**
-   * Runs one purchase per buyer concurrently, and then verifies that {@link OrderingEngine#audit}
-   * finds no inconsistency, that each returned order equals the stored order, and that the buyers
-   * have no other orders. Call this method outside any transaction. For code that throws instead of
-   * returning an outcome, use {@link #raceOrders}; for coupons, {@link #raceCoupons}.
+   * Runs one purchase per buyer concurrently, and then verifies that:
+   *
+   * <ul>
+   *   <li>{@link OrderingEngine#audit} finds no inconsistency;
+   *   <li>each returned order equals the stored order;
+   *   <li>the buyers have no other orders.
+   * </ul>
+   *
+   * <p>Call this method outside any transaction. If the code under test throws exceptions instead
+   * of returning an outcome, use {@link #raceOrders}. To test coupon claims, use {@link
+   * #raceCoupons}.
    *
    * @param buyers the number of buyers, at least 1, each on its own thread
-   * @param purchase the code under test; it is called once for each buyer, a new user with a
+   * @param purchase the code under test, called once per buyer. Each buyer is a new user with a
    *     balance of {@link #BUYER_BALANCE}
    * @return the accepted orders and the number of rejections per code
    * @throws AssertionError if a check fails, a purchase throws an exception, or the purchases do
@@ -98,9 +105,9 @@ public sealed class ShopFixtures permits TestShop {
   }
 
   /**
-   * Runs a {@link #race} of a service that returns an order or throws an exception. A {@link
-   * RejectedException}, whether thrown directly or as the cause of another exception, is counted
-   * under its rejection code.
+   * Runs a concurrency test like {@link #race}, for a service that returns an order on success and
+   * throws an exception on failure. A {@link RejectedException}, whether thrown directly or as the
+   * cause of another exception, is counted under its rejection code.
    *
    * @param rejections the service's own exception types that count as rejections; each is counted
    *     under its simple class name
@@ -119,10 +126,10 @@ public sealed class ShopFixtures permits TestShop {
   }
 
   /**
-   * Runs one coupon claim per new user concurrently, and then verifies that {@link
-   * OrderingEngine#audit} finds no inconsistency and that the users hold exactly the returned
-   * coupons. Exceptions are counted as in {@link #raceOrders}. Call this method outside any
-   * transaction.
+   * Registers new users and concurrently runs one coupon claim for each user. Then verifies that
+   * {@link OrderingEngine#audit} finds no inconsistency, and that the users hold exactly the
+   * coupons that the claims returned. Exceptions are counted as in {@link #raceOrders}. Call this
+   * method outside any transaction.
    *
    * @param buyers the number of users, at least 1, each on its own thread
    * @throws AssertionError if a check fails, a call throws an exception that is not a rejection, or

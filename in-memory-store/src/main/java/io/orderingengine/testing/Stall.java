@@ -5,7 +5,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A store call that blocks until the test releases it. Between {@link #awaitCall} and {@link
- * #release}, the test can make other calls. Closing the shop also releases the call. Thread-safe.
+ * #release}, the test can make other calls. Closing the {@link TestShop} also releases the blocked
+ * call. Thread-safe.
  */
 public final class Stall {
   private static final int PATIENCE_SECONDS = 30;

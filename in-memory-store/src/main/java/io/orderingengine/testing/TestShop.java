@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
  * the shop; otherwise, use try-with-resources. Thread-safe.
  */
 public final class TestShop extends ShopFixtures implements AutoCloseable {
-  /** The initial time of the clock: noon in UTC, so that most time zones have the same date. */
+  /** The initial time of the clock: noon UTC, when the date is the same in most time zones. */
   public static final Instant START = Instant.parse("2025-01-01T12:00:00Z");
 
   private final SettableClock clock;
@@ -59,8 +59,9 @@ public final class TestShop extends ShopFixtures implements AutoCloseable {
   }
 
   /**
-   * Runs the engine's {@linkplain io.orderingengine.Maintenance#runOnce maintenance} once, at the
-   * time of the {@link #clock}. Nothing runs in the background unless the test starts it.
+   * Runs the engine's {@linkplain io.orderingengine.Maintenance#runOnce maintenance} once, using
+   * the current time of the {@link #clock}. Background maintenance does not run unless the test
+   * starts it.
    *
    * @throws IllegalStateException if a task or a handler failed, with that failure as its cause
    */

@@ -13,10 +13,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Injects failures and stalls into the store of a {@link TestShop}. Thread-safe.
  *
- * <p>Reads and commits are counted separately, starting when the fault is scheduled: {@code n = 1}
- * is the next call. Most lookups read once. A command reads once and then commits once, unless it
- * is rejected; fixtures are commands too. Ordering an option that has a per-customer limit reads
- * twice. Some commands, such as {@code topUp}, read their result after the commit.
+ * <p>Methods with a parameter {@code n} affect the nth read or commit from now, so {@code n = 1}
+ * means the next read or the next commit. Reads and commits are counted separately:
+ *
+ * <ul>
+ *   <li>Most lookups read once.
+ *   <li>A command reads once and then commits once. A rejected command does not commit. Fixture
+ *       methods that create test data also run commands.
+ *   <li>Ordering an option that has a per-customer limit reads twice.
+ *   <li>Some commands, such as {@code topUp}, also read their result after the commit.
+ * </ul>
  */
 public final class TestStore {
   private final CallSequence reads = new CallSequence();
@@ -26,14 +32,14 @@ public final class TestStore {
 
   TestStore() {}
 
-  /** Makes the nth read fail with a {@link StoreException}. The engine does not retry it. */
+  /** Makes the nth read fail with a {@link StoreException}. The engine does not retry the read. */
   public void failRead(int n) {
     reads.plan(n, Fault.before(() -> fail("read")));
   }
 
   /**
    * Makes the nth commit fail with a {@link StoreException}. Nothing is written, and the engine
-   * does not retry it.
+   * does not retry the commit.
    */
   public void failCommit(int n) {
     commits.plan(n, Fault.before(() -> fail("commit")));

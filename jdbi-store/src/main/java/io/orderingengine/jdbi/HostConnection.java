@@ -9,10 +9,15 @@ import org.jspecify.annotations.Nullable;
  * from a {@link ThreadLocal}, a JDBI handle or Spring. The store neither closes the connection nor
  * ends its transaction.
  *
- * <p>The store calls {@link #current} several times per command. It also calls the method on the
- * engine's own threads, where the method must return null. The connection must be to the store's
- * database. If the method wrongly returns null inside a transaction, the engine commits the command
- * in a separate transaction and reports no error.
+ * <p>An implementation must follow these rules:
+ *
+ * <ul>
+ *   <li>Expect several calls to {@link #current} per command.
+ *   <li>Return null when called on the engine's own threads.
+ *   <li>Return only connections to the store's database.
+ *   <li>Never return null inside a transaction. Otherwise, the engine commits the command in a
+ *       separate transaction and reports no error.
+ * </ul>
  */
 @FunctionalInterface
 public interface HostConnection {

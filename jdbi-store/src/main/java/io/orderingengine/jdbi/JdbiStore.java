@@ -33,32 +33,40 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>A commit waits for each locked row for at most the lock timeout, and a read waits for its
- * result for at most the {@linkplain JdbiStoreBuilder#answerTimeout answer timeout}. After a
- * timeout, the call fails with nothing written, and the engine may retry it. If the response to a
- * commit is lost, the store queries the database to determine whether the commit took effect. If
- * the store cannot determine that in time, the call throws an {@link
+ * <p>Two timeouts limit waiting. The lock timeout limits how long a commit waits for each locked
+ * row. The {@linkplain JdbiStoreBuilder#answerTimeout answer timeout} limits how long a read waits
+ * for its result. After a timeout, the call fails with nothing written, and the engine may retry
+ * the call.
+ *
+ * <p>If the response to a commit is lost, the store queries the database to determine whether the
+ * commit took effect. If the outcome is still unknown after the {@linkplain
+ * JdbiStoreBuilder#outcomeTimeout outcome timeout}, the call throws an {@link
  * io.orderingengine.exception.OutcomeUnknownException}.
  *
  * <h2>The connection reserve</h2>
  *
  * <p>The application's threads may hold connections while they wait for the engine, as web requests
  * do with Spring's open-in-view. If these threads held every connection of the pool, the engine
- * could not run their commands. An open store therefore reserves two connections, or one if the
- * pool has only two or three, and exchanges them with the pool every second. Stores on the same
- * {@code DataSource} share the reserve. Size the pool accordingly, or turn the reserve off with
- * {@link JdbiStoreBuilder#reserveConnections}.
+ * could not run their commands. An open store therefore reserves two connections, or one connection
+ * if the pool size is two or three. Every second, the store returns the reserved connections to the
+ * pool and borrows replacements. Stores on the same {@code DataSource} share the reserve. Size the
+ * pool accordingly, or turn the reserve off with {@link JdbiStoreBuilder#reserveConnections}.
  *
  * <p>There is no reserve if the pool has a single connection, if the pool may shrink to zero
  * connections (HikariCP's {@code minimumIdle=0}), or if the store cannot read the pool's size.
  * Without a reserve, a thread should not hold a connection while it calls the engine, unless the
  * engine joins its transaction.
  *
- * <p>The reserve adapts when the pool is resized at run time. While the pool is suspended or
- * closed, the store returns its connections and starts no transaction of its own. The engine
- * retries calls until their timeout, and then throws a {@link
- * io.orderingengine.exception.StoreUnavailableException}. Closing the last store on a pool returns
- * the reserved connections and stops the reserve's threads.
+ * <p>The reserve follows the state of the pool:
+ *
+ * <ul>
+ *   <li>If the pool is resized at run time, the reserve adapts to the new size.
+ *   <li>While the pool is suspended or closed, the store returns its connections and starts no
+ *       transaction of its own. The engine retries each call until the call times out, and then
+ *       throws a {@link io.orderingengine.exception.StoreUnavailableException}.
+ *   <li>When the last store on a pool is closed, the reserved connections are returned and the
+ *       reserve's threads stop.
+ * </ul>
  */
 public final class JdbiStore implements OrderingStore {
   private final Transactions transactions;
@@ -139,8 +147,8 @@ public final class JdbiStore implements OrderingStore {
   }
 
   /**
-   * Returns the group commit settings. Unless the pool is very small, commit threads use at most
-   * half of its connections.
+   * Returns the group commit settings. Commit threads use at most half of the pool's connections,
+   * unless the pool is very small.
    */
   @Override
   public Grouping grouping() {

@@ -53,11 +53,17 @@ public final class JdbiStoreBuilder {
    * transaction becomes part of that transaction, and is committed or rolled back with it. The
    * engine commits all other commands itself.
    *
-   * <p>A joined command runs under a savepoint. If it is rejected or fails, it changes nothing and
-   * the transaction can continue, unless the transaction itself is lost: see {@link
-   * HostTransactionLostException}. An {@code Async} method called inside a transaction throws an
-   * {@link UnsupportedOperationException}. A transaction at READ UNCOMMITTED (except on PostgreSQL)
-   * or on an H2 file cannot be joined: the command throws an {@link IllegalStateException}.
+   * <p>Inside the application's transaction:
+   *
+   * <ul>
+   *   <li>Each command runs under a savepoint, so a rejected or failed command changes nothing. The
+   *       transaction can then continue, unless the command throws a {@link
+   *       HostTransactionLostException}.
+   *   <li>{@code Async} methods throw an {@link UnsupportedOperationException}.
+   *   <li>Commands throw an {@link IllegalStateException} if the database is a file-based H2
+   *       database, or if the isolation level is READ UNCOMMITTED on a database other than
+   *       PostgreSQL.
+   * </ul>
    *
    * @param host returns the connection of the open transaction, or null
    */
@@ -69,9 +75,9 @@ public final class JdbiStoreBuilder {
 
   /**
    * Makes commands join the application's JDBI transactions, as described in {@link
-   * #joining(HostConnection)}. A command becomes part of the transaction of the {@link
-   * org.jdbi.v3.core.Handle} that the calling thread opened most recently. The {@link SqlLogger} of
-   * {@code jdbi} also receives the store's statements.
+   * #joining(HostConnection)}. A command uses the transaction of the most recently opened {@link
+   * org.jdbi.v3.core.Handle} on the calling thread. The store also logs its SQL statements to the
+   * {@link SqlLogger} configured on {@code jdbi}.
    *
    * @param jdbi must connect to the same database as the {@link DataSource}. Handles opened before
    *     this call cannot be joined
@@ -90,11 +96,12 @@ public final class JdbiStoreBuilder {
   /**
    * Makes commands join the JTA transactions of Quarkus or a Jakarta EE server, as described in
    * {@link #joining(HostConnection)}. The {@link DataSource} must enlist its connections in JTA
-   * transactions, which is the default on these platforms. Otherwise, a call inside a transaction
-   * throws an {@link IllegalStateException}.
+   * transactions, which is the default on these platforms. If the data source does not enlist them,
+   * a call inside a transaction throws an {@link IllegalStateException}.
    *
    * <p>A command in a transaction that has timed out throws a {@link HostTransactionLostException}.
-   * A command called from a callback after the commit runs in the engine's own transaction.
+   * If an after-commit callback calls a command, the engine runs that command in a separate
+   * transaction.
    *
    * @param status returns the status of the calling thread's transaction; pass {@code
    *     registry::getTransactionStatus}, where {@code registry} is the {@code
@@ -132,16 +139,19 @@ public final class JdbiStoreBuilder {
   }
 
   /**
-   * Sets how long one attempt waits for a row that another transaction has locked. MariaDB and
-   * MySQL round up to whole seconds.
+   * Sets how long each commit attempt waits for a row that another transaction has locked. MariaDB
+   * and MySQL round up to whole seconds.
    *
-   * <p>The default is 250 ms. After this timeout, commands that do not need the locked row proceed.
-   * Commands that need the row are retried until the engine's {@link
-   * io.orderingengine.OrderingEngineBuilder#commandTimeout commandTimeout}. On H2, the store is
-   * faster if the JDBC URL sets the same timeout: {@code LOCK_TIMEOUT=250}.
+   * <p>The default is 250 ms. When an attempt times out, the commands in that commit that do not
+   * need the locked row proceed. Commands that need the row are retried until the engine's {@link
+   * io.orderingengine.OrderingEngineBuilder#commandTimeout commandTimeout}.
    *
-   * <p>In the application's transactions, a command by default waits for locked rows until the
-   * {@code commandTimeout}. If a lock timeout is set, it limits that total wait instead.
+   * <p>Inside the application's transactions, a command by default waits for locked rows until the
+   * {@code commandTimeout}. An explicitly set lock timeout replaces that limit and applies to the
+   * command's total wait.
+   *
+   * <p>On H2, the store is faster if the JDBC URL sets the same timeout, such as {@code
+   * LOCK_TIMEOUT=250}.
    */
   public JdbiStoreBuilder lockTimeout(Duration timeout) {
     lockTimeout = within("lockTimeout", timeout);
@@ -149,11 +159,13 @@ public final class JdbiStoreBuilder {
   }
 
   /**
-   * Sets how long the store waits for the response to one round trip, by default 30 seconds.
-   * PostgreSQL, MariaDB and MySQL cancel a read after that time (in whole seconds for paged queries
-   * and lookups), but never cancel a commit. If no response arrives within this timeout plus the
-   * {@code lockTimeout}, the store closes the connection. If a commit was in progress, the store
-   * then queries the database to determine whether the commit took effect.
+   * Sets how long the store waits for each database response, by default 30 seconds. PostgreSQL,
+   * MariaDB and MySQL cancel a read that exceeds this timeout, but never cancel a commit. For paged
+   * queries and lookups, the timeout is rounded up to whole seconds.
+   *
+   * <p>If no response arrives within this timeout plus the {@code lockTimeout}, the store closes
+   * the connection. If a commit was in progress, the store then queries the database to determine
+   * whether the commit took effect.
    */
   public JdbiStoreBuilder answerTimeout(Duration timeout) {
     answerTimeout = within("answerTimeout", timeout);
@@ -161,8 +173,8 @@ public final class JdbiStoreBuilder {
   }
 
   /**
-   * Sets how long the store tries to determine whether a commit took effect after its response was
-   * lost, by default 30 seconds.
+   * Sets the timeout for determining whether a commit took effect, by default 30 seconds. The
+   * timeout applies when the database's response to a commit is lost.
    */
   public JdbiStoreBuilder outcomeTimeout(Duration timeout) {
     outcomeTimeout = within("outcomeTimeout", timeout);

@@ -24,13 +24,13 @@ import org.jdbi.v3.core.statement.SqlLogger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates, upgrades and validates the tables of one store, in the current database schema of the
- * data source's connections. Immutable, thread-safe, and safe to use from several processes at
- * once.
+ * Creates, upgrades and validates the tables of one store. The tables are in the database schema
+ * that the data source's connections currently use. Immutable, thread-safe, and safe to use from
+ * several processes at once.
  *
  * <p>To create the tables with your own migration tool, run the scripts under {@code
- * META-INF/ordering-engine}, where each database has a folder. Flyway runs them unchanged, with the
- * placeholder {@code prefix}.
+ * META-INF/ordering-engine}, where each database has a folder. Flyway can run the scripts unchanged
+ * if you set the placeholder {@code prefix} to the table prefix.
  */
 public final class Schema {
   /** How long to wait for a lock, except for changes of tables in use. */
@@ -91,14 +91,15 @@ public final class Schema {
   }
 
   /**
-   * Creates the tables if there are none, and upgrades tables of an older version. First stop any
-   * process whose library supports only schema versions before 5, because its commands fail after
-   * the upgrade. An upgrade logs its progress. If a test's database cleanup has emptied the version
-   * table, this method restores its rows.
+   * Creates the tables if there are none, and upgrades tables of an older version. An upgrade logs
+   * its progress. If a test's database cleanup has emptied the version table, the version rows are
+   * restored.
+   *
+   * <p>Before an upgrade, stop any process that runs a library version without support for schema
+   * version 5 or later. Commands in such a process fail after the upgrade.
    *
    * @throws SchemaException if the upgrade would break one of your views, triggers or other
-   *     objects, or if the version of the tables is too new or unknown; nothing is changed in
-   *     either case
+   *     objects, or if the schema version is too new or unknown; nothing is changed in either case
    */
   public void migrate() {
     StoreTables tables = tables();

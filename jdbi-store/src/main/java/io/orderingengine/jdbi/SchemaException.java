@@ -3,8 +3,8 @@ package io.orderingengine.jdbi;
 import java.util.List;
 
 /**
- * Thrown when the tables are missing, have the wrong version, or differ from the definitions that
- * the store requires, and when an upgrade would break objects that depend on the tables.
+ * Thrown when the tables are missing, have the wrong version, or differ from the required
+ * definitions. Also thrown when an upgrade would break a dependent database object, such as a view.
  */
 public final class SchemaException extends IllegalStateException {
   private static final long serialVersionUID = 1;

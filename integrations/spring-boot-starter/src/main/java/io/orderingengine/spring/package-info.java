@@ -17,8 +17,9 @@
  * }
  * }</pre>
  *
- * <p>One artifact supports Spring Boot 3.4, 3.5 and 4. It is compiled against 3.5; classes that
- * moved in later versions are referenced by name or from separate nested configurations.
+ * <p>One artifact supports Spring Boot 3.4, 3.5 and 4. The starter is compiled against 3.5. It
+ * references Spring classes that moved in later versions only by name or from separate nested
+ * configurations.
  */
 @NullMarked
 package io.orderingengine.spring;

@@ -62,8 +62,9 @@ public final class StripePayments implements RefundHandler {
 
   /**
    * Creates a PaymentIntent for the amount due, or returns an empty optional if nothing is due or
-   * the order is cancelled. While the order is unchanged, repeated calls within a day return the
-   * same PaymentIntent, in the state in which it was created.
+   * the order is cancelled. If the order has not changed, repeated calls within a day return the
+   * same PaymentIntent. The returned object shows the PaymentIntent's state at creation, not its
+   * current state.
    *
    * @throws IllegalArgumentException if the order does not exist, or the amount due is not a whole
    *     multiple of Stripe's smallest unit for the currency
@@ -77,8 +78,9 @@ public final class StripePayments implements RefundHandler {
   /**
    * Creates a PaymentIntent like {@link #createPaymentIntent(OrderId)}, with additional parameters.
    *
-   * @param options sets parameters such as the receipt's email address, which must be the same when
-   *     the call is repeated. It cannot change the amount or the currency
+   * @param options sets additional parameters, such as the email address for the receipt. A
+   *     repeated call must set the same parameters. The amount and the currency cannot be
+   *     overridden
    */
   public Optional<PaymentIntent> createPaymentIntent(
       OrderId orderId, Consumer<PaymentIntentCreateParams.Builder> options) throws StripeException {
@@ -176,7 +178,10 @@ public final class StripePayments implements RefundHandler {
 
     private Builder() {}
 
-    /** Sets the secret or restricted API key. It determines whether the shop is in live mode. */
+    /**
+     * Sets the secret or restricted API key. The key determines whether the shop is in live mode or
+     * test mode.
+     */
     public Builder apiKey(String apiKey) {
       this.apiKey = apiKey;
       return this;
@@ -188,15 +193,18 @@ public final class StripePayments implements RefundHandler {
       return this;
     }
 
-    /** Sets the currency of the engine's amounts, which are in its ISO 4217 minor unit. */
+    /**
+     * Sets the shop's currency. The engine's amounts must be in the ISO 4217 minor unit of this
+     * currency, such as cents.
+     */
     public Builder currency(Currency currency) {
       this.currency = currency;
       return this;
     }
 
     /**
-     * Sets the name that identifies this shop's payments in a shared Stripe account, by default
-     * {@code shop}. Do not change it while payments are in progress.
+     * Sets the shop's name, by default {@code shop}. The name identifies this shop's payments when
+     * several shops share a Stripe account. Do not change the name while payments are in progress.
      */
     public Builder shop(String shop) {
       this.shop = shop;

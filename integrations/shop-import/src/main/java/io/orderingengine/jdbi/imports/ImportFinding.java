@@ -1,12 +1,12 @@
 package io.orderingengine.jdbi.imports;
 
 /**
- * A problem with a row of an existing shop, and how the import handles it.
+ * A problem that the import found in a source row, together with its solution.
  *
  * @param row the table and the id, such as {@code order 61}
  * @param value the column and its value, such as {@code status = KEPT}; empty if there is none
  * @param problem what is wrong
- * @param solution how the import handles the row or, if the finding is open, what you must do
+ * @param solution how the import handles the row. If {@code isOpen} is true, what you must do
  *     before copying
  * @param isOpen whether this finding blocks the copy until you resolve it
  */

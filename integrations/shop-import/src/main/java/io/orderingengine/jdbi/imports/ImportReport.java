@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The findings of an import, and how the import handles them. {@link #toString} returns a readable
- * report. Immutable.
+ * The result of an import or a dry run: the problems found in the source data (findings) and their
+ * solutions. {@link #toString} returns a readable report. Immutable.
  */
 public final class ImportReport {
   private static final int EXAMPLES = 5;
@@ -43,16 +43,16 @@ public final class ImportReport {
   }
 
   /**
-   * Returns whether the shop can be copied, which is the case when no finding is {@linkplain
-   * ImportFinding#isOpen() open}.
+   * Returns whether the shop can be copied. Returns false if any {@linkplain ImportFinding#isOpen()
+   * unresolved finding} blocks the copy.
    */
   public boolean isReady() {
     return kinds.stream().noneMatch(kind -> kind.isOpen);
   }
 
   /**
-   * Returns the first 1,000 findings of each kind, open findings first. To receive every finding,
-   * use {@link ShopImport#onFinding}.
+   * Returns up to 1,000 findings of each kind. Findings that block the copy come first. To receive
+   * every finding, use {@link ShopImport#onFinding}.
    */
   public List<ImportFinding> findings() {
     return kinds.stream().flatMap(kind -> kind.first.stream()).toList();

@@ -57,9 +57,9 @@ public final class ShopImport {
   }
 
   /**
-   * Sets the SELECT that supplies a table's rows, for when the source has no table of that name.
-   * Alias the columns to the names that the import expects, as in {@code SELECT no AS id, nick AS
-   * name FROM member}.
+   * Sets a SELECT statement that supplies the rows for {@code table}. Use it if the source database
+   * has no table with the expected name. Alias the columns to the names that the import expects, as
+   * in {@code SELECT no AS id, nick AS name FROM member}.
    */
   public ShopImport select(Table<?> table, String select) {
     Require.present("table", table);
@@ -67,7 +67,10 @@ public final class ShopImport {
     return with(next -> next.selects.put(table, select));
   }
 
-  /** Ignores source columns that the report asks about, such as {@code "memo"}. */
+  /**
+   * Excludes source columns, such as {@code "memo"}, from the import. Use this method when the
+   * report lists a column that you do not need.
+   */
   public ShopImport ignore(Table<?> table, String... columns) {
     Require.present("table", table);
     return with(
@@ -80,20 +83,21 @@ public final class ShopImport {
   }
 
   /**
-   * Resolves open findings (questions) by accepting the import's default, or one of the
-   * alternatives that the report offers. For each question, the report describes the default and
-   * gives the name to pass here.
+   * Accepts solutions that the report proposes, so that the affected findings no longer block the
+   * copy. For such a finding, the report describes a default solution and any alternatives, each
+   * with a name.
    *
-   * @throws IllegalArgumentException if the import has no such question, or the question has no
-   *     default
+   * @param questions the names of the solutions to accept, as printed in the report
+   * @throws IllegalArgumentException if a name is unknown, or refers to a finding that has no
+   *     default solution
    */
   public ShopImport accept(String... questions) {
     return with(next -> Stream.of(questions).map(Problem::accepted).forEach(next.accepted::add));
   }
 
   /**
-   * Restricts the import to the given tables, for example to the users if the old orders stay in
-   * the old shop.
+   * Restricts the import to the given tables. For example, you can import only the users and leave
+   * the orders in the old shop.
    */
   public ShopImport only(Table<?>... tables) {
     Set<Table<?>> wanted = Set.of(tables);
@@ -117,8 +121,8 @@ public final class ShopImport {
   }
 
   /**
-   * Declares which order status values mean paid and shipped. Such orders can be returned, but not
-   * cancelled.
+   * Declares the source status values that mark an order as paid and shipped. Such orders can be
+   * returned, but not cancelled.
    */
   public ShopImport shipped(String... words) {
     return with(next -> next.vocabulary = next.vocabulary.shipped(words));
@@ -201,13 +205,15 @@ public final class ShopImport {
   }
 
   /**
-   * Checks the shop, copies it, and audits the copy. Build the engine after this method returns.
+   * Checks the source data, copies it into the store, and audits the copy. Build the engine only
+   * after this method returns.
    *
-   * @param store an empty store, or one with a complete or interrupted copy by the same import. If
-   *     only users and balances are copied, the store may already have products and coupons.
+   * @param store an empty store, or the target of an earlier complete or interrupted run of this
+   *     import. If only users and balances are copied, the store may already have products and
+   *     coupons.
    * @throws IllegalArgumentException if a table or a column is missing
-   * @throws IllegalStateException if a finding is still open, or if the store has other rows;
-   *     nothing is written in either case
+   * @throws IllegalStateException if an unresolved finding blocks the copy, or if the store
+   *     contains other data; nothing is written in either case
    */
   public ImportReport copyTo(OrderingStore store) {
     return run().copyTo(Require.present("store", store));
