@@ -5,7 +5,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of {@code balance_history}: one change of a balance. The amount is signed.
+ * A row of {@code balance_history}: one change of a balance. The amount is negative if the balance
+ * decreased.
  *
  * @param orderId the order that was paid or refunded, or null
  * @param reason the reason for a manual change, or null

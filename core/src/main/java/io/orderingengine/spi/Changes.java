@@ -3,7 +3,7 @@ package io.orderingengine.spi;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The inserts, updates and deletes of one commit, written all or nothing. Immutable. */
+/** The inserts, updates and deletes of one commit, written atomically. Immutable. */
 public final class Changes {
   private static final Changes NONE = builder().build();
 
@@ -18,9 +18,10 @@ public final class Changes {
   }
 
   /**
-   * A row as it was read and as it should be written. The {@link Column.Kind} of each column
-   * determines the guard, which fails the commit if a concurrent change conflicts with the update.
-   * The guard applies even if {@code before} equals {@code after}.
+   * An update of one row: {@code before} is the row that was read, and {@code after} is the row to
+   * write. The commit fails if a concurrent change conflicts with the update. The {@link
+   * Column.Kind} of each column defines this check, called the guard. The guard applies even if
+   * {@code before} equals {@code after}.
    */
   public record Update<R extends Row>(R before, R after) {}
 
@@ -39,17 +40,17 @@ public final class Changes {
     return inserts.isEmpty() && updates.isEmpty() && deletes.isEmpty();
   }
 
-  /** Returns the tables with {@link #inserts}, referenced tables first. */
+  /** Returns the tables that have {@link #inserts}, parent tables before their child tables. */
   public List<Table<?>> inserted() {
     return inserts.tables();
   }
 
-  /** Returns the tables with {@link #updates}, referenced tables first. */
+  /** Returns the tables that have {@link #updates}, parent tables before their child tables. */
   public List<Table<? extends Row>> updated() {
     return updates.tables();
   }
 
-  /** Returns the tables with {@link #deletes}, referenced tables first. */
+  /** Returns the tables that have {@link #deletes}, parent tables before their child tables. */
   public List<Table<?>> deleted() {
     return deletes.tables();
   }
@@ -151,7 +152,10 @@ public final class Changes {
       changes.deletes(table).forEach(row -> delete(table, row));
     }
 
-    /** Returns a row with the updates added so far applied, or null if the row has no update. */
+    /**
+     * Returns the state of a row after all updates in this builder, or null if the builder has no
+     * update for the row.
+     */
     public <R> @Nullable R updated(Table<R> table, long id) {
       List<Update<?>> all = updates.get(table);
       int index = indexOf(all, id);

@@ -24,8 +24,9 @@ public @interface Column {
   boolean isCorrectable() default false;
 
   /**
-   * Returns whether the column was not correctable in earlier versions. For compatibility, the
-   * deprecated {@code TableColumn.treatment()} still returns {@link Kind#FIXED} for such a column.
+   * Returns whether this correctable column was immutable in earlier versions of the engine. For
+   * compatibility, the deprecated {@code TableColumn.treatment()} still returns {@link Kind#FIXED}
+   * for such a column.
    */
   boolean wasFixed() default false;
 
@@ -36,16 +37,16 @@ public @interface Column {
   boolean isRetired() default false;
 
   /**
-   * Returns whether an update may set this {@link Kind#KEY} column to null. An update can never set
-   * a different key.
+   * Returns whether an update may set this {@link Kind#KEY} column to null. An update can never
+   * replace the key with another non-null value.
    */
   boolean isErasable() default false;
 
   /** The kinds of columns. */
   enum Kind {
     /**
-     * A value that never changes, unless the column is correctable. This is the kind of a column
-     * without the annotation.
+     * A value that never changes, unless the column is correctable. This is the default for columns
+     * without a {@code Column} annotation.
      */
     FIXED,
     /**
@@ -53,9 +54,9 @@ public @interface Column {
      */
     KEY,
     /**
-     * A number that is updated by adding the difference between the new and the old value, so that
-     * concurrent updates do not conflict. The guard fails if the result is negative or overflows a
-     * {@code long}.
+     * A number that is updated by a delta, so that concurrent updates do not conflict. The store
+     * adds the delta (the new value minus the value that was read) to the stored value. The guard
+     * fails if the result is negative or overflows a {@code long}.
      */
     COUNTER,
     /**

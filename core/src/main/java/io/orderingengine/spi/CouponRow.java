@@ -16,17 +16,18 @@ import org.jspecify.annotations.Nullable;
  * A row of {@code coupon}: a coupon's terms and remaining quantity.
  *
  * @param discountPrice the fixed discount, or 0 if the discount depends on the order
- * @param validityMicros how long an issued coupon is valid, in microseconds. A value equal to the
- *     time from {@code createdAt} to {@code usableUntil} means that issued coupons are valid until
- *     {@code usableUntil}, even if that date changes. To avoid ambiguity, a fixed validity of
- *     exactly that length is stored one microsecond longer; {@link #validity} returns the exact
- *     duration
+ * @param validityMicros how long an issued coupon is valid, in microseconds. One value is special:
+ *     the exact time from {@code createdAt} to {@code usableUntil} means "valid until the end
+ *     date", even if the end date changes later. If a fixed duration happens to equal the special
+ *     value, one microsecond is added when it is stored. {@link #validity} returns the duration
+ *     without that microsecond
  * @param percent the discount as a percentage of the item subtotal, or 0
- * @param highestDiscount the maximum discount if the discount depends on the order, or null
+ * @param highestDiscount the cap on a discount that depends on the order, or null
  * @param minimumOrder the minimum item subtotal
  * @param usableUntil the end date, by which all issued coupons expire, or null
- * @param earlierEnd while a new end date is being applied to the issued coupons, a lower bound for
- *     the previous end dates that they may still have; otherwise null
+ * @param earlierEnd null unless a new end date is being applied to the issued coupons. During that
+ *     process, some issued coupons may still have an old end date, and this value is earlier than
+ *     all those dates
  */
 public record CouponRow(
     long id,
@@ -128,8 +129,8 @@ public record CouponRow(
   }
 
   /**
-   * Returns a copy with {@code coupons}, which may be negative, added to both the remaining and the
-   * opening quantity.
+   * Returns a copy with {@code coupons} added to both the remaining quantity and the opening
+   * quantity. The argument may be negative.
    */
   public CouponRow extended(long coupons, Instant at) {
     return with(Math.addExact(quantity, coupons), Math.addExact(openingQuantity, coupons), at);
@@ -187,7 +188,8 @@ public record CouponRow(
 
   /**
    * Returns a copy with a new end date that has not yet been applied to the issued coupons. If the
-   * issue period or the validity lasted until the old end date, it now lasts until the new date.
+   * issue period ended on the old end date, it now ends on the new date. The same rule applies to
+   * the validity period.
    */
   public CouponRow ending(Instant end, Instant at) {
     Instant old = usableUntil;
@@ -214,7 +216,10 @@ public record CouponRow(
     return first.minus(1, ChronoUnit.MICROS);
   }
 
-  /** Returns a copy that records that the end date has been applied to all issued coupons. */
+  /**
+   * Returns a copy with {@code earlierEnd} cleared, which indicates that the new end date has been
+   * applied to all issued coupons.
+   */
   public CouponRow ended() {
     return with(
         quantity, openingQuantity, validityMicros, issueUntil, name, usableUntil, null, modifiedAt);

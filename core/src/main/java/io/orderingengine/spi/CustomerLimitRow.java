@@ -7,11 +7,11 @@ import static io.orderingengine.spi.Column.Kind.TIME;
 import java.time.Instant;
 
 /**
- * A row of {@code customer_limit}: how many units of an option with a purchase limit a customer can
- * still buy. The customer's first order of the option creates the row.
+ * A row of {@code customer_limit}: the number of units that a customer can still buy under an
+ * option's purchase limit. The customer's first order of the option creates the row.
  *
- * @param productDetailId the option's id or, for a shared limit, the id of the option that
- *     represents the group
+ * @param productDetailId the option's id. If several options share a limit, this is their {@link
+ *     ProductOptionRow#limitOptionId}
  * @param mostUnits the limit at the time of the customer's last order
  */
 public record CustomerLimitRow(
@@ -29,16 +29,16 @@ public record CustomerLimitRow(
   }
 
   /**
-   * Returns how many units would remain under {@code limit}. The result is negative if the customer
-   * has already bought more.
+   * Returns how many more units the customer could buy if the purchase limit were {@code limit}.
+   * The result is negative if the customer has already exceeded that limit.
    */
   public long leftUnder(long limit) {
     return limit - (mostUnits - unitsLeft);
   }
 
   /**
-   * Returns a copy with {@code units} deducted under {@code limit}, which may differ from the
-   * stored limit.
+   * Returns a copy that records a purchase of {@code units}. The given {@code limit} replaces the
+   * stored limit, and the remaining units are recalculated.
    */
   public CustomerLimitRow taken(long units, long limit, Instant at) {
     return with(limit, leftUnder(limit) - units, at);

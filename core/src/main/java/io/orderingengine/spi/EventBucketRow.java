@@ -6,8 +6,8 @@ import static io.orderingengine.spi.Column.Kind.STATE;
 import java.time.Instant;
 
 /**
- * A row of {@code event_bucket}: a partition of the outbox. A process leases a bucket to deliver
- * its events.
+ * A row of {@code event_bucket}: a partition of the outbox. A process must lease a bucket to
+ * deliver the events in that bucket.
  *
  * @param bucket the number of the bucket, from 0
  * @param version the number of times the bucket was leased or released

@@ -7,16 +7,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of {@code event_delay}: blocks the events of one subject, such as an order, because the
- * first event has failed or is still being delivered.
+ * A row of {@code event_delay}: a marker that blocks the events of one subject, such as an order.
+ * The events are blocked because delivery of the first event has failed or is still in progress.
  *
  * @param subjectId the subject number; see {@link EventSubject}
  * @param eventId the id of the first blocked event
  * @param failures the number of failed attempts
  * @param reason the last error, or null if there was none
  * @param retryAt when any process may retry, or null if the events are dead letters
- * @param isBeingTried whether a process was delivering the event when this row was written; its
- *     lease ends at {@code retryAt}
+ * @param isBeingTried whether a process was delivering the event when this row was written. If
+ *     true, that process's lease ends at {@code retryAt}
  */
 public record EventDelayRow(
     long id,
@@ -56,8 +56,9 @@ public record EventDelayRow(
   }
 
   /**
-   * Returns an error message with its numbers, and ids that contain digits, masked. Events that
-   * failed with the same cause are retried together once the cause appears to be resolved.
+   * Normalizes an error message by masking every word that contains a digit, such as a number or an
+   * id. Failures with the same normalized message are assumed to have the same cause. Their events
+   * are retried together once the cause appears to be resolved.
    */
   public static String cause(String reason) {
     // The end of a long reason may have been cut off.

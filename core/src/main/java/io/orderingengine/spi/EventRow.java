@@ -9,12 +9,13 @@ import org.jspecify.annotations.Nullable;
  * A row of {@code event}, the transactional outbox. The row is deleted after delivery.
  *
  * @param bucket the bucket of the subject, 0 to {@link #BUCKETS} - 1
- * @param subjectId the id of the user, product, option, coupon, issued coupon or order that
- *     changed, depending on the type
+ * @param subjectId the id of the entity that changed. Depending on the type, the entity is a user,
+ *     product, option, coupon, issued coupon or order
  * @param userId the user concerned, or 0
  * @param amount an amount whose meaning depends on the type, or 0
  * @param version the order's version after the change, or 0
- * @param subtype the detail of the change, or null if the type is sufficient
+ * @param subtype a more specific classification of the change, or null if {@code type} describes it
+ *     fully
  */
 public record EventRow(
     long id,
@@ -51,7 +52,7 @@ public record EventRow(
     this(id, bucket, type, subjectId, userId, amount, version, createdAt, null);
   }
 
-  /** Creates an event in the bucket of its subject. */
+  /** Creates an event and derives its bucket from {@code subjectId}. */
   public static EventRow about(
       long id,
       EventType type,

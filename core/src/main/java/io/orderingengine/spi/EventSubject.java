@@ -3,20 +3,27 @@ package io.orderingengine.spi;
 import io.orderingengine.event.EventType;
 
 /**
- * Encodes the subject of an event, such as a user, a product or an order, as one number. The
- * subject number combines the kind and the id, because imported rows of different tables can have
- * the same id.
+ * Converts event subjects to subject numbers. An event's <em>subject</em> is the entity that
+ * changed, such as a user, a product or an order. A <em>subject number</em> is a {@code long} that
+ * encodes both the kind of entity and the entity's id. The id alone would be ambiguous, because
+ * imported rows in different tables can have the same id.
  */
 public final class EventSubject {
   /** An exclusive upper bound for {@link #kind}. */
   public static final int KINDS = 8;
 
-  /** The modulus for ids in subject numbers. Only imported rows can have larger ids. */
+  /**
+   * The modulus that is applied to an id, other than an order id, before it is encoded in a subject
+   * number. Only imported rows can have ids this large.
+   */
   public static final long IDS = 1L << 60;
 
   private EventSubject() {}
 
-  /** Returns the kind of an event type's subject: 0 for an order, otherwise 1 to 5. */
+  /**
+   * Returns the kind of entity that events of this type describe: 0 for an order, 1 for a user, 2
+   * for a product, 3 for an option, 4 for a coupon, or 5 for an issued coupon.
+   */
   public static int kind(EventType type) {
     return switch (type) {
       case USER_REGISTERED, BALANCE_TOPPED_UP, BALANCE_WITHDRAWN, USER_CHANGED, USER_ERASED -> 1;
@@ -36,7 +43,10 @@ public final class EventSubject {
     };
   }
 
-  /** Returns an event's subject number: the id for an order, otherwise a negative number. */
+  /**
+   * Returns an event's subject number. For an order event, this is the order id. For any other
+   * event, the number is negative.
+   */
   public static long of(EventRow event) {
     return of(event.subjectId(), kind(event.type()));
   }

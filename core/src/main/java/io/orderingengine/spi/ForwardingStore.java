@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A base class for a store that wraps another store, for example to count or delay calls. It
- * forwards every method, including default methods. A wrapper that implements {@link OrderingStore}
- * directly disables each optional feature that it does not forward, such as group commit or joining
- * the application's transactions.
+ * forwards every method, including default methods. Extend this class instead of implementing
+ * {@link OrderingStore} directly. Otherwise, forgetting to forward a default method disables an
+ * optional feature, such as group commit or joining the application's transactions.
  */
 public abstract class ForwardingStore implements OrderingStore {
   private final OrderingStore store;
@@ -65,8 +65,9 @@ public abstract class ForwardingStore implements OrderingStore {
   }
 
   /**
-   * Returns the wrapped store's joined store, unwrapped. To intercept commands in the application's
-   * transactions too, override this method and wrap the result.
+   * Calls {@code joined()} on the wrapped store and returns the result unchanged. Commands in the
+   * application's transactions therefore bypass this wrapper. To intercept those commands, override
+   * this method and wrap the result.
    */
   @Override
   public @Nullable OrderingStore joined() {

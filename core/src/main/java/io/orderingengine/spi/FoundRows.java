@@ -4,7 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A mutable {@link Rows} to which a store adds the results of a read. Not thread-safe. */
+/**
+ * A mutable implementation of {@link Rows}. A store fills it with the results of a read. Not
+ * thread-safe.
+ */
 public final class FoundRows implements Rows {
   private final RowKeys keys;
   private final @Nullable Object[] @Nullable [] byId = new @Nullable Object[Table.ALL.size()][];
@@ -27,7 +30,10 @@ public final class FoundRows implements Rows {
     found[named.indexOf(row.id())] = row;
   }
 
-  /** Adds the coupon that a requested issued coupon refers to. */
+  /**
+   * Adds a coupon that was requested implicitly: a request for an issued coupon also includes the
+   * parent coupon.
+   */
   public void bring(CouponRow coupon) {
     broughtCoupons.put(coupon.id(), coupon);
   }

@@ -33,8 +33,8 @@ public final class Grouping {
    * Returns settings for group commit with a fixed number of commit threads.
    *
    * @param lanes the number of commit threads, each with its own connection, 1 to 64
-   * @param rows the maximum number of rows that a group reads and writes, 1 to 100,000; a larger
-   *     command runs alone
+   * @param rows the maximum number of rows that a group reads and writes, 1 to 100,000; a command
+   *     that needs more rows runs alone
    */
   public static Grouping of(int lanes, int rows) {
     return between(lanes, lanes, rows);
@@ -42,12 +42,12 @@ public final class Grouping {
 
   /**
    * Returns settings for group commit with an adaptive number of commit threads. The engine tunes
-   * the number at run time; a large database server benefits from more threads than a small server.
+   * the number at run time, because the best number depends on the size of the database server.
    *
    * @param leastLanes the minimum number of commit threads, at least 1
    * @param mostLanes the maximum number of commit threads, at most 64
-   * @param rows the maximum number of rows that a group reads and writes, 1 to 100,000; a larger
-   *     command runs alone
+   * @param rows the maximum number of rows that a group reads and writes, 1 to 100,000; a command
+   *     that needs more rows runs alone
    */
   public static Grouping between(int leastLanes, int mostLanes, int rows) {
     Require.within(1, MAX_LANES, "lanes", mostLanes);

@@ -1,25 +1,25 @@
 package io.orderingengine.spi;
 
 /**
- * Reads that return the latest committed rows even if the transaction's snapshot is older, like
- * InnoDB's {@code SELECT ... FOR UPDATE}. The rows stay locked until the transaction ends. Reading
- * a missing row may take a gap lock, which blocks other transactions' inserts, so the engine uses
- * these reads only if the snapshot may be stale. Thread-safe.
+ * Read operations that return the latest committed rows even if the transaction's snapshot is
+ * older, like InnoDB's {@code SELECT ... FOR UPDATE}. The rows stay locked until the transaction
+ * ends. Reading a missing row may take a gap lock, which blocks inserts by other transactions. The
+ * engine therefore uses locking reads only if the snapshot may be stale. Thread-safe.
  */
 public interface LockingReads {
   /**
-   * Locks and reads rows, in the lock order of a commit. Unlike {@link OrderingStore#read}, this
-   * method does not also read the coupon that an issued coupon refers to.
+   * Locks and reads rows, acquiring the locks in the same order as a commit. Unlike with {@link
+   * OrderingStore#read}, requesting an issued coupon does not also read its parent coupon.
    */
   Rows read(RowKeys keys);
 
-  /** Returns queries that lock the rows that they find. */
+  /** Returns queries that lock every row in their results. */
   StoreQueries queries();
 
   /**
-   * Returns whether the store may have written in this transaction; false means that it has not. A
-   * transaction sees the latest state of the rows that it has written, so those rows cannot reveal
-   * a stale snapshot.
+   * Returns true if the store may have written rows in this transaction, or false if it certainly
+   * has not. A transaction always sees the latest state of rows that it has written. The engine
+   * therefore cannot use those rows to detect a stale snapshot.
    */
   boolean mayHaveWritten();
 }

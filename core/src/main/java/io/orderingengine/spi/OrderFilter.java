@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The criteria of an order search. An order must meet all criteria; null components are ignored.
  *
  * @param optionId an option that the order must contain
- * @param couponId a coupon that the order must use (the coupon's id, not the issued coupon's)
+ * @param couponId the id of a coupon that the order must use; this is not an issued coupon id
  * @param since the earliest {@code created_at}, inclusive
  * @param before the latest {@code created_at}, exclusive
  */
@@ -23,7 +23,7 @@ public record OrderFilter(
     @Nullable Long couponId,
     @Nullable Instant since,
     @Nullable Instant before) {
-  /** A condition without an argument. */
+  /** A search criterion that needs no value, such as "the order has been shipped". */
   public enum Condition {
     /** {@code shipped_at} is set. */
     SHIPPED,
@@ -63,10 +63,10 @@ public record OrderFilter(
   }
 
   /**
-   * Returns whether an order meets all conditions.
+   * Returns whether an order meets all criteria of this filter.
    *
-   * @param couponOf maps an issued coupon's id to its coupon's id; called if the order row has no
-   *     {@code couponId}
+   * @param couponOf maps the id of an issued coupon to the id of its parent coupon; called only if
+   *     the order row has no {@code couponId}
    */
   public boolean matches(OrderRows rows, LongUnaryOperator couponOf) {
     OrderRow order = rows.order();

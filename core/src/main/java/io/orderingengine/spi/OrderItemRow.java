@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param refunded the number of refunded units
  * @param restocked the number of refunded units that were restocked
  * @param name the brand, product name and option at the time of the order, or null for older rows
- * @param customerLimitId the id of the {@link CustomerLimitRow} that the units count against, or
- *     null
+ * @param customerLimitId the id of the {@link CustomerLimitRow} from which the ordered units were
+ *     deducted, or null
  * @param charge an additional charge on the item, such as tax, or null
  */
 public record OrderItemRow(

@@ -4,7 +4,7 @@ import io.orderingengine.order.OrderReason;
 import java.time.Instant;
 
 /**
- * A row of {@code order_reason}: the reason that the application gave for a change of an order.
+ * A row of {@code order_reason}: the reason that the application gave for changing an order.
  *
  * @param version the order's version after the change
  */

@@ -20,22 +20,22 @@ import org.jspecify.annotations.Nullable;
  * @param expiresAt the payment deadline, or null if the order was paid at checkout; ignored once
  *     {@code acceptedAt} is set
  * @param balanceAmount the amount paid from the balance at checkout, or null
- * @param otherRefunds the sum of refunds without returned units, or null
+ * @param otherRefunds the total of money-only refunds, for which no units were returned, or null
  * @param moneyVersion obsolete; always equal to {@code version}
- * @param outsideAmount the amount of provider payments that the order holds; null if there was a
- *     single payment and the amount follows from the status
+ * @param outsideAmount the net amount paid through payment providers, after deducting chargebacks
+ *     and completed or pending refunds. Null if the order has at most one provider payment and the
+ *     amount can be derived from the order's status
  * @param isShared whether refunds are split proportionally between the balance and the payment
  *     provider
- * @param acceptedAt when the order was accepted unpaid, or null
- * @param keptAmount the amount that the shop withheld from refunds for returned units, or null
- * @param chosenBalanceAmount the amount from the balance that was chosen after checkout and
- *     replaces {@code balanceAmount}, or null
- * @param deductedAmount the part of the refunds that lowered the amount due before the order was
- *     paid, or null
- * @param settledAmount the amount that the balance paid to cover a chargeback, or null
- * @param couponId the coupon used at checkout, stored so that orders can be indexed by coupon; 0
- *     for no coupon; null for rows written before schema version 6, which have only {@code
- *     issuedCouponId}
+ * @param acceptedAt when the order was approved for shipping before payment, or null
+ * @param keptAmount the part of the value of returned units that the shop did not refund, or null
+ * @param chosenBalanceAmount the amount to pay from the balance if that amount was changed after
+ *     checkout, otherwise null. If set, it overrides {@code balanceAmount}
+ * @param deductedAmount the amount by which refunds before payment lowered the amount due, or null
+ * @param settledAmount the amount taken from the user's balance to cover a chargeback, or null
+ * @param couponId the id of the coupon used at checkout, or 0 if none was used. The column allows
+ *     orders to be indexed by coupon. Null in rows written before schema version 6, which have only
+ *     {@code issuedCouponId}
  * @param isExpired whether the order was cancelled because it was not paid in time
  */
 public record OrderRow(

@@ -20,10 +20,10 @@ public interface OrderingStore extends AutoCloseable {
   int MAX_IDS = 10_000;
 
   /**
-   * Reads committed rows, without locking them unless the application's transaction requires locks.
-   * The store must either read all rows from one snapshot or read idempotency keys last. Otherwise
-   * a retry could see the stock change of its first attempt but miss that attempt's idempotency
-   * key.
+   * Reads committed rows. The rows are not locked unless the application's transaction requires
+   * locks. The store must either read all rows from one snapshot or read idempotency keys last.
+   * Otherwise a retried command could see the stock change from its first attempt, but not the
+   * idempotency key that was committed with that change.
    *
    * @throws StoreUnavailableException if no connection is available, or the connection was lost
    */
@@ -44,9 +44,9 @@ public interface OrderingStore extends AutoCloseable {
   void commit(Changes changes);
 
   /**
-   * Returns the keys of the rows that other transactions have locked, without waiting for a lock.
-   * The engine calls this method after a {@link StoreTimeoutException}. The default implementation
-   * returns no keys.
+   * Returns the keys of the requested rows that are locked by other transactions. Does not wait for
+   * locks. The engine calls this method after a {@link StoreTimeoutException}. The default
+   * implementation returns no keys.
    *
    * @return a subset of the rows that {@code keys} requests by id
    */
@@ -61,8 +61,8 @@ public interface OrderingStore extends AutoCloseable {
   <R> R atOneMoment(Function<StoreQueries, R> reads);
 
   /**
-   * Reserves a block of consecutive ids that no other call in any process receives. The reservation
-   * must not block other callers.
+   * Reserves a block of consecutive ids. No other call, in any process, may receive the same ids.
+   * The reservation must not block other callers.
    *
    * @param count the number of ids, 1 to {@link #MAX_IDS}
    * @return the first id of the block, which is positive
@@ -71,8 +71,8 @@ public interface OrderingStore extends AutoCloseable {
 
   /**
    * Reserves all ids up to {@code last} for imported rows, so that {@link #reserveIds} never
-   * returns them. Imported rows of different tables may share an id. Call this method only on a
-   * store that has no other rows.
+   * returns them. Imported rows of different tables may share an id. Call this method only if the
+   * store contains nothing but imported rows.
    *
    * <p>The default implementation calls {@link #reserveIds} in a loop, at most 10,000 times, and so
    * skips at most 100 million ids.
@@ -108,28 +108,30 @@ public interface OrderingStore extends AutoCloseable {
   }
 
   /**
-   * Returns the locking reads of a {@linkplain #joined joined} store whose transaction reads from a
-   * snapshot. Returns null if ordinary reads already see the latest rows, or if the database cannot
-   * read past the snapshot. In the second case, the store must report a failed guard as a {@link
-   * HostTransactionLostException}. The default implementation returns null.
+   * Returns locking reads, which let a {@linkplain #joined joined} store see rows that are newer
+   * than the transaction's snapshot. Returns null if ordinary reads already see the latest rows.
+   * Also returns null if the database cannot read rows newer than the snapshot; the store must then
+   * report a failed guard as a {@link HostTransactionLostException}. The default implementation
+   * returns null.
    */
   default @Nullable LockingReads lockingReads() {
     return null;
   }
 
   /**
-   * Runs calls on a {@linkplain #joined joined} store and limits their total lock wait to
-   * approximately {@code timeout}. The engine does not retry after a {@link StoreTimeoutException}
-   * from a joined store. The default implementation ignores the timeout.
+   * Runs {@code calls} on a {@linkplain #joined joined} store, and limits the total time spent
+   * waiting for locks to approximately {@code timeout}. The engine does not retry after a {@link
+   * StoreTimeoutException} from a joined store. The default implementation ignores the timeout.
    */
   default <R extends @Nullable Object> R waitingAtMost(Duration timeout, Supplier<R> calls) {
     return calls.get();
   }
 
   /**
-   * Verifies that an idempotency key is unused after a read did not find it. A joined transaction
-   * with a stale snapshot can miss a key, and without this check the engine could reject a retry
-   * whose first attempt succeeded. The default implementation does nothing.
+   * Verifies that an idempotency key is unused. The engine calls this method after a read did not
+   * find the key, because a joined transaction with a stale snapshot can miss a key. Without this
+   * check, the engine could reject a retried command although the first attempt succeeded. The
+   * default implementation does nothing.
    *
    * @throws HostTransactionLostException if the key has been used
    */

@@ -11,7 +11,8 @@ import java.time.Instant;
  * Refunds of the payment are stored as {@link RepaymentRow}s.
  *
  * @param received the total amount received so far
- * @param isRefused whether the payment was not applied to the order and must be refunded in full
+ * @param isRefused whether the engine refused the payment. A refused payment does not count toward
+ *     the order and must be refunded in full
  */
 public record OutsidePaymentRow(
     long id,

@@ -13,17 +13,18 @@ import org.jspecify.annotations.Nullable;
  * A row of {@code product_details}: a product option with its price and stock.
  *
  * @param onSale whether the option can be ordered
- * @param itemName the brand, product name and option that are copied to order items, or null if not
- *     set
+ * @param itemName the name that is copied to order items, consisting of the brand, product name and
+ *     option value; null if not set
  * @param perCustomer how many units each customer can buy, or null if there is no limit
  * @param onLimitedSale obsolete and always false; {@code onSale} also covers options with a limit
  * @param onSharedSale obsolete and always false
- * @param limitOptionId the id of the option that represents the group sharing the limit, or null
+ * @param limitOptionId the id under which purchases are counted if several options share one
+ *     purchase limit, otherwise null. The value is the id of one of those options
  * @param countedAt the time of the last stock count, or null. The guard on this column prevents two
  *     concurrent counts from both applying their difference
- * @param shortage the number of units in unshipped orders that the last stock count did not find,
- *     or null if none were missing. Returned and new units cover the shortage before they can be
- *     sold
+ * @param shortage the number of units that unshipped orders need but that were missing at the last
+ *     stock count, or null if none were missing. Returned and new units first reduce the shortage;
+ *     only the remainder is added to the stock
  */
 public record ProductOptionRow(
     long id,
@@ -233,8 +234,9 @@ public record ProductOptionRow(
   }
 
   /**
-   * Returns the id of the option whose {@code customer_limit} rows count this option's units, or
-   * null if there is no limit.
+   * Returns the option id under which purchases are counted in {@code customer_limit}, or null if
+   * there is no purchase limit. The id is {@code limitOptionId} for a shared limit, and otherwise
+   * this option's own id.
    */
   public @Nullable Long limitCounterId() {
     if (perCustomer == null) {
@@ -326,7 +328,8 @@ public record ProductOptionRow(
    * Returns a copy with the given purchase limit per customer, or with no limit if {@code units} is
    * null.
    *
-   * @param option the id of the option that represents the group sharing the limit, or null
+   * @param option the new {@link #limitOptionId}, or null if the limit is not shared with other
+   *     options
    */
   public ProductOptionRow withLimit(@Nullable Long units, @Nullable Long option, Instant at) {
     return sold(onSale, units, option, at);

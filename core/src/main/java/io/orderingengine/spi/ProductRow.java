@@ -30,7 +30,10 @@ public record ProductRow(
     return new ProductRow(id, brand, name, externalId, createdAt, Table.later(modifiedAt, at));
   }
 
-  /** Returns the name that order items store for an option of this product. */
+  /**
+   * Returns the name of an order item, built from the brand, the product name and {@code
+   * optionValue}.
+   */
   public String itemName(String optionValue) {
     String whole = brand.isEmpty() ? name : brand + " " + name;
     return optionValue.isEmpty() ? whole : whole + ", " + optionValue;

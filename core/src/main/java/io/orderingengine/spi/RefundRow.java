@@ -6,11 +6,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of {@code refund}: a refund for an order, with or without returned units.
  *
- * @param balanceAmount the part refunded to the balance if the order also has a provider payment;
- *     otherwise null
- * @param deductedAmount the part that lowered the amount due of an unpaid order, or null
- * @param releasedAmount the part of the provider's share that was refunded to the balance instead,
- *     because the balance had covered a chargeback; or null
+ * @param balanceAmount the amount refunded to the balance if the order was paid partly from the
+ *     balance and partly through a provider; otherwise null
+ * @param deductedAmount the amount by which this refund lowered the amount due of an unpaid order,
+ *     or null
+ * @param releasedAmount the amount refunded to the balance instead of through the provider, or
+ *     null. This happens if the balance was previously used to cover a chargeback
  */
 public record RefundRow(
     long id,

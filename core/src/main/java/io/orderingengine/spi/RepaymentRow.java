@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A row of {@code repayment}: a pending provider refund, or an entry in an order's payment ledger.
- * The net amount of a provider payment is the amount received minus the amounts of its rows that
- * have no {@code failedAt}.
+ * To calculate the net amount of a provider payment, take the amount received and subtract the
+ * payment's {@code repayment} rows, ignoring rows in which {@code failedAt} is set.
  *
  * @param reason the name of a {@link io.orderingengine.order.RepaymentReason}
- * @param cause the row's own id; before schema version 5, the refund, order or payment that caused
- *     the provider refund
+ * @param cause the row's own id. In rows written before schema version 5, this column identifies
+ *     the refund, order or payment that caused the provider refund
  * @param reference the reference of the provider payment that is refunded
  * @param doneAt when the refund was completed, failed or was withdrawn; null while it is pending
  * @param idempotencyKey the idempotency key for the request to the provider; null for rows written
@@ -23,13 +23,14 @@ import org.jspecify.annotations.Nullable;
  *     it
  * @param failedAt when the refund failed or was withdrawn, or null. If set, {@code doneAt} is also
  *     set
- * @param claimedUntil when the sender's lease ends, or null
+ * @param claimedUntil the end of the lease held by the process that is sending the refund, or null
  * @param kind the kind of ledger entry; null if the refund is pending or withdrawn, or the kind is
  *     unknown
- * @param matchedAmount the part of a reported refund that an earlier row without a provider id had
- *     already recorded, or null
+ * @param matchedAmount for a refund reported by the provider, the amount that was already recorded
+ *     in earlier rows without a provider id; null if there is no such amount
  * @param attempts the number of attempts to send the refund, or null
- * @param attemptedAt when the refund was first sent, while its outcome is unknown; otherwise null
+ * @param attemptedAt when the refund was first sent. Set only while the outcome of sending is
+ *     unknown
  * @param retryAt the earliest time of the next attempt, or null
  * @param lastError why the last attempt failed, or null
  */

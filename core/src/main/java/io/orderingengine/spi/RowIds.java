@@ -26,7 +26,7 @@ public final class RowIds {
     return new RowIds(new long[] {id});
   }
 
-  /** Returns the distinct ids of the items. */
+  /** Applies {@code id} to each item and returns the distinct results. */
   public static <T> RowIds of(Collection<? extends T> items, ToLongFunction<? super T> id) {
     long[] ids = new long[items.size()];
     int i = 0;
@@ -36,7 +36,7 @@ public final class RowIds {
     return ids.length == 0 ? NONE : sorted(ids);
   }
 
-  /** Returns the union of the ids of all items. */
+  /** Applies {@code ids} to each item and returns the union of the resulting sets. */
   public static <T> RowIds union(Collection<? extends T> items, Function<? super T, RowIds> ids) {
     return of(
         items.stream().flatMapToLong(item -> LongStream.of(ids.apply(item).sorted)).toArray());

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The keys of all rows that a command reads. Requesting an issued coupon also requests the coupon
- * that it refers to. Immutable.
+ * The keys of all rows that a command reads. A request for an issued coupon implicitly includes its
+ * parent coupon. Immutable.
  */
 public final class RowKeys {
   private final RowIds[] ids;
@@ -50,7 +50,10 @@ public final class RowKeys {
     return new RowKeys(union.ids, uniqueKeys);
   }
 
-  /** Returns the tables with rows requested by id, referenced tables first. */
+  /**
+   * Returns the tables from which rows are requested by id, parent tables before their child
+   * tables.
+   */
   public List<Table<? extends Row>> tables() {
     return Collections.unmodifiableList(tables);
   }

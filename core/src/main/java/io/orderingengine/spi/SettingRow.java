@@ -3,10 +3,10 @@ package io.orderingengine.spi;
 import java.time.Instant;
 
 /**
- * A row of {@code setting}: a feature that is enabled for the whole shop, and so for every engine
- * that uses the store.
+ * A row of {@code setting}: a feature that is enabled for the whole shop. The setting applies to
+ * every engine that uses the store.
  *
- * @param id a constant of this class
+ * @param id the feature's id, such as {@link #REFUND_TRACKING}
  * @param name a human-readable name of the feature
  * @param createdAt when the feature was turned on
  */

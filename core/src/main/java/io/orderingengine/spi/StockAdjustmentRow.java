@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A row of {@code stock_adjustment}: a stock change other than a sale. An option's first adjustment
- * is its opening stock. The stock equals the sum of the adjustments without an {@code orderId},
- * minus the units in orders that are not cancelled.
+ * is its opening stock. To calculate the stock, add up the adjustments that have no {@code
+ * orderId}, and subtract the units in all orders except cancelled orders.
  *
  * @param units the difference, positive or negative
  * @param orderId the order whose units were returned, or null

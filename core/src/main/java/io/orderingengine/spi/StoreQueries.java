@@ -75,16 +75,16 @@ public interface StoreQueries {
   List<IssuedCouponRow> issuedCoupons(long userId, Keyset keyset);
 
   /**
-   * Returns a page of a user's issued coupons that have this stored status and expire after {@code
-   * after} and no later than {@code until}.
+   * Returns a page of a user's issued coupons with the given stored status. Only coupons that
+   * expire between {@code after} (exclusive) and {@code until} (inclusive) are included.
    */
   List<IssuedCouponRow> issuedCoupons(
       long userId, IssuedCouponStatus status, Instant after, Instant until, Keyset keyset);
 
   /**
-   * Returns the next batch of a coupon's issued coupons, in a stable order that the store chooses.
-   * The default implementation scans the issued coupons of all coupons in {@linkplain #chunk
-   * chunks}.
+   * Returns the next batch of issued coupons with the given {@code couponId}, in a stable order
+   * that the store chooses. The default implementation scans the issued coupons of all coupons in
+   * {@linkplain #chunk chunks}.
    *
    * @param after the last row of the previous call, or null to start
    */
@@ -106,7 +106,8 @@ public interface StoreQueries {
   }
 
   /**
-   * Returns a page of a coupon's issued coupons. The default implementation loads the whole table.
+   * Returns a page of issued coupons with the given {@code couponId}. The default implementation
+   * loads the whole table.
    */
   default List<IssuedCouponRow> holders(long couponId, Keyset keyset) {
     return keyset.page(
@@ -172,7 +173,7 @@ public interface StoreQueries {
 
   /**
    * Returns an option with its reserved units. The default implementation loads all orders in one
-   * query, and throws if the option changes during the read.
+   * query. It throws {@link StoreConflictException} if the option changes during the read.
    *
    * @throws StoreConflictException if the engine should retry the query
    */
@@ -199,14 +200,15 @@ public interface StoreQueries {
   List<OrderRows> orderChunk(long afterId, int limit);
 
   /**
-   * Returns the orders in status {@code PLACED} that have no {@code accepted_at} and whose {@code
-   * expires_at} is at or before {@code time}, oldest first.
+   * Returns overdue orders, oldest first. An order is overdue if its status is {@code PLACED},
+   * {@code accepted_at} is null, and {@code expires_at} is at or before {@code time}.
    */
   List<OrderRows> expiredOrders(Instant time, int limit);
 
   /**
-   * Returns the events in bucket {@code fromBucket} and higher whose {@linkplain EventSubject
-   * subject} has no {@link EventDelayRow}, ordered by bucket, subject id, version and id.
+   * Returns the events in buckets {@code fromBucket} and higher, ordered by bucket, subject id,
+   * version and id. An event is omitted if an {@link EventDelayRow} exists for its {@linkplain
+   * EventSubject subject}.
    */
   List<EventRow> events(long fromBucket, int limit);
 
@@ -216,8 +218,8 @@ public interface StoreQueries {
   List<EventDelayRow> dueEventDelays(Instant time, int limit);
 
   /**
-   * Returns the idempotency keys created at or after {@code from} and before {@code before}, oldest
-   * first.
+   * Returns the idempotency keys created between {@code from} (inclusive) and {@code before}
+   * (exclusive), oldest first.
    */
   List<CommandKeyRow> keys(Instant from, Instant before, int limit);
 

@@ -59,7 +59,7 @@ public final class Table<R> {
   public static final Table<EventBucketRow> EVENT_BUCKETS =
       new Table<>(12, "event_bucket", EventBucketRow.class);
 
-  /** Subjects whose events are blocked by a failed or running delivery. */
+  /** Markers that block a subject's events after a failed delivery or during a delivery. */
   public static final Table<EventDelayRow> EVENT_DELAYS =
       new Table<>(13, "event_delay", EventDelayRow.class);
 
@@ -85,7 +85,7 @@ public final class Table<R> {
   /** Features that are enabled for the whole shop. The row ids are constants, not reserved ids. */
   public static final Table<SettingRow> SETTINGS = new Table<>(19, "setting", SettingRow.class);
 
-  /** The reasons for changes of orders. */
+  /** The reasons that the application gave for changing orders. */
   public static final Table<OrderReasonRow> ORDER_REASONS =
       new Table<>(20, "order_reason", OrderReasonRow.class);
 
@@ -93,7 +93,7 @@ public final class Table<R> {
   public static final Table<CommandKeyRow> COMMAND_KEYS =
       new Table<>(21, "command_key", CommandKeyRow.class);
 
-  /** All tables whose rows have an id, referenced tables first. */
+  /** All tables whose rows have an id, parent tables before their child tables. */
   public static final List<Table<? extends Row>> WITH_ID =
       List.of(
           USERS,
@@ -208,8 +208,8 @@ public final class Table<R> {
   }
 
   /**
-   * Creates a row from the values of either all {@link #columns()} or only the {@link #stored()}
-   * columns.
+   * Creates a row from column values. The array must match either {@link #columns()} or {@link
+   * #stored()}.
    */
   public R row(@Nullable Object[] values) {
     if (values.length < columns.size()) {
@@ -236,11 +236,12 @@ public final class Table<R> {
   }
 
   /**
-   * Applies an update to a row that may have changed since it was read, according to the {@link
-   * Column.Kind} of each column.
+   * Applies the update from {@code before} to {@code after} to the currently stored row, {@code
+   * present}. The stored row may have changed since {@code before} was read. Each column is updated
+   * according to its {@link Column.Kind}.
    *
    * @return the updated row, or null if a guard fails: a {@code STATE} column has changed, or a
-   *     {@code COUNTER} column would leave its range
+   *     {@code COUNTER} column would become negative or overflow
    */
   public @Nullable R updated(R present, R before, R after) {
     boolean isDone = present == before;

@@ -75,8 +75,8 @@ public final class TableColumn<R> {
   }
 
   /**
-   * Returns the kind that a store must apply in an update: {@code STATE} for a correctable column,
-   * otherwise {@link #kind}.
+   * Returns the kind that determines how a store must check and update this column: {@code STATE}
+   * for a correctable column, otherwise {@link #kind}.
    */
   public Kind guard() {
     return guard;

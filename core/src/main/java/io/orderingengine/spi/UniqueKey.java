@@ -7,6 +7,6 @@ import java.util.List;
  * compared byte by byte.
  *
  * @param table the table of the row
- * @param values the values of the table's {@link Table#keyColumns()}, in their order
+ * @param values one value for each of the {@link Table#keyColumns()}, in the same order
  */
 public record UniqueKey<R>(Table<R> table, List<Object> values) {}
