@@ -38,10 +38,10 @@ import java.util.function.DoubleConsumer;
  *
  * <p>An idempotency key makes a command safe to retry. The key is the last argument: 1 to 255
  * characters that identify one call, such as the id of a web request. A retry with the same key and
- * the same arguments changes nothing, and returns the current state of the object that the first
- * call returned, such as the order. A call with the same key and different arguments is rejected
- * with {@link KeyReused}. Rejections are not stored, so a rejected command runs again when it is
- * retried.
+ * the same arguments changes nothing. The retry returns the first call's result, such as an order,
+ * including any changes made to that order since. A call with the same key and different arguments
+ * is rejected with {@link KeyReused}. Rejections are not stored, so a rejected command runs again
+ * when it is retried.
  *
  * <p>A command takes a key if the command creates or adds something, or if a retry without a key
  * would be rejected. These commands take no key:
@@ -54,10 +54,10 @@ import java.util.function.DoubleConsumer;
  *       Catalog#compareAndSetPrice}. Their retries may be rejected.
  * </ul>
  *
- * <p>Keys are scoped to the user when checking out, placing an order, topping up, withdrawing or
- * issuing a coupon, and for all commands of {@link Orders#forUser}. For all other commands, keys
- * are scoped to the shop. For example, {@code orders().pay(id, key)} is not a retry of {@code
- * orders().forUser(user).pay(id, key)}.
+ * <p>Each user has a separate set of keys for checking out, placing an order, topping up,
+ * withdrawing or issuing a coupon, and for all commands of {@link Orders#forUser}. All other
+ * commands use the shop's set of keys. A key matches only within its set, so {@code
+ * orders().pay(id, key)} is not a retry of {@code orders().forUser(user).pay(id, key)}.
  *
  * <p>Different commands may use the same key, except {@code checkout} and {@code place}, which both
  * create an order. Keys are kept forever unless {@link OrderingEngineBuilder#forgetKeysAfter} is

@@ -133,11 +133,12 @@ public final class OrderingEngineBuilder {
    * refund as a pending refund until the refund is sent.
    *
    * <ul>
-   *   <li>By default, the engine follows the shop's stored setting. Tracking is enabled when the
-   *       first payment event is recorded with {@link OrderingEngine#payments}.
-   *   <li>With {@code true}, building the engine enables tracking for the whole shop. A shop that
-   *       has recorded provider payments without tracking must build an engine with {@code true}
-   *       once. Its earlier refunds then count as sent.
+   *   <li>By default, the engine follows the shop's stored setting. If the shop has no provider
+   *       payments yet, recording the first event with {@link OrderingEngine#payments} enables
+   *       tracking.
+   *   <li>With {@code true}, building the engine enables tracking for the whole shop. If the shop
+   *       recorded provider payments through an older API without tracking, do this once before
+   *       using {@code payments()}. The shop's earlier refunds then count as sent.
    *   <li>With {@code false}, the application must send each provider refund itself. This engine
    *       immediately counts each refund as sent.
    * </ul>

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A failed delivery: an event that could not be delivered, and the later events of the same
- * subject, which it blocks. The subject is the object that changed, such as an order. Immutable.
+ * subject, which it blocks. The subject is the object that changed, such as an order. A slow first
+ * attempt can also appear as a failed delivery while it is still running. Immutable.
  *
  * @param subjectId the id of the order, user, product, option, coupon or issued coupon
  * @param eventId the id of the first blocked event

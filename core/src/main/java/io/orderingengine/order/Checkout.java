@@ -303,8 +303,8 @@ public final class Checkout {
 
   /**
    * Checks that the deprecated {@code charge} setter has not replaced a charge that was added
-   * earlier. The engine calls this method for each new order. If an order was already created with
-   * the same idempotency key, the engine skips the check and returns that order.
+   * earlier. The engine calls this method before it creates an order, but not for a retry whose
+   * idempotency key has already created the order.
    *
    * @throws InvalidArgumentException if a charge was replaced
    */

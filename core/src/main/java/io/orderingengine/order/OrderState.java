@@ -26,8 +26,8 @@ public enum OrderState {
   PAYMENT_REVERSED,
   /**
    * The order was paid, and either all units or the whole payment amount were refunded. The order
-   * may have been shipped. If the payment was refunded with {@link Orders#refund} before shipment,
-   * the units stay reserved until the order is cancelled or shipped.
+   * may have been shipped. If only money was {@linkplain Orders#refund refunded}, an unshipped
+   * order keeps its units reserved and can still be shipped or cancelled.
    */
   REFUNDED,
   /** The engine cancelled the order because it was not paid in time. */

@@ -86,7 +86,8 @@ public interface Orders {
    *
    * <p>If a paid order has an amount due again, for example after a chargeback, this method debits
    * only the amount due. If the provider later returns the charged-back funds to the shop, the
-   * resulting overpayment is refunded to the balance first.
+   * order is overpaid. The excess is credited to the balance, up to the amount that this call
+   * debited; any remainder is refunded through the provider.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotPayable}, {@link InsufficientBalance}.
@@ -105,8 +106,8 @@ public interface Orders {
    * <p>Special cases:
    *
    * <ul>
-   *   <li>A card payment that started before this call may arrive with the previous amount due.
-   *       Always record the amount that the provider actually received.
+   *   <li>If a card payment started before this call, the provider may still charge the old amount
+   *       due. Always record the amount that the provider actually received.
    *   <li>If the order was {@linkplain #acceptUnpaid accepted unpaid}, the amount paid from the
    *       balance cannot be reduced.
    *   <li>If a paid order has an amount due again, the call behaves like {@link #pay}, and {@code
@@ -376,10 +377,10 @@ public interface Orders {
    * units. Use it when the units are missing or damaged. For refunds, each {@link ReturnedItem}
    * specifies whether to restock.
    *
-   * <p>If a product option has a {@linkplain io.orderingengine.catalog.StockLevel#shortage
-   * shortage}, the engine assumes that the cancelled order's units are the missing units, and
-   * reduces the shortage. If those units were lost or damaged in addition to the shortage, count
-   * the stock again.
+   * <p>If the order was not shipped and one of its product options has a {@linkplain
+   * io.orderingengine.catalog.StockLevel#shortage shortage}, the engine assumes that the order's
+   * units are the missing ones, and reduces the shortage by that quantity. If the order's units are
+   * a separate loss, count the stock again.
    */
   default Orders withoutRestocking() {
     throw new UnsupportedOperationException("these orders always restock");

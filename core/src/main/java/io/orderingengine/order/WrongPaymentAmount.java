@@ -8,8 +8,9 @@ import io.orderingengine.value.Rejection;
  * from the balance.
  *
  * <p>If the deprecated {@code confirmPayment} returns this rejection and refund tracking is
- * enabled, the provider payment becomes a pending refund. Without tracking, the application must
- * refund the payment, unless the customer pays the remainder under the same payment reference.
+ * enabled, the provider payment becomes a pending refund. Without tracking, the payment is not
+ * recorded. The application must then either refund the payment, or collect the remainder and
+ * confirm the full amount with the same payment reference.
  *
  * @param orderId the order
  * @param due the amount due

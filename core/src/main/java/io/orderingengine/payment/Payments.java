@@ -20,18 +20,20 @@ import java.util.List;
  * }</pre>
  *
  * <p>A payment's net amount is the amount received, minus refunds and chargebacks. The engine
- * compares the sum of an order's net amounts with the amount that the customer must pay through a
- * provider. A shortfall is the {@linkplain Order#toPay amount due}. An excess becomes a {@link
- * PendingRefund}, which {@code engine.maintenance()} sends through the {@link RefundHandler}. The
- * result depends only on which events were recorded, so webhooks may arrive more than once and in
- * any order. Thread-safe.
+ * compares the total net amount of an order's payments with the amount that the customer must pay
+ * through a provider. A shortfall is the {@linkplain Order#toPay amount due}. An excess becomes a
+ * {@link PendingRefund}, which {@code engine.maintenance()} sends through the {@link
+ * RefundHandler}. The result depends only on which events were recorded, so webhooks may arrive
+ * more than once and in any order. Thread-safe.
  *
- * <p>The first recorded event enables refund tracking for all engines of the shop. All methods
- * except {@link #history} throw an {@link IllegalStateException} in these cases:
+ * <p>This API needs refund tracking, which stores the refunds owed as pending refunds. If the shop
+ * has no provider payments yet, recording the first event enables tracking for all its engines. All
+ * methods except {@link #history} throw an {@link IllegalStateException} in these cases:
  *
  * <ul>
  *   <li>The engine was built with {@code repayments(false)}.
- *   <li>The shop already has provider payments, but has never enabled refund tracking.
+ *   <li>The shop recorded provider payments through an older API, and tracking is still disabled.
+ *       To enable tracking, build an engine with {@code repayments(true)} once.
  * </ul>
  */
 public interface Payments {
@@ -80,8 +82,9 @@ public interface Payments {
    * the previous attempt's {@linkplain RefundHandler#lease lease} has expired.
    *
    * <p>If the refund's status is {@code NEEDS_OPERATOR} and the handler does not implement {@link
-   * RefundHandler#events}, an earlier attempt for the order may have succeeded without being
-   * recorded. Check with the provider, and record any successful refund before you retry.
+   * RefundHandler#events}, an earlier attempt to send this or another refund of the order may have
+   * succeeded without being recorded. Check with the provider, and record any successful refund
+   * before you retry.
    *
    * <p>Rejections: {@link RefundNotPending}, {@link RefundInProgress}.
    */

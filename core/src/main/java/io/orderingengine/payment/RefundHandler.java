@@ -10,9 +10,10 @@ import java.util.Optional;
  * so set timeouts on all calls to the provider.
  *
  * <p>An attempt that throws an exception may still have succeeded at the provider. Implement {@link
- * #events} so that the engine can look up the result. Otherwise the engine retries with the same
- * idempotency key, but only within the {@link #keyLifetime}. When that time has passed, the refund
- * {@linkplain PendingRefund.Status#NEEDS_OPERATOR needs an operator}.
+ * #events} so that the engine can look up the result. Without that method, the engine retries with
+ * the same idempotency key, but only within the {@link #keyLifetime}, counted from the first
+ * attempt. If the result is still unknown by then, the refund {@linkplain
+ * PendingRefund.Status#NEEDS_OPERATOR needs an operator}.
  */
 @FunctionalInterface
 public interface RefundHandler {
