@@ -144,8 +144,9 @@ public interface Catalog {
 
   /**
    * Sets the units available for sale if the option's current {@linkplain ProductOption#stock
-   * stock} equals {@code expected}. Units ordered during the call are subtracted from the new
-   * stock. Setting a stock above zero clears any {@linkplain StockLevel#shortage shortage}.
+   * stock} equals {@code expected}. If a concurrent order is placed after this comparison, the
+   * ordered units are subtracted from the new stock. Setting a stock above zero clears any
+   * {@linkplain StockLevel#shortage shortage}.
    *
    * <p>Rejections: {@link ProductOptionNotFound}, {@link StockChanged}.
    *

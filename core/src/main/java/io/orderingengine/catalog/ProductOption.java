@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param modifiedAt when the option or its stock last changed
  * @param perCustomer how many units each customer can buy, or null if there is no limit
  * @param sharedLimitId identifies a {@linkplain Catalog#limitPerCustomer shared purchase limit}, or
- *     null if this option shares no limit. Options that share a limit have the same value: the
- *     lowest option id in the group when the limit was set
+ *     null if this option shares no limit. The limit is identified by the lowest option id in its
+ *     group at the time the limit was set
  */
 public record ProductOption(
     ProductOptionId id,

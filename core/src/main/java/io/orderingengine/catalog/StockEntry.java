@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param orderId the id of the order that caused the change, or null if no order was involved
  * @param reason the text passed to {@link Catalog#withReason}, or null. The engine also writes two
  *     reasons itself: {@code shortage} if the entry changes a {@linkplain StockLevel#shortage
- *     shortage}, and {@code not restocked} if an order was cancelled without restocking and without
- *     a reason
+ *     shortage}, and {@code not restocked} if the entry writes off the units of a cancelled order
+ *     and the caller gave no reason
  * @param createdAt when the stock changed
  */
 public record StockEntry(

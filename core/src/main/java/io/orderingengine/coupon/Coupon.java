@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param remaining the number of coupons that can still be issued
  * @param openingQuantity the total quantity: the coupons already issued plus those remaining
  * @param validity how long a coupon can be used after it is issued, unless the campaign ends
- *     earlier. Equals the length of the campaign if issued coupons stay valid until the campaign
- *     ends
+ *     earlier. If the coupon was created with an end time but no {@linkplain NewCoupon#validFor
+ *     validity period}, this is the time from {@code createdAt} to {@code usableUntil}
  * @param issueFrom when issuing begins, or null if there is no start
  * @param issueUntil when issuing ends, or null if there is no end
  * @param externalId the application's own id for this coupon, or null

@@ -80,9 +80,8 @@ public interface Coupons {
    * <ul>
    *   <li>If issuing was due to end at the old end time, it now ends at the new end time.
    *   <li>Issued coupons expire no later than the new end time.
-   *   <li>If the old end time shortened an issued coupon's {@linkplain NewCoupon#validFor validity
-   *       period}, that coupon now expires at the new end time or at the end of its validity
-   *       period, whichever is earlier.
+   *   <li>An issued coupon that was due to expire at the old end time now expires at the new end
+   *       time, unless its {@linkplain NewCoupon#validFor validity period} ends first.
    *   <li>Orders that have already used the coupon keep their discount.
    * </ul>
    *

@@ -53,8 +53,8 @@ public final class NewUser {
    * key from the application's own user table to avoid looking up the engine's id. Assign ids to
    * all users or to none.
    *
-   * <p>Registering the same user again returns the existing user. Registering a different user with
-   * this id is rejected.
+   * <p>Registering this id again returns the existing user if the name, email address and external
+   * id all match. Otherwise, the registration is rejected.
    */
   public NewUser id(UserId id) {
     Require.present("id", id);

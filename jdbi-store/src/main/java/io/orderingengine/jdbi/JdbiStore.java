@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * <p>There is no reserve if the pool has a single connection, if the pool may shrink to zero
  * connections (HikariCP's {@code minimumIdle=0}), or if the store cannot read the pool's size.
  * Without a reserve, a thread should not hold a connection while it calls the engine, unless the
- * engine joins its transaction.
+ * engine joins that thread's transaction.
  *
  * <p>The reserve follows the state of the pool:
  *

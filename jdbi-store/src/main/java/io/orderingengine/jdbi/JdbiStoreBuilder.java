@@ -147,8 +147,8 @@ public final class JdbiStoreBuilder {
    * io.orderingengine.OrderingEngineBuilder#commandTimeout commandTimeout}.
    *
    * <p>Inside the application's transactions, a command by default waits for locked rows until the
-   * {@code commandTimeout}. An explicitly set lock timeout replaces that limit and applies to the
-   * command's total wait.
+   * {@code commandTimeout}. If you set a lock timeout, the command instead waits at most that long
+   * for all locked rows together.
    *
    * <p>On H2, the store is faster if the JDBC URL sets the same timeout, such as {@code
    * LOCK_TIMEOUT=250}.

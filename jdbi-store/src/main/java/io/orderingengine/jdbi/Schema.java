@@ -95,8 +95,8 @@ public final class Schema {
    * its progress. If a test's database cleanup has emptied the version table, the version rows are
    * restored.
    *
-   * <p>Before an upgrade, stop any process that runs a library version without support for schema
-   * version 5 or later. Commands in such a process fail after the upgrade.
+   * <p>Before an upgrade, stop all processes that use schema version 4 or earlier, because their
+   * commands fail after the upgrade.
    *
    * @throws SchemaException if the upgrade would break one of your views, triggers or other
    *     objects, or if the schema version is too new or unknown; nothing is changed in either case

@@ -6,8 +6,8 @@ package io.orderingengine.jdbi.imports;
  * @param row the table and the id, such as {@code order 61}
  * @param value the column and its value, such as {@code status = KEPT}; empty if there is none
  * @param problem what is wrong
- * @param solution how the import handles the row. If {@code isOpen} is true, what you must do
- *     before copying
+ * @param solution what you must do before copying if {@code isOpen} is true; otherwise, how the
+ *     import handles the row
  * @param isOpen whether this finding blocks the copy until you resolve it
  */
 public record ImportFinding(

@@ -51,8 +51,8 @@ public final class ImportReport {
   }
 
   /**
-   * Returns up to 1,000 findings of each kind. Findings that block the copy come first. To receive
-   * every finding, use {@link ShopImport#onFinding}.
+   * Returns up to 1,000 findings per {@linkplain ImportFinding#problem() problem}. Findings that
+   * block the copy come first. To receive every finding, use {@link ShopImport#onFinding}.
    */
   public List<ImportFinding> findings() {
     return kinds.stream().flatMap(kind -> kind.first.stream()).toList();

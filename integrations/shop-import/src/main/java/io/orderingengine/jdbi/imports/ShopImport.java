@@ -83,13 +83,11 @@ public final class ShopImport {
   }
 
   /**
-   * Accepts solutions that the report proposes, so that the affected findings no longer block the
-   * copy. For such a finding, the report describes a default solution and any alternatives, each
-   * with a name.
+   * Accepts solutions that the report proposes, so that the findings they resolve no longer block
+   * the copy. The report prints each solution that you can accept as {@code accept("NAME")}.
    *
-   * @param questions the names of the solutions to accept, as printed in the report
-   * @throws IllegalArgumentException if a name is unknown, or refers to a finding that has no
-   *     default solution
+   * @param questions the names of the solutions, exactly as printed in the report
+   * @throws IllegalArgumentException if a name does not identify a solution that can be accepted
    */
   public ShopImport accept(String... questions) {
     return with(next -> Stream.of(questions).map(Problem::accepted).forEach(next.accepted::add));
@@ -183,7 +181,10 @@ public final class ShopImport {
     return with(next -> next.zone = zone);
   }
 
-  /** Sets a callback that receives every finding; the report keeps the first 1,000 of each kind. */
+  /**
+   * Sets a callback that receives every finding. The report keeps only the first 1,000 findings per
+   * {@linkplain ImportFinding#problem() problem}.
+   */
   public ShopImport onFinding(Consumer<ImportFinding> reader) {
     Require.present("reader", reader);
     return with(next -> next.reader = reader);
