@@ -132,7 +132,9 @@ public final class Changes {
       return this;
     }
 
-    /** Adds the changes of a later command. */
+    /**
+     * Adds all of {@code changes}. Their updates apply after the updates already in this builder.
+     */
     public Builder add(Changes changes) {
       changes.inserted().forEach(table -> insertAll(table, changes));
       changes.updated().forEach(table -> updateAll(table, changes));

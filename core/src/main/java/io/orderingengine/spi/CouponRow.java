@@ -16,18 +16,16 @@ import org.jspecify.annotations.Nullable;
  * A row of {@code coupon}: a coupon's terms and remaining quantity.
  *
  * @param discountPrice the fixed discount, or 0 if the discount depends on the order
- * @param validityMicros how long an issued coupon is valid, in microseconds. One value is special:
- *     the exact time from {@code createdAt} to {@code usableUntil} means "valid until the end
- *     date", even if the end date changes later. If a fixed duration happens to equal the special
- *     value, one microsecond is added when it is stored. {@link #validity} returns the duration
- *     without that microsecond
+ * @param validityMicros how long an issued coupon is valid, in microseconds. A value equal to the
+ *     time from {@code createdAt} to {@code usableUntil} means "valid until the end date" and is
+ *     recalculated when the end date changes. To avoid that meaning, a fixed duration of the same
+ *     length is stored with one extra microsecond, which {@link #validity} removes
  * @param percent the discount as a percentage of the item subtotal, or 0
  * @param highestDiscount the cap on a discount that depends on the order, or null
  * @param minimumOrder the minimum item subtotal
  * @param usableUntil the end date, by which all issued coupons expire, or null
- * @param earlierEnd null unless a new end date is being applied to the issued coupons. During that
- *     process, some issued coupons may still have an old end date, and this value is earlier than
- *     all those dates
+ * @param earlierEnd a time before every old end date that an issued coupon may still have. Set only
+ *     while a new end date is being applied to the issued coupons
  */
 public record CouponRow(
     long id,
@@ -187,9 +185,9 @@ public record CouponRow(
   }
 
   /**
-   * Returns a copy with a new end date that has not yet been applied to the issued coupons. If the
-   * issue period ended on the old end date, it now ends on the new date. The same rule applies to
-   * the validity period.
+   * Returns a copy with a new end date that has not yet been applied to the issued coupons. A
+   * coupon that was valid until the old end date is now valid until the new one. {@code issueUntil}
+   * also becomes {@code end}, unless it is before both the old and the new end date.
    */
   public CouponRow ending(Instant end, Instant at) {
     Instant old = usableUntil;

@@ -95,6 +95,8 @@ public record EventRow(
 
   /**
    * Returns the number of the {@link EventBucketRow} that a process leases to deliver this event.
+   * The number equals {@link #bucket}, except for events that earlier versions wrote with a
+   * negative bucket.
    */
   public long leasedBucket() {
     return Math.floorMod(bucket, (long) BUCKETS);

@@ -14,7 +14,8 @@ public final class EventSubject {
 
   /**
    * The modulus that is applied to an id, other than an order id, before it is encoded in a subject
-   * number. Only imported rows can have ids this large.
+   * number. Smaller ids are unchanged, and only imported rows can have an id of {@code IDS} or
+   * more.
    */
   public static final long IDS = 1L << 60;
 

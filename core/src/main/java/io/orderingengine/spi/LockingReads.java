@@ -18,8 +18,8 @@ public interface LockingReads {
 
   /**
    * Returns true if the store may have written rows in this transaction, or false if it certainly
-   * has not. A transaction always sees the latest state of rows that it has written. The engine
-   * therefore cannot use those rows to detect a stale snapshot.
+   * has not. If true, the engine assumes that the snapshot may be stale, because rows that the
+   * transaction has written look up to date even in a stale snapshot.
    */
   boolean mayHaveWritten();
 }

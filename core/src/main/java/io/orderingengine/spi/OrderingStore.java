@@ -71,8 +71,8 @@ public interface OrderingStore extends AutoCloseable {
 
   /**
    * Reserves all ids up to {@code last} for imported rows, so that {@link #reserveIds} never
-   * returns them. Imported rows of different tables may share an id. Call this method only if the
-   * store contains nothing but imported rows.
+   * returns them. One call covers all tables, even if their imported rows share ids. Call this
+   * method only if the store contains nothing but imported rows.
    *
    * <p>The default implementation calls {@link #reserveIds} in a loop, at most 10,000 times, and so
    * skips at most 100 million ids.
@@ -109,8 +109,8 @@ public interface OrderingStore extends AutoCloseable {
 
   /**
    * Returns locking reads, which let a {@linkplain #joined joined} store see rows that are newer
-   * than the transaction's snapshot. Returns null if ordinary reads already see the latest rows.
-   * Also returns null if the database cannot read rows newer than the snapshot; the store must then
+   * than the transaction's snapshot. Returns null if ordinary reads already see the latest rows, or
+   * if the database cannot read rows newer than the snapshot. In the second case, the store must
    * report a failed guard as a {@link HostTransactionLostException}. The default implementation
    * returns null.
    */
@@ -120,8 +120,9 @@ public interface OrderingStore extends AutoCloseable {
 
   /**
    * Runs {@code calls} on a {@linkplain #joined joined} store, and limits the total time spent
-   * waiting for locks to approximately {@code timeout}. The engine does not retry after a {@link
-   * StoreTimeoutException} from a joined store. The default implementation ignores the timeout.
+   * waiting for locks to approximately {@code timeout}. If the time runs out, the store throws a
+   * {@link StoreTimeoutException}, and the engine does not retry. The default implementation
+   * ignores the timeout.
    */
   default <R extends @Nullable Object> R waitingAtMost(Duration timeout, Supplier<R> calls) {
     return calls.get();

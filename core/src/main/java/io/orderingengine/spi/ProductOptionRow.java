@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param onSharedSale obsolete and always false
  * @param limitOptionId the id under which purchases are counted if several options share one
  *     purchase limit, otherwise null. The value is the id of one of those options
- * @param countedAt the time of the last stock count, or null. The guard on this column prevents two
- *     concurrent counts from both applying their difference
+ * @param countedAt the time of the last stock count, or null. A count corrects the stock by a
+ *     delta, so the guard on this column prevents two concurrent counts from correcting it twice
  * @param shortage the number of units that unshipped orders need but that were missing at the last
  *     stock count, or null if none were missing. Returned and new units first reduce the shortage;
  *     only the remainder is added to the stock

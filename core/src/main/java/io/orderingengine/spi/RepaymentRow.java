@@ -13,21 +13,22 @@ import org.jspecify.annotations.Nullable;
  * payment's {@code repayment} rows, ignoring rows in which {@code failedAt} is set.
  *
  * @param reason the name of a {@link io.orderingengine.order.RepaymentReason}
- * @param cause the row's own id. In rows written before schema version 5, this column identifies
- *     the refund, order or payment that caused the provider refund
+ * @param cause the row's own id, which keeps the key of {@code reason} and {@code cause} unique. In
+ *     rows written before schema version 5, this column identifies the refund, order or payment
+ *     that caused the provider refund
  * @param reference the reference of the provider payment that is refunded
  * @param doneAt when the refund was completed, failed or was withdrawn; null while it is pending
  * @param idempotencyKey the idempotency key for the request to the provider; null for rows written
  *     before schema version 5
- * @param movement the provider's id for the payment event, or null if the provider has not reported
- *     it
+ * @param movement the provider's event id for this entry, or null if the provider has not reported
+ *     the event
  * @param failedAt when the refund failed or was withdrawn, or null. If set, {@code doneAt} is also
  *     set
  * @param claimedUntil the end of the lease held by the process that is sending the refund, or null
  * @param kind the kind of ledger entry; null if the refund is pending or withdrawn, or the kind is
  *     unknown
- * @param matchedAmount for a refund reported by the provider, the amount that was already recorded
- *     in earlier rows without a provider id; null if there is no such amount
+ * @param matchedAmount for a refund reported by the provider, the part of {@code amount} that had
+ *     already been recorded without an event id ({@code movement}), or null
  * @param attempts the number of attempts to send the refund, or null
  * @param attemptedAt when the refund was first sent. Set only while the outcome of sending is
  *     unknown

@@ -6,7 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of {@code stock_adjustment}: a stock change other than a sale. An option's first adjustment
  * is its opening stock. To calculate the stock, add up the adjustments that have no {@code
- * orderId}, and subtract the units in all orders except cancelled orders.
+ * orderId}, and subtract each order item's {@code quantity - restocked}, or {@code refunded -
+ * restocked} if the order is cancelled. This already accounts for the adjustments that have an
+ * {@code orderId}.
  *
  * @param units the difference, positive or negative
  * @param orderId the order whose units were returned, or null

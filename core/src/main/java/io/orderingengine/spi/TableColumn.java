@@ -92,7 +92,9 @@ public final class TableColumn<R> {
     return treatment;
   }
 
-  /** Returns whether an update may remove the key by setting this column to null. */
+  /**
+   * Returns whether an update may remove the row's unique key by setting this key column to null.
+   */
   public boolean isErasable() {
     return isErasable;
   }
