@@ -45,9 +45,9 @@ public interface Repayments {
   boolean claim(long repaymentId, Duration time);
 
   /**
-   * Runs {@code send} for a repayment that is still due. Until the call ends, all processes reject
-   * a manual refund with {@code RefundInProgress}. This method does not block other senders; use
-   * {@link #claim} for that. Call it outside your transaction.
+   * Runs {@code send} if the refund is still pending. While it runs, {@code recordManualRefund} for
+   * the same order is rejected with {@code RefundInProgress} in every process. This method does not
+   * block other senders; use {@link #claim} for that. Call it outside your transaction.
    *
    * @param time how long manual refunds stay blocked if the process dies
    * @param send sends the refund, and records it with {@link #done}
@@ -95,8 +95,8 @@ public interface Repayments {
   Outcome<Order> failed(String reference, String movement, Money amount);
 
   /**
-   * Returns the oldest due repayment of a payment. Send a payment's repayments one at a time,
-   * because providers do not report which repayment a refund belongs to.
+   * Returns a payment's oldest pending refund. Send the refunds of one payment one at a time,
+   * because providers do not report which request caused a refund.
    */
   default Optional<Repayment> next(String reference) {
     return findByReference(reference).stream()

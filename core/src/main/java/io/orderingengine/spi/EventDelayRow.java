@@ -57,8 +57,8 @@ public record EventDelayRow(
 
   /**
    * Normalizes an error message by masking every word that contains a digit, such as a number or an
-   * id. Failures with the same normalized message are assumed to have the same cause. All events
-   * that one cause has blocked are retried together once that cause appears to be resolved.
+   * id. Failures with the same normalized message are assumed to have the same cause. Events that
+   * failed with the same cause are retried together once that cause appears to be resolved.
    */
   public static String cause(String reason) {
     // The end of a long reason may have been cut off.

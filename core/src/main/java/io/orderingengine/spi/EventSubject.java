@@ -45,8 +45,8 @@ public final class EventSubject {
   }
 
   /**
-   * Returns an event's subject number. For an order event, this is the order id. For any other
-   * event, the number is negative.
+   * Returns an event's ordering key, called its subject number. The key of an order event is the
+   * order id. The keys of all other events are negative.
    */
   public static long of(EventRow event) {
     return of(event.subjectId(), kind(event.type()));

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  *     balance and partly through a provider; otherwise null
  * @param deductedAmount the amount by which this refund lowered the amount due of an unpaid order,
  *     or null
- * @param releasedAmount the amount refunded to the balance because the balance had covered a
- *     chargeback, or null. Not included in {@code balanceAmount}
+ * @param releasedAmount the amount credited back to the user's balance, which was debited earlier
+ *     to settle a chargeback; or null. Not included in {@code balanceAmount}
  */
 public record RefundRow(
     long id,

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * payment's {@code repayment} rows, ignoring rows in which {@code failedAt} is set.
  *
  * @param reason the name of a {@link io.orderingengine.order.RepaymentReason}
- * @param cause the row's own id, which keeps the key of {@code reason} and {@code cause} unique. In
- *     rows written before schema version 5, this column identifies the refund, order or payment
+ * @param cause the row's own id, which satisfies the unique constraint on {@code (reason, cause)}.
+ *     In rows written before schema version 5, this column identifies the refund, order or payment
  *     that caused the provider refund
  * @param reference the reference of the provider payment that is refunded
  * @param doneAt when the refund was completed, failed or was withdrawn; null while it is pending

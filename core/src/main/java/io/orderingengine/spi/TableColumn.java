@@ -67,8 +67,8 @@ public final class TableColumn<R> {
   }
 
   /**
-   * Returns the declared kind. A correctable column is still declared {@code FIXED}, so use {@link
-   * #guard} to implement updates.
+   * Returns the declared kind. Correctable columns report {@code FIXED} although they can change.
+   * When you write an update, check {@link #guard} instead.
    */
   public Kind kind() {
     return kind;

@@ -86,11 +86,11 @@ public final class ShopImport {
    * Accepts solutions that the report proposes, so that the findings they resolve no longer block
    * the copy. The report prints each solution that you can accept as {@code accept("NAME")}.
    *
-   * @param questions the names of the solutions, exactly as printed in the report
+   * @param solutions the names of the solutions, exactly as printed in the report
    * @throws IllegalArgumentException if a name does not identify a solution that can be accepted
    */
-  public ShopImport accept(String... questions) {
-    return with(next -> Stream.of(questions).map(Problem::accepted).forEach(next.accepted::add));
+  public ShopImport accept(String... solutions) {
+    return with(next -> Stream.of(solutions).map(Problem::accepted).forEach(next.accepted::add));
   }
 
   /**
