@@ -66,7 +66,7 @@ public record OrderFilter(
    * Returns whether an order meets all criteria of this filter.
    *
    * @param couponOf maps the id of an issued coupon to the id of its parent coupon; called only if
-   *     the order row has no {@code couponId}
+   *     the order row has no coupon id
    */
   public boolean matches(OrderRows rows, LongUnaryOperator couponOf) {
     OrderRow order = rows.order();
