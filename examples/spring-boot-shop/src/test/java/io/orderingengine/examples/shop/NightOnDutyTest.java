@@ -211,7 +211,13 @@ final class NightOnDutyTest {
     isNamed("the warehouse is closed");
     Night.warehouseFails = false;
     click("Undelivered events");
-    click("Retry all");
+    clicks++;
+    visit.until(
+        "the confirmation is open",
+        () -> {
+          visit.find("main summary").click();
+          return visit.holds("!!document.querySelector('details[open]')");
+        });
     confirm("Retry all");
     ended("the warehouse refuses everything");
 

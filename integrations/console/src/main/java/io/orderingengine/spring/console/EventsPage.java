@@ -53,7 +53,11 @@ record EventsPage(OrderingEngine engine, BoundedReads reads, Journal journal) im
             causes(html, delayed),
             delayed.isEmpty()
                 ? null
-                : tag("p", html.act("retry-events", Message.RETRY_ALL, Map.of()))));
+                : html.ask(
+                    "retry-events",
+                    Message.RETRY_ALL,
+                    Map.of(),
+                    html.hint(Message.RETRY_ALL_HINT))));
   }
 
   private static Html causes(LocalizedHtml html, List<DelayedEvents> delayed) {

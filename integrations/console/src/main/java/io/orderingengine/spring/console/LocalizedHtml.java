@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -149,6 +150,24 @@ record LocalizedHtml(PageContext context) {
             Map.of("class", "act " + style(text), "href", address("act", parameters, "do", code)),
             context.say(text))
         : null;
+  }
+
+  /** Like {@link #act}, but the confirmation expands within the current page. */
+  @Nullable Html ask(
+      String code, Message action, Map<String, ?> parameters, @Nullable Html... question) {
+    if (!context.mayAct()) {
+      return null;
+    }
+    Map<String, Object> fields = new TreeMap<>(parameters);
+    fields.put("do", code);
+    return tag(
+        "details",
+        tag("summary", Map.of("class", "act " + style(action)), context.say(action)),
+        form(
+            "act",
+            fields,
+            Arrays.asList(question),
+            buttons(action, context.say(action), Html.NOTHING)));
   }
 
   private static String style(Message action) {

@@ -79,10 +79,27 @@ record RefundsPage(
         refund.status() == PendingRefund.Status.SENDING
             ? null
             : tag(
-                "span",
+                "div",
                 Map.of("class", "links"),
-                html.act("returned", Message.MARK_REFUNDED, ids),
+                markRefunded(html, refund, error != null),
                 error == null ? null : html.act("try-again", Message.RETRY_REFUND, ids)));
+  }
+
+  /**
+   * Returns null if the refund has changed since it was listed, because the form would carry a
+   * newer version than the row shows.
+   */
+  private @Nullable Html markRefunded(LocalizedHtml html, PendingRefund refund, boolean hasFailed) {
+    Order order = engine.orders().find(refund.orderId()).orElseThrow();
+    if (!RefundTracking.pending(engine, order).contains(refund)) {
+      return null;
+    }
+    return html.ask(
+        "returned",
+        Message.MARK_REFUNDED,
+        Map.of("id", order.id(), "repayment", refund.id(), SingleAction.SEEN, order.version()),
+        hasFailed ? Html.note("review", html.context().say(Message.CHECK_PROVIDER)) : null,
+        html.hint(Message.MARK_REFUNDED_HINT, html.context().text(refund.amount())));
   }
 
   /** Handles the form of older versions, which programs may still post. */

@@ -8,7 +8,7 @@ function localize() {
   }
 }
 
-const controls = () => [...main.querySelectorAll('a, button')];
+const controls = () => [...main.querySelectorAll('a, button, summary')];
 const identity = control => control.href ?? control.textContent;
 
 /** Replaces the content. The focus stays on the same control, or moves to the one in its place. */
@@ -37,8 +37,8 @@ function show(html, outdated) {
   localize();
 }
 
-/** Whether the user has selected text, which a refresh would deselect. */
-const isBusy = () => !document.getSelection().isCollapsed;
+/** Whether the user has selected text or opened a confirmation, which a refresh would undo. */
+const isBusy = () => !document.getSelection().isCollapsed || main.querySelector('details[open]');
 
 /** Fetches the newest state, unless the page is hidden or in use. */
 async function refresh() {

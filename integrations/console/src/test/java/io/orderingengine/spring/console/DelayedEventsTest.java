@@ -37,7 +37,8 @@ class DelayedEventsTest {
         .contains("|Dead letter|");
     assertThat(shop.text("find?q=" + first))
         .contains("|Now|Event delivery failed|java.lang.IllegalStateException: timeout after");
-    shop.submit("events", "all", "true");
+    shop.press(page);
+    shop.submit("events", "all", "true"); // the form of older versions
     assertThat(shop.text("events")).doesNotContain("Dead letter");
     assertThat(shop.engine.events().deliver(Delivery.to(event -> {}))).isEqualTo(5);
     assertThat(shop.text("events")).contains("|None.|");

@@ -46,10 +46,6 @@ final class PaymentActionsTest {
     return shop.engine.orders().cancel(order.id()).orElseThrow();
   }
 
-  private String refundForm(String link) throws Exception {
-    return shop.page(linkOf(shop.page("repayments"), link));
-  }
-
   @Test
   void exactPaymentIsRecordedAtOnce() throws Exception {
     Order order = placed();
@@ -93,7 +89,7 @@ final class PaymentActionsTest {
   @Test
   void manualRefundIsRefusedWhileTheProviderIsCalledButNotAfterItsFailure() throws Exception {
     Order order = cancelledAfterCardPayment();
-    String form = refundForm("Mark as refunded");
+    String form = shop.page("repayments");
     List<String> answers = new ArrayList<>();
     RefundHandler provider =
         request -> {
@@ -118,7 +114,7 @@ final class PaymentActionsTest {
   @Test
   void withdrawnRefundCannotBeMarked() throws Exception {
     Order order = cancelledAfterCardPayment();
-    String form = refundForm("Mark as refunded");
+    String form = shop.page("repayments");
     shop.engine
         .payments()
         .record(order.id(), PaymentEvent.reversed("ch_1", "dp_1", Money.of(3_800)))
@@ -136,7 +132,7 @@ final class PaymentActionsTest {
     shop.failures.put(pending(order).get(0).id(), "<card expired>");
     assertThat(shop.text("")).contains("A refund of $38.00", "failed: <card expired>");
 
-    shop.press(refundForm("Retry refund"));
+    shop.press(shop.page(linkOf(shop.page("repayments"), "Retry refund")));
     assertThat(shop.failures).isEmpty();
   }
 
@@ -144,7 +140,7 @@ final class PaymentActionsTest {
   void shopWithDefaultSettingsSeesItsPendingRefunds() throws Exception {
     shop = new ShopConsole(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
     Order order = cancelledAfterCardPayment();
-    shop.press(refundForm("Mark as refunded"));
+    shop.press(shop.page("repayments"));
     assertThat(pending(order)).isEmpty();
 
     Order other = placed();
