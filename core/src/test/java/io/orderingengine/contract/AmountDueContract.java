@@ -2,7 +2,6 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.AlreadyAccepted;
 import io.orderingengine.order.NotRefundable;
@@ -39,9 +38,10 @@ public abstract class AmountDueContract extends LedgerShopContract {
     long stock = stock(mug);
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug, 1));
     Refund refund = engine.orders().refundItems(order, one, "return").orElseThrow();
-    assertThat(List.of(refund.amount(), refund.deducted(), refund.toBalance(), refund.toReturn()))
+    assertThat(List.of(refund.amount(), refund.deducted(), refund.toBalance()))
         .extracting(Money::amount)
-        .containsExactly(500L, 500L, 0L, 0L);
+        .containsExactly(500L, 500L, 0L);
+    assertThat(owed()).isEmpty();
     assertThat(due()).isEqualTo(500);
     assertThat(stock(mug)).isEqualTo(stock + 1);
     Order paid = received("c", 500);
@@ -146,17 +146,5 @@ public abstract class AmountDueContract extends LedgerShopContract {
         List.of(ReturnedItem.toStock(socks, 1).keep(Money.of(500)), ReturnedItem.toStock(mug, 2));
     assertThat(engine.orders().refundItems(both, all).orElseThrow().amount())
         .isEqualTo(Money.of(1_000));
-  }
-
-  @Test
-  void sharedRefundsWithoutTrackingGiveTheCardItsWholePart() {
-    try (OrderingEngine shared = anotherEngine().sharedRefunds(true).build()) {
-      OrderId id =
-          shared.orders().place(cart(ada, mug, 2).fromBalance(Money.of(500))).orElseThrow().id();
-      shared.orders().confirmPayment(id, "c").orElseThrow();
-      Money first = shared.orders().refund(id, Money.of(400)).orElseThrow().toReturn();
-      assertThat(first.plus(shared.orders().cancel(id).orElseThrow().toReturn()))
-          .isEqualTo(Money.of(500));
-    }
   }
 }

@@ -11,6 +11,7 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -93,8 +94,6 @@ public abstract class ArgumentsContract extends StoreContract {
         "62 days");
     assertBadArgument(
         () -> engine.catalog().bestSellers(START, START, 5), "until", START.toString());
-    assertBadArgument(() -> engine.orders().expireUnpaid(0), "max", "0");
-    assertBadArgument(() -> engine.orders().expireUnpaid(1_001), "max", "1001");
   }
 
   @Test
@@ -175,8 +174,8 @@ public abstract class ArgumentsContract extends StoreContract {
     assertBadArgument(() -> engine.orders().checkout(null), "checkout", "null");
     assertBadArgument(() -> engine.orders().forUser(null), "userId", "null");
     assertBadArgument(() -> engine.orders().pay(null), "orderId", "null");
-    assertBadArgument(() -> engine.orders().confirmPayment(order, null), "reference", "null");
-    assertBadArgument(() -> engine.orders().confirmPayment(order, "r", null), "amount", "null");
+    assertBadArgument(() -> engine.payments().record(order, null), "event", "null");
+    assertBadArgument(() -> PaymentEvent.received("r", null), "amount", "null");
     assertBadArgument(() -> engine.orders().cancel(order, null), "key", "null");
     assertBadArgument(() -> engine.orders().forUser(ada).page(null), "request", "null");
     assertBadArgument(() -> Checkout.by(null), "userId", "null");

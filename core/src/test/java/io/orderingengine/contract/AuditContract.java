@@ -81,7 +81,7 @@ public abstract class AuditContract {
     shop.engine.orders().refundItems(refunded.id(), one).orElseThrow();
     shop.engine.orders().cancel(refunded.id()).orElseThrow();
     Order byCard = shop.engine.orders().place(StoreContract.cart(user, option, 1)).orElseThrow();
-    shop.engine.orders().confirmPayment(byCard.id(), "card").orElseThrow();
+    StoreContract.receive(shop.engine, byCard.id(), "card", byCard.toPay().amount());
     assertThat(drifts()).as("before the damage").isEmpty();
   }
 

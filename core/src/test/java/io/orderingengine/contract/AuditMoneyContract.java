@@ -39,7 +39,7 @@ public abstract class AuditMoneyContract extends StoreContract {
     Checkout cart = cart(ada, mug, 1).addFee(Money.of(5)).fromBalance(Money.of(6));
     placed = engine.orders().place(cart.addCharge(mug, Money.of(4))).orElseThrow();
     OrderId order = engine.orders().place(cart).orElseThrow().id();
-    engine.orders().confirmPayment(order, "card", Money.of(9)).orElseThrow();
+    receive(engine, order, "card", 9);
     engine.orders().refund(order, Money.of(4)).orElseThrow();
     refund = engine.orders().refund(order, Money.of(7)).orElseThrow().id();
     paid = order.value();

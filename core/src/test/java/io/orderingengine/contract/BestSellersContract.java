@@ -111,7 +111,7 @@ public abstract class BestSellersContract extends StoreContract {
     engine.orders().cancel(cancelled).orElseThrow();
     assertThat(top(5)).containsExactly("cup 8", "mug 6");
     clock.advance(UNPAID_FOR);
-    engine.orders().expireUnpaid(10);
+    expire(engine);
     assertThat(top(5)).containsExactly("mug 6");
     engine.orders().cancel(partly).orElseThrow();
     assertThat(top(5)).isEmpty();

@@ -198,6 +198,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class DeprecatedCalls extends DeprecatedCallsSuite {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class Events extends EventsContract {
     @Override
     protected StoreFixture newFixture() {

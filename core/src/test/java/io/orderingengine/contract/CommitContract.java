@@ -24,7 +24,6 @@ import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
-import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.Table;
@@ -149,7 +148,6 @@ public abstract class CommitContract extends StoreContract {
     return Table.COMMAND_KEYS.key(7L, "order", key);
   }
 
-  /** The oldest first, and no more than asked for. */
   @Test
   void oldKeysAreDeleted() {
     UserId ada = user(100);
@@ -158,11 +156,11 @@ public abstract class CommitContract extends StoreContract {
       engine.orders().checkout(cart(ada, red, 1), key).orElseThrow();
       clock.advance(Duration.ofDays(1));
     }
-    assertThat(engine.forgetKeys(Duration.ofDays(3).plusSeconds(1), 9)).isZero();
-    assertThat(engine.forgetKeys(Duration.ofHours(30), 1)).isOne();
+    assertThat(purgeKeys(Duration.ofDays(3).plusSeconds(1))).isZero();
+    assertThat(purgeKeys(Duration.ofHours(60))).isOne();
     assertThat(store.queries().find(orderKey(ada, "a"))).isNull();
     assertThat(store.queries().find(orderKey(ada, "b"))).isNotNull();
-    assertThat(engine.forgetKeys(Duration.ofHours(30), 9)).isOne();
+    assertThat(purgeKeys(Duration.ofHours(30))).isOne();
     assertThat(store.queries().find(orderKey(ada, "b"))).isNull();
     assertThat(engine.orders().checkout(cart(ada, red, 1), "c").orElseThrow().id().value())
         .as("the order of the key that is left")
@@ -219,16 +217,10 @@ public abstract class CommitContract extends StoreContract {
     engine.coupons().issue(coupon, ada).orElseThrow();
     OrderId order =
         engine.orders().place(cart(ada, option, 1).externalId("o"), "k").orElseThrow().id();
-    engine.orders().confirmPayment(order, "card").orElseThrow();
+    receive(engine, order, "card", 10);
     List<ReturnedItem> returned = List.of(ReturnedItem.discarded(option, 1));
     engine.orders().withReason("broken").refundItems(order, returned).orElseThrow();
     owe(order);
-    store.commit(
-        changes()
-            .insert(
-                Table.SETTINGS,
-                new SettingRow(SettingRow.REFUND_TRACKING, "refund tracking", START))
-            .build());
     delayEvents();
     return ada;
   }

@@ -49,8 +49,6 @@ public abstract class ConditionalCommandsContract extends LedgerShopContract {
     assertThatThrownBy(() -> stale.place(cart(ada, mug, 1)))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("ifVersion");
-    assertThatThrownBy(() -> engine.payments().ifVersion(paid).sendRefunds(provider, 1))
-        .hasMessageContaining("ifVersion");
 
     Orders fresh = engine.orders().ifVersion(paid);
     Refund refund = fresh.refund(order, Money.of(100), "r").orElseThrow();

@@ -68,7 +68,7 @@ public abstract class CustomerLimitsContract extends StoreContract {
     engine.orders().place(cart(ada, red, 2)).orElseThrow();
     assertLeft(ada, red, 1);
     clock.advance(UNPAID_FOR);
-    assertThat(engine.orders().expireUnpaid(9)).isOne();
+    assertThat(expire(engine)).isOne();
     assertLeft(ada, red, 3);
   }
 

@@ -76,6 +76,6 @@ public abstract class FarTimesContract extends StoreContract {
     engine = OrderingEngine.builder().store(store).clock(clock).commandTimeout(CENTURY).build();
     Checkout cart = cart(user(10), option(10, 1), 1);
     assertThat(engine.orders().checkout(cart, "k").isAccepted()).isTrue();
-    assertThat(engine.forgetKeys(CENTURY, 1)).isZero();
+    assertThat(purgeKeys(CENTURY)).isZero();
   }
 }

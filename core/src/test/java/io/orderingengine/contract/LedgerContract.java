@@ -1,7 +1,6 @@
 package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.Drift;
@@ -20,7 +19,6 @@ import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.AmountOutOfRange;
-import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
@@ -105,8 +103,6 @@ public abstract class LedgerContract extends LedgerShopContract {
     assertRejected(
         () -> engine.payments().record(other, PaymentEvent.received("c", Money.of(1_000))),
         new PaymentOfAnotherOrder("c", order));
-    assertThat(engine.orders().confirmPayment(other, "c").rejection()).contains(new KeyReused("c"));
-    assertThat(new KeyReused("c").message()).doesNotContain("new key");
   }
 
   @Test
@@ -169,51 +165,16 @@ public abstract class LedgerContract extends LedgerShopContract {
       engine.payments().record(late, PaymentEvent.received("part", Money.of(400))).orElseThrow();
       Refund refund = second.orders().refund(order, Money.of(100), "refund").orElseThrow();
       Order cancelled = second.orders().cancel(order, "cancel").orElseThrow();
-      assertThat(List.of(refund.toReturn(), cancelled.toReturn())).containsOnly(Money.ZERO);
       assertThat(second.orders().refund(order, Money.of(100), "refund").orElseThrow())
           .isEqualTo(refund);
       assertThat(second.orders().cancel(order, "cancel").orElseThrow()).isEqualTo(cancelled);
       assertThat(second.orders().page(OrderStatus.CANCELLED, PageRequest.oldestFirst(9)).items())
           .containsExactly(cancelled);
       clock.advance(UNPAID_FOR);
-      assertThat(second.orders().expireUnpaid(10)).isOne();
+      assertThat(expire(second)).isOne();
     }
     send();
     assertThat(provider.refunds()).containsExactlyInAnyOrder("c 100", "c 900", "part 400");
-  }
-
-  @Test
-  void engineWithoutTrackingLeavesAPartialPaymentOwed() {
-    received("c", 600);
-    try (OrderingEngine off = anotherEngine().repayments(false).build()) {
-      assertThat(off.orders().cancel(order).orElseThrow().toReturn()).isEqualTo(Money.ZERO);
-    }
-    assertThat(owed()).containsExactly("c 600");
-  }
-
-  @Test
-  void refundJobTurnsTrackingOnInANewShop() {
-    send();
-    engine.orders().confirmPayment(order, "c").orElseThrow();
-    assertThat(cancel().toReturn()).isEqualTo(Money.ZERO);
-    send();
-    assertThat(provider.refunds()).containsExactly("c 1000");
-  }
-
-  @Test
-  void shopWithUntrackedPaymentsMustTurnTrackingOn() {
-    engine.orders().confirmPayment(order, "c").orElseThrow();
-    assertThat(refund(100).toReturn()).isEqualTo(Money.of(100));
-    assertThatThrownBy(() -> received("c", 1_000))
-        .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("repayments(true)");
-    anotherEngine().repayments(true).build().close();
-    cancel();
-    assertThat(owed()).containsExactly("c 900");
-    try (OrderingEngine off = anotherEngine().repayments(false).build()) {
-      assertThatThrownBy(() -> off.payments().pendingRefunds(order))
-          .hasMessageContaining("repayments(false)");
-    }
   }
 
   @Test

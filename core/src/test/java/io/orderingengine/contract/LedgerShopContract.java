@@ -1,5 +1,10 @@
 package io.orderingengine.contract;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.MaintenanceReport;
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.catalog.ProductOptionId;
@@ -8,8 +13,10 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Refund;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,7 +49,7 @@ abstract class LedgerShopContract extends StoreContract {
   }
 
   final Order received(String payment, long total) {
-    return record(PaymentEvent.received(payment, Money.of(total)));
+    return receive(engine, order, payment, total);
   }
 
   final Order reversed(String id, long amount) {
@@ -79,10 +86,20 @@ abstract class LedgerShopContract extends StoreContract {
   }
 
   final int send() {
-    return engine.payments().sendRefunds(provider, 100);
+    return send(provider);
   }
 
-  /** Runs the job every ten minutes for this long. */
+  /** Runs maintenance once, and returns the number of refunds that were sent or that failed. */
+  final int send(RefundHandler handler) {
+    MaintenanceSettings.of(engine.maintenance()).refundHandler(handler);
+    MaintenanceReport report = engine.maintenance().runOnce(MaintenanceTask.REFUNDS);
+    assertThat(report.failures())
+        .as("failures, which only the provider may cause")
+        .allSatisfy(failure -> assertThat(failure.cause()).isInstanceOf(IOException.class));
+    return report.sentRefunds() + report.failures().size();
+  }
+
+  /** Runs maintenance every ten minutes for this long. */
   final void sendFor(Duration time) {
     for (long minute = 0; minute <= time.toMinutes(); minute += 10) {
       send();

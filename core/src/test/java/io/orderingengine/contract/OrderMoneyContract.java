@@ -3,7 +3,8 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orderingengine.OrderingEngine;
+import io.orderingengine.MaintenanceReport;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.BelowMinimumOrder;
@@ -13,7 +14,6 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Checkout;
-import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.NotRefundable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -21,17 +21,12 @@ import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.Refund;
-import io.orderingengine.order.Repayment;
-import io.orderingengine.order.RepaymentNotFound;
-import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TooMuchRefunded;
 import io.orderingengine.order.TotalChanged;
-import io.orderingengine.order.WrongPaymentAmount;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,29 +39,15 @@ import org.junit.jupiter.api.Test;
 public abstract class OrderMoneyContract extends StoreContract {
   private static final String CARD = "charge-1";
 
-  private OrderingEngine owing;
   private UserId ada;
   private ProductOptionId shoes;
   private ProductOptionId socks;
 
   @BeforeEach
   void openShop() {
-    owing = owing();
     ada = user(10_000);
     shoes = option(24_000, 10);
     socks = option(500, 10);
-  }
-
-  /** An engine on the same store that remembers what must go back outside. */
-  private OrderingEngine owing() {
-    return OrderingEngine.builder()
-        .store(store)
-        .clock(clock)
-        .unpaidOrdersExpireAfter(UNPAID_FOR)
-        .events(true)
-        .bestSellers(true)
-        .repayments(true)
-        .build();
   }
 
   /**
@@ -98,13 +79,13 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   private Order paidByCard(Checkout cart) {
-    Order order = owing.orders().place(cart).orElseThrow();
-    return owing.orders().confirmPayment(order.id(), CARD, order.toPay()).orElseThrow();
+    Order order = engine.orders().place(cart).orElseThrow();
+    return receive(engine, order.id(), CARD, order.toPay().amount());
   }
 
-  private List<String> owed() {
-    return owing.repayments().due(PageRequest.oldestFirst(100)).items().stream()
-        .map(due -> due.reason() + " " + due.reference() + " " + due.amount())
+  private List<String> owed(OrderId order) {
+    return engine.payments().pendingRefunds(order).stream()
+        .map(due -> due.reason() + " " + due.paymentId() + " " + due.amount())
         .toList();
   }
 
@@ -213,19 +194,19 @@ public abstract class OrderMoneyContract extends StoreContract {
   void unitsBringBackTheirPriceAndChargeAndTheFeeStays() {
     Order order = paidByCard(cart());
     Refund sock =
-        owing
+        engine
             .orders()
             .refundItems(order.id(), List.of(ReturnedItem.toStock(socks, 1)))
             .orElseThrow();
     assertThat(sock.amount()).isEqualTo(Money.of(500 - 50 + 36));
-    assertThat(sock.toReturn()).isEqualTo(sock.amount());
+    assertThat(owed(order.id())).containsExactly("REFUND charge-1 486");
     List<ReturnedItem> rest =
         List.of(ReturnedItem.toStock(shoes, 1), ReturnedItem.toStock(socks, 1));
-    owing.orders().refundItems(order.id(), rest).orElseThrow();
-    Order returned = owing.orders().find(order.id()).orElseThrow();
+    engine.orders().refundItems(order.id(), rest).orElseThrow();
+    Order returned = engine.orders().find(order.id()).orElseThrow();
     assertThat(returned.refundedAmount()).isEqualTo(order.paymentAmount().minus(Money.of(3_000)));
     assertThat(returned.payment().status()).isEqualTo(PaymentStatus.PARTLY_REFUNDED);
-    owing.orders().refund(order.id(), Money.of(3_000)).orElseThrow();
+    engine.orders().refund(order.id(), Money.of(3_000)).orElseThrow();
     reopen();
     assertThat(engine.orders().find(order.id()).orElseThrow().payment().status())
         .isEqualTo(PaymentStatus.REFUNDED);
@@ -251,21 +232,18 @@ public abstract class OrderMoneyContract extends StoreContract {
 
   @Test
   void aPartIsPaidFromTheBalanceAndTheRestByCard() {
-    Order order = owing.orders().place(cart().fromBalance(Money.of(5_000))).orElseThrow();
+    Order order = engine.orders().place(cart().fromBalance(Money.of(5_000))).orElseThrow();
     assertThat(order.toPay()).isEqualTo(Money.of(18_412));
     assertThat(balance(ada)).isEqualTo(5_000);
-    assertThat(owing.orders().confirmPayment(order.id(), "wrong", Money.of(23_412)).rejection())
-        .contains(new WrongPaymentAmount(order.id(), Money.of(18_412), Money.of(23_412)));
-    Order paid = owing.orders().confirmPayment(order.id(), CARD, Money.of(18_412)).orElseThrow();
+    Order paid = receive(engine, order.id(), CARD, 18_412);
     assertThat(paid.toPay()).isEqualTo(Money.ZERO);
-    Refund most = owing.orders().refund(order.id(), Money.of(20_000)).orElseThrow();
-    assertThat(most.toReturn()).as("first to the card").isEqualTo(Money.of(18_412));
+    Refund most = engine.orders().refund(order.id(), Money.of(20_000)).orElseThrow();
+    assertThat(owed(order.id())).as("first to the card").containsExactly("REFUND charge-1 18412");
     assertThat(most.toBalance()).isEqualTo(Money.of(1_588));
     assertThat(balance(ada)).isEqualTo(6_588);
-    Order cancelled = owing.orders().cancel(order.id()).orElseThrow();
-    assertThat(cancelled.toReturn()).isEqualTo(Money.ZERO);
+    engine.orders().cancel(order.id()).orElseThrow();
     assertThat(balance(ada)).isEqualTo(10_000);
-    assertThat(owed()).containsExactly("UNUSABLE_PAYMENT wrong 23412", "REFUND charge-1 18412");
+    assertThat(owed(order.id())).containsExactly("REFUND charge-1 18412");
   }
 
   @Test
@@ -278,7 +256,7 @@ public abstract class OrderMoneyContract extends StoreContract {
     engine.orders().cancel(other.id()).orElseThrow();
     assertThat(balance(ada)).isEqualTo(6_000);
     clock.advance(UNPAID_FOR.plus(Duration.ofSeconds(1)));
-    assertThat(engine.orders().expireUnpaid(10)).isEqualTo(1);
+    assertThat(expire(engine)).isEqualTo(1);
     assertThat(balance(ada)).isEqualTo(10_000);
   }
 
@@ -297,61 +275,13 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void whatMustGoBackIsOwedOnceUntilItIsDone() {
-    Order order = paidByCard(cart());
-    owing.orders().refund(order.id(), Money.of(412), "sorry").orElseThrow();
-    owing.orders().refund(order.id(), Money.of(412), "sorry").orElseThrow();
-    owing.orders().cancel(order.id(), "cancel").orElseThrow();
-    owing.orders().cancel(order.id(), "cancel").orElseThrow();
-    for (int i = 0; i < 2; i++) {
-      assertThat(owing.orders().confirmPayment(order.id(), "twice").rejection())
-          .contains(new NotPayable(order.id(), OrderStatus.CANCELLED, Money.of(23_412)));
-    }
-    assertThat(owed())
-        .containsExactly(
-            "REFUND charge-1 412", "CANCELLATION charge-1 23000", "UNUSABLE_PAYMENT twice 23412");
-    reopen();
-    owing = owing();
-    List<Repayment> due = owing.repayments().due(PageRequest.oldestFirst(100)).items();
-    Repayment first = due.get(0);
-    Repayment done = owing.repayments().done(first.id()).orElseThrow();
-    assertThat(done.doneAt()).isEqualTo(START);
-    clock.advance(Duration.ofSeconds(1));
-    assertThat(owing.repayments().done(first.id()).orElseThrow()).isEqualTo(done);
-    assertThat(owing.repayments().due(PageRequest.oldestFirst(100)).items())
-        .isEqualTo(due.subList(1, 3));
-    assertThat(owing.repayments().of(order.id())).hasSize(3).first().isEqualTo(done);
-    assertThat(owing.repayments().findByReference("twice")).containsExactly(due.get(2));
-    assertThat(owing.repayments().done(Long.MAX_VALUE).rejection())
-        .contains(new RepaymentNotFound(Long.MAX_VALUE));
-    assertThat(first.reason()).isEqualTo(RepaymentReason.REFUND);
-  }
-
-  @Test
-  void aPaymentThatGoesBackPaysNoOrder() {
-    Order order = owing.orders().place(cart()).orElseThrow();
-    assertThat(owing.orders().confirmPayment(order.id(), CARD, Money.of(1)).rejection())
-        .contains(new WrongPaymentAmount(order.id(), order.toPay(), Money.of(1)));
-    assertThat(owing.orders().confirmPayment(order.id(), CARD, order.toPay()).rejection())
-        .as("names what was reported first")
-        .contains(new WrongPaymentAmount(order.id(), order.toPay(), Money.of(1)));
-    assertThat(owed())
-        .as("all that came under the reference")
-        .containsExactly(
-            "UNUSABLE_PAYMENT charge-1 1",
-            "UNUSABLE_PAYMENT charge-1 " + order.toPay().minus(Money.of(1)));
-    assertThat(owing.orders().confirmPayment(order.id(), "other", order.toPay()).isAccepted())
-        .isTrue();
-  }
-
-  @Test
   void refundsOfTheLargestOrderAddUp() {
     ProductOptionId ship = option(Long.MAX_VALUE, 1);
     Order order = paidByCard(Checkout.by(ada).item(ship, 1));
-    owing.orders().refund(order.id(), Money.of(Long.MAX_VALUE)).orElseThrow();
-    assertThat(owing.orders().refundItems(order.id(), all(order)).orElseThrow().amount())
+    engine.orders().refund(order.id(), Money.of(Long.MAX_VALUE)).orElseThrow();
+    assertThat(engine.orders().refundItems(order.id(), all(order)).orElseThrow().amount())
         .isEqualTo(Money.ZERO);
-    assertThat(owing.orders().find(order.id()).orElseThrow().refundedAmount())
+    assertThat(engine.orders().find(order.id()).orElseThrow().refundedAmount())
         .isEqualTo(order.paymentAmount());
   }
 
@@ -362,25 +292,26 @@ public abstract class OrderMoneyContract extends StoreContract {
     engine.orders().place(cart).orElseThrow();
     engine.balances().topUp(ada, Money.of(Long.MAX_VALUE - 7_000)).orElseThrow();
     clock.advance(UNPAID_FOR);
-    assertThat(engine.orders().expireUnpaid(10)).isEqualTo(1);
+    MaintenanceReport report = engine.maintenance().runOnce(MaintenanceTask.EXPIRY);
+    assertThat(report.expiredOrders()).isOne();
+    assertThat(report.failures()).as("failures, for the order that stays").hasSize(1);
     assertThat(balance(ada)).isEqualTo(Long.MAX_VALUE - 2_000);
     engine.balances().withdraw(ada, Money.of(3_000)).orElseThrow();
-    assertThat(engine.orders().expireUnpaid(10)).isEqualTo(1);
+    assertThat(expire(engine)).isEqualTo(1);
     assertThat(balance(ada)).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
-  void nothingIsOwedIfNobodyAskedForIt() {
-    try (OrderingEngine off =
-        OrderingEngine.builder().store(store).clock(clock).events(true).repayments(false).build()) {
-      Order order = off.orders().place(cart()).orElseThrow();
-      off.orders().confirmPayment(order.id(), CARD).orElseThrow();
-      assertThat(off.orders().cancel(order.id()).orElseThrow().toReturn())
-          .isEqualTo(order.paymentAmount());
-      assertThat(off.orders().confirmPayment(order.id(), "late").rejection())
-          .contains(new NotPayable(order.id(), OrderStatus.CANCELLED, order.paymentAmount()));
+  void repeatedCommandsAndEventsAddNoPendingRefund() {
+    OrderId order = paidByCard(cart()).id();
+    for (int i = 0; i < 2; i++) {
+      engine.orders().refund(order, Money.of(412), "sorry").orElseThrow();
+      engine.orders().cancel(order, "cancel").orElseThrow();
+      receive(engine, order, "twice", 23_412);
     }
-    assertThat(owed()).isEmpty();
-    assertThatThrownBy(engine::repayments).isInstanceOf(IllegalStateException.class);
+    reopen();
+    assertThat(owed(order))
+        .containsExactly(
+            "REFUND charge-1 412", "CANCELLATION charge-1 23000", "UNUSABLE_PAYMENT twice 23412");
   }
 }

@@ -130,7 +130,7 @@ public abstract class OrderQueryContract extends StoreContract {
     OrderId late = place(OrderState.EXPIRED);
     place(OrderState.EXPIRED);
     clock.advance(Duration.ofSeconds(1));
-    assertThat(engine.orders().expireUnpaid(10)).isEqualTo(2);
+    assertThat(expire(engine)).isEqualTo(2);
     engine.payments().record(late, PaymentEvent.received("late", Money.of(950))).orElseThrow();
     paid(OrderState.AWAITING_SHIPMENT);
   }

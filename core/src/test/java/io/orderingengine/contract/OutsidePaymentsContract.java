@@ -3,17 +3,16 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.order.WrongPaymentAmount;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PaymentOfAnotherOrder;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.user.UserId;
-import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.List;
@@ -28,11 +27,11 @@ public abstract class OutsidePaymentsContract extends StoreContract {
   }
 
   @Test
-  void aConfirmationPaysTheOrderAndMovesNoBalance() {
+  void aProviderPaymentPaysTheOrderAndMovesNoBalance() {
     UserId ada = user(5);
     OrderId order = placed(ada, option(10, 5), 1);
     clock.advance(Duration.ofMinutes(5));
-    Order paid = engine.orders().confirmPayment(order, CARD).orElseThrow();
+    Order paid = receive(engine, order, CARD, 10);
     reopen();
     assertThat(engine.orders().find(order)).contains(paid);
     assertThat(engine.orders().findByPaymentReference(CARD)).contains(paid);
@@ -51,76 +50,41 @@ public abstract class OutsidePaymentsContract extends StoreContract {
     ProductOptionId red = option(10, 5);
     OrderId order = placed(ada, red, 1);
     OrderId other = placed(ada, red, 1);
-    Order paid = engine.orders().confirmPayment(order, CARD).orElseThrow();
+    Order paid = receive(engine, order, CARD, 10);
     reopen();
     clock.advance(Duration.ofDays(1_000));
-    assertThat(engine.forgetKeys(Duration.ofDays(1), 9)).as("references forgotten").isZero();
-    assertThat(engine.orders().confirmPayment(order, CARD).orElseThrow()).isEqualTo(paid);
-    assertRejected(() -> engine.orders().confirmPayment(other, CARD), new KeyReused(CARD));
+    assertThat(purgeKeys(Duration.ofDays(1))).as("references forgotten").isZero();
+    assertThat(receive(engine, order, CARD, 10)).isEqualTo(paid);
+    assertRejected(
+        () -> engine.payments().record(other, PaymentEvent.received(CARD, Money.of(10))),
+        new PaymentOfAnotherOrder(CARD, order));
     Order cancelled = engine.orders().cancel(order).orElseThrow();
-    assertThat(engine.orders().confirmPayment(order, CARD).orElseThrow()).isEqualTo(cancelled);
-  }
-
-  @Test
-  void aPaymentThatComesTooLateMustBeReturned() {
-    UserId ada = user(100);
-    ProductOptionId red = option(10, 5);
-    OrderId unknown = OrderId.of(Long.MAX_VALUE);
-    assertRejected(() -> engine.orders().confirmPayment(unknown, CARD), new OrderNotFound(unknown));
-    OrderId paid = placed(ada, red, 2);
-    engine.orders().pay(paid).orElseThrow();
-    assertThat(engine.orders().confirmPayment(paid, CARD).rejection())
-        .contains(new NotPayable(paid, OrderStatus.PAID, Money.of(20)));
-    OrderId late = placed(ada, red, 1);
-    clock.advance(UNPAID_FOR);
-    assertThat(engine.orders().expireUnpaid(10)).isEqualTo(1);
-    NotPayable no = new NotPayable(late, OrderStatus.CANCELLED, Money.of(10));
-    assertThat(engine.orders().confirmPayment(late, "card-2").rejection()).contains(no);
-    assertRejected(() -> engine.orders().confirmPayment(late, "card-2"), no);
-    assertThat(no.message()).endsWith("The 10 that was paid must go back to the payer.");
-  }
-
-  /** A provider may collect an amount in parts, and report each time how much it has. */
-  @Test
-  void onlyTheWholeAmountPays() {
-    OrderId order = placed(user(5), option(10, 5), 2);
-    Money due = Money.of(20);
-    for (Money wrong : List.of(Money.ZERO, Money.of(19), Money.of(21))) {
-      assertRejected(
-          () -> engine.orders().confirmPayment(order, CARD, wrong),
-          new WrongPaymentAmount(order, due, wrong));
-    }
-    Order paid = engine.orders().confirmPayment(order, CARD, due).orElseThrow();
-    assertThat(paid.status()).isEqualTo(OrderStatus.PAID);
-    assertThat(engine.orders().confirmPayment(order, CARD, Money.of(19)).orElseThrow())
-        .as("the same payment again")
-        .isEqualTo(paid);
-    assertThat(engine.orders().confirmPayment(order, "card-2", Money.of(7)).rejection())
-        .contains(new NotPayable(order, OrderStatus.PAID, Money.of(7)));
+    assertThat(receive(engine, order, CARD, 10)).isEqualTo(cancelled);
   }
 
   @Test
   void aLatePaymentCountsUntilTheOrderIsCancelled() {
     OrderId late = placed(user(0), option(10, 5), 1);
     clock.advance(UNPAID_FOR.multipliedBy(2));
-    engine.orders().confirmPayment(late, CARD).orElseThrow();
-    assertThat(engine.orders().expireUnpaid(10)).isZero();
+    receive(engine, late, CARD, 10);
+    assertThat(expire(engine)).isZero();
   }
 
   @Test
-  void theApplicationReturnsTheMoney() {
+  void refundsGoToTheProviderAndNotToTheBalance() {
     UserId ada = user(5);
     ProductOptionId red = option(10, 5);
     OrderId order = placed(ada, red, 3);
-    Order paid = engine.orders().confirmPayment(order, CARD).orElseThrow();
+    receive(engine, order, CARD, 30);
     Refund refund =
         engine.orders().refundItems(order, List.of(ReturnedItem.toStock(red, 1))).orElseThrow();
     assertThat(refund.amount()).isEqualTo(Money.of(10));
     assertThat(refund.reference()).isEqualTo(CARD);
     Order cancelled = engine.orders().cancel(order).orElseThrow();
     assertThat(cancelled.payment().status()).isEqualTo(PaymentStatus.REFUNDED);
-    assertThat(cancelled.toReturn()).isEqualTo(Money.of(20));
-    assertThat(paid.toReturn()).isEqualTo(Money.ZERO);
+    assertThat(engine.payments().pendingRefunds(order))
+        .extracting(PendingRefund::amount)
+        .containsExactly(Money.of(10), Money.of(20));
     assertThat(balance(ada)).isEqualTo(5);
     assertThat(stock(red)).isEqualTo(5);
   }

@@ -90,8 +90,7 @@ public abstract class OvertakenContract extends StoreContract {
   void pointsAreChosenWhileTheCardPays() {
     UserId ada = user(100);
     OrderId order = engine.orders().place(cart(ada, option(10, 5), 2)).orElseThrow().id();
-    overtaking.beforeTheNextCommit(
-        () -> engine.orders().confirmPayment(order, "card 1", Money.of(20)).orElseThrow());
+    overtaking.beforeTheNextCommit(() -> receive(engine, order, "card 1", 20));
     assertThat(slow.orders().payFromBalance(order, Money.of(5)).orElseThrow().balanceAmount())
         .as("nothing was left to pay")
         .isEqualTo(Money.ZERO);
@@ -110,7 +109,7 @@ public abstract class OvertakenContract extends StoreContract {
           engine.orders().payFromBalance(order, Money.of(5)).orElseThrow();
           clock.set(START.plus(UNPAID_FOR));
         });
-    assertThat(slow.orders().expireUnpaid(9)).as("expired orders").isEqualTo(1);
+    assertThat(expire(slow)).as("expired orders").isEqualTo(1);
     assertThat(balance(ada)).isEqualTo(100);
   }
 
@@ -119,7 +118,7 @@ public abstract class OvertakenContract extends StoreContract {
     OrderId order = engine.orders().place(cart(user(0), option(10, 5), 2)).orElseThrow().id();
     clock.advance(UNPAID_FOR);
     overtaking.beforeTheNextCommit(() -> engine.orders().acceptUnpaid(order).orElseThrow());
-    assertThat(slow.orders().expireUnpaid(9)).as("expired orders").isZero();
+    assertThat(expire(slow)).as("expired orders").isZero();
     assertThat(engine.orders().find(order).orElseThrow().awaitsShipping()).isTrue();
   }
 

@@ -11,11 +11,11 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -63,12 +63,12 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   }
 
   private void pay(String reference, long amount) {
-    fast.orders().reportPayment(order, reference, Money.of(amount)).orElseThrow();
+    receive(fast, order, reference, amount);
   }
 
   private List<String> due() {
-    return fast.repayments().due(PageRequest.oldestFirst(100)).items().stream()
-        .map(due -> due.reference() + " " + due.amount())
+    return fast.payments().pendingRefunds(PageRequest.oldestFirst(100)).items().stream()
+        .map(due -> due.paymentId() + " " + due.amount())
         .toList();
   }
 
@@ -95,7 +95,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   void anExpiryFindsThatAPartHasCome() {
     clock.advance(UNPAID_FOR);
     overtaking.beforeTheNextCommit(() -> pay("a", 600));
-    assertThat(slow.orders().expireUnpaid(9)).as("expired orders").isOne();
+    assertThat(expire(slow)).as("expired orders").isOne();
     assertThat(due()).containsExactly("a 600");
   }
 
@@ -113,7 +113,10 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   void tooMuchComesWhileItsReturnIsReported() {
     pay("c", 1_000);
     overtaking.beforeTheNextCommit(() -> pay("c", 1_200));
-    Order after = slow.repayments().returned("c", "r1", Money.of(200)).orElseThrow();
+    Order after =
+        slow.payments()
+            .record(order, PaymentEvent.refunded("c", "r1", Money.of(200)))
+            .orElseThrow();
     assertThat(due()).as("due, though it has gone back").isEmpty();
     assertThat(after.toPay()).isEqualTo(Money.ZERO);
   }
@@ -123,22 +126,8 @@ public abstract class OvertakenMoneyContract extends StoreContract {
     pay("c", 1_000);
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(shoes, 1));
     overtaking.beforeTheNextCommit(() -> fast.orders().refundItems(order, one).orElseThrow());
-    Order after = slow.orders().reportPayment(order, "d", Money.of(1_000)).orElseThrow();
+    Order after = receive(slow, order, "d", 1_000);
     assertThat(after.refundedAmount()).isEqualTo(Money.of(500));
     assertThat(due()).containsExactlyInAnyOrder("c 500", "d 1000");
-  }
-
-  @Test
-  void oneOfTwoSendersClaimsARepaymentUntilItsTimeIsOver() {
-    pay("c", 1_200);
-    long id = fast.repayments().next("c").orElseThrow().id();
-    Duration minute = Duration.ofMinutes(1);
-    overtaking.beforeTheNextCommit(() -> assertThat(fast.repayments().claim(id, minute)).isTrue());
-    assertThat(slow.repayments().claim(id, minute)).as("at the same moment").isFalse();
-    clock.advance(minute);
-    assertThat(slow.repayments().claim(id, minute)).as("after its time").isTrue();
-    slow.repayments().done(id).orElseThrow();
-    clock.advance(minute);
-    assertThat(fast.repayments().claim(id, minute)).as("after it is done").isFalse();
   }
 }

@@ -2,7 +2,6 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.catalog.ProductOptionId;
@@ -16,8 +15,9 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
-import io.orderingengine.order.Repayment;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
@@ -57,11 +57,11 @@ public abstract class PaidLaterContract extends StoreContract {
     assertThat(engine.orders().acceptUnpaid(order).orElseThrow()).isEqualTo(accepted);
 
     clock.advance(Duration.ofDays(30));
-    assertThat(engine.orders().expireUnpaid(9)).as("expired orders").isZero();
+    assertThat(expire(engine)).as("expired orders").isZero();
     Order shipped = engine.orders().ship(order).orElseThrow();
     assertThat(shipped.awaitsShipping()).isFalse();
     assertThat(shipped.status()).isEqualTo(OrderStatus.PLACED);
-    Order paid = engine.orders().confirmPayment(order, "cash 1", Money.of(20)).orElseThrow();
+    Order paid = receive(engine, order, "cash 1", 20);
     assertThat(paid.status()).isEqualTo(OrderStatus.PAID);
     assertThat(Conservation.rows(store.queries(), Table.EVENTS))
         .filteredOn(event -> event.subjectId() == order.value())
@@ -90,8 +90,6 @@ public abstract class PaidLaterContract extends StoreContract {
     assertRejected(
         () -> engine.orders().forUser(ada).cancel(order), new AlreadyShipped(order, START));
 
-    assertRejected(() -> engine.orders().cancelUnpaid(order), new AlreadyShipped(order, START));
-
     engine.orders().returnUnpaid(order).orElseThrow();
     assertThat(stock(red)).isEqualTo(5);
     assertThat(balance(ada)).isEqualTo(5);
@@ -101,16 +99,6 @@ public abstract class PaidLaterContract extends StoreContract {
         () -> engine.orders().acceptUnpaid(order), new NotPayable(order, OrderStatus.CANCELLED));
     OrderId unknown = OrderId.of(Long.MAX_VALUE);
     assertRejected(() -> engine.orders().acceptUnpaid(unknown), new OrderNotFound(unknown));
-  }
-
-  /** The card that comes too late goes back, also if nobody says how much it was. */
-  @Test
-  void aCancelledOrderThatWasAcceptedKeepsNoMoney() {
-    OrderId order = placed(user(0), option(10, 5), 2);
-    engine.orders().acceptUnpaid(order).orElseThrow();
-    engine.orders().cancel(order).orElseThrow();
-    assertThat(engine.orders().confirmPayment(order, "card 1").rejection())
-        .contains(new NotPayable(order, OrderStatus.CANCELLED, Money.of(20)));
   }
 
   @Test
@@ -138,8 +126,11 @@ public abstract class PaidLaterContract extends StoreContract {
         () -> engine.orders().payFromBalance(order, Money.of(99)),
         new InsufficientBalance(ada, Money.of(13), Money.of(8)));
 
-    engine.orders().confirmPayment(order, "card 1", Money.of(13)).orElseThrow();
-    assertThat(engine.orders().cancel(order).orElseThrow().toReturn()).isEqualTo(Money.of(13));
+    receive(engine, order, "card 1", 13);
+    engine.orders().cancel(order).orElseThrow();
+    assertThat(engine.payments().pendingRefunds(order))
+        .extracting(PendingRefund::amount)
+        .containsExactly(Money.of(13));
     assertThat(balance(ada)).isEqualTo(15);
     assertRejected(
         () -> engine.orders().payFromBalance(order, Money.ZERO),
@@ -169,18 +160,16 @@ public abstract class PaidLaterContract extends StoreContract {
   void pointsPayWhatACardHasLeft() {
     UserId ada = user(50);
     OrderId order = placed(ada, option(10, 5), 2);
-    try (OrderingEngine shop = owing()) {
-      shop.orders().reportPayment(order, "card 1", Money.of(12)).orElseThrow();
-      Order paid = shop.orders().payFromBalance(order, Money.of(20)).orElseThrow();
-      assertThat(paid.status()).isEqualTo(OrderStatus.PAID);
-      assertThat(paid.balanceAmount()).isEqualTo(Money.of(8));
-      assertThat(paid.toPay()).isEqualTo(Money.ZERO);
-      assertThat(shop.repayments().of(order)).isEmpty();
-      shop.orders().cancel(order).orElseThrow();
-      assertThat(shop.repayments().of(order))
-          .extracting(Repayment::amount)
-          .containsExactly(Money.of(12));
-    }
+    receive(engine, order, "card 1", 12);
+    Order paid = engine.orders().payFromBalance(order, Money.of(20)).orElseThrow();
+    assertThat(paid.status()).isEqualTo(OrderStatus.PAID);
+    assertThat(paid.balanceAmount()).isEqualTo(Money.of(8));
+    assertThat(paid.toPay()).isEqualTo(Money.ZERO);
+    assertThat(engine.payments().pendingRefunds(order)).isEmpty();
+    engine.orders().cancel(order).orElseThrow();
+    assertThat(engine.payments().pendingRefunds(order))
+        .extracting(PendingRefund::amount)
+        .containsExactly(Money.of(12));
     assertThat(balance(ada)).isEqualTo(50);
   }
 
@@ -189,12 +178,16 @@ public abstract class PaidLaterContract extends StoreContract {
   void pointsPayNoMoreThanThePrice() {
     UserId ada = user(500);
     OrderId order = placed(ada, option(100, 5), 1);
-    try (OrderingEngine shop = owing()) {
-      shop.orders().reportPayment(order, "card 1", Money.of(60)).orElseThrow();
-      shop.repayments().returned("card 1", "by hand", Money.of(60)).orElseThrow();
-      shop.repayments().returned("card 1", "dispute", Money.of(60)).orElseThrow();
-      shop.orders().payFromBalance(order, Money.of(200)).orElseThrow();
-    }
+    receive(engine, order, "card 1", 60);
+    engine
+        .payments()
+        .record(order, PaymentEvent.refunded("card 1", "by hand", Money.of(60)))
+        .orElseThrow();
+    engine
+        .payments()
+        .record(order, PaymentEvent.reversed("card 1", "dispute", Money.of(60)))
+        .orElseThrow();
+    engine.orders().payFromBalance(order, Money.of(200)).orElseThrow();
     assertThat(balance(ada)).isEqualTo(400);
   }
 
@@ -202,26 +195,19 @@ public abstract class PaidLaterContract extends StoreContract {
   @Test
   void anOrderIsPaidOnceAFailedReturnCompletesIt() {
     OrderId order = placed(user(0), option(100, 5), 1);
-    try (OrderingEngine shop = owing()) {
-      shop.orders().reportPayment(order, "card 1", Money.of(60)).orElseThrow();
-      shop.repayments().returned("card 1", "by hand", Money.of(60)).orElseThrow();
-      shop.orders().reportPayment(order, "card 2", Money.of(40)).orElseThrow();
-      assertThat(find(order).toPay()).isEqualTo(Money.of(60));
-      shop.repayments().failed("card 1", "by hand", Money.of(60)).orElseThrow();
-    }
+    receive(engine, order, "card 1", 60);
+    engine
+        .payments()
+        .record(order, PaymentEvent.refunded("card 1", "by hand", Money.of(60)))
+        .orElseThrow();
+    receive(engine, order, "card 2", 40);
+    assertThat(find(order).toPay()).isEqualTo(Money.of(60));
+    engine
+        .payments()
+        .record(order, PaymentEvent.refundFailed("card 1", "by hand", Money.of(60)))
+        .orElseThrow();
     assertThat(find(order).status()).isEqualTo(OrderStatus.PAID);
     assertThat(find(order).toPay()).isEqualTo(Money.ZERO);
-  }
-
-  /** An engine on the same store that remembers what must go back outside. */
-  private OrderingEngine owing() {
-    return OrderingEngine.builder()
-        .store(store)
-        .clock(clock)
-        .events(true)
-        .bestSellers(true)
-        .repayments(true)
-        .build();
   }
 
   /** A gift can still be shipped. */

@@ -65,13 +65,13 @@ public abstract class PaymentsContract extends StoreContract {
     assertRejected(
         () -> engine.orders().place(transfer.payWithin(day.plusDays(1)), "k"), new KeyReused("k"));
     clock.advance(UNPAID_FOR);
-    assertThat(engine.orders().expireUnpaid(9)).isEqualTo(1);
+    assertThat(expire(engine)).isEqualTo(1);
     assertThat(engine.orders().find(quick.id()).orElseThrow().status())
         .isEqualTo(OrderStatus.CANCELLED);
     clock.set(START.plus(day).minusNanos(1_000));
-    assertThat(engine.orders().expireUnpaid(9)).isZero();
+    assertThat(expire(engine)).isZero();
     clock.set(START.plus(day));
-    assertThat(engine.orders().expireUnpaid(9)).isEqualTo(1);
+    assertThat(expire(engine)).isEqualTo(1);
   }
 
   @Test
@@ -82,7 +82,7 @@ public abstract class PaymentsContract extends StoreContract {
     assertThat(order.status()).isEqualTo(OrderStatus.PAID);
     assertThat(order.payment().status()).isEqualTo(PaymentStatus.PAID);
     clock.advance(UNPAID_FOR.multipliedBy(2));
-    assertThat(engine.orders().expireUnpaid(10)).as("expired orders").isZero();
+    assertThat(expire(engine)).as("expired orders").isZero();
     reopen();
     assertThat(engine.orders().find(order.id())).contains(order);
   }
@@ -279,29 +279,28 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void unpaidOrdersExpireInBatchesTheOldestFirst() {
+  void unpaidOrdersExpireAtTheirDeadlines() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 10);
     List<OrderId> placed =
         IntStream.range(0, 5).mapToObj(i -> placeAfterASecond(ada, red)).toList();
     Order paid = engine.orders().pay(placed.get(1)).orElseThrow();
     engine.orders().cancel(placed.get(2)).orElseThrow();
-    assertThat(engine.orders().expireUnpaid(10)).isZero();
+    assertThat(expire(engine)).isZero();
     assertThat(store.queries().expiredOrders(START.plus(Duration.ofDays(1)), 10))
         .extracting(rows -> OrderId.of(rows.order().id()))
         .containsExactly(placed.get(0), placed.get(3), placed.get(4));
     clock.set(START.plusSeconds(4).plus(UNPAID_FOR));
-    assertThat(engine.orders().expireUnpaid(1)).isEqualTo(1);
+    assertThat(expire(engine)).isEqualTo(2);
     assertThat(status(placed.get(0))).isEqualTo(OrderStatus.CANCELLED);
-    assertThat(status(placed.get(3))).isEqualTo(OrderStatus.PLACED);
-    assertThat(engine.orders().expireUnpaid(10)).isEqualTo(1);
-    assertThat(engine.orders().expireUnpaid(10)).isZero();
+    assertThat(status(placed.get(3))).isEqualTo(OrderStatus.CANCELLED);
+    assertThat(expire(engine)).isZero();
     reopen();
     assertThat(engine.orders().find(paid.id())).contains(paid);
     assertThat(status(placed.get(4))).isEqualTo(OrderStatus.PLACED);
     assertThat(stock(red)).isEqualTo(8);
     clock.advance(Duration.ofSeconds(1));
-    assertThat(engine.orders().expireUnpaid(10)).isEqualTo(1);
+    assertThat(expire(engine)).isEqualTo(1);
   }
 
   private OrderId placeAfterASecond(UserId user, ProductOptionId option) {
@@ -328,35 +327,19 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void aDeclinedCardCancelsOnlyAnUnpaidOrder() {
-    UserId ada = user(100);
-    ProductOptionId red = option(10, 5);
-    OrderId unpaid = engine.orders().place(cart(ada, red, 2)).orElseThrow().id();
-    OrderId paid = engine.orders().place(cart(ada, red, 1)).orElseThrow().id();
-    engine.orders().pay(paid).orElseThrow();
-
-    assertThat(engine.orders().cancelUnpaid(unpaid).orElseThrow().status())
-        .isEqualTo(OrderStatus.CANCELLED);
-    assertRejected(
-        () -> engine.orders().cancelUnpaid(paid), new NotCancellable(paid, OrderStatus.PAID));
-    assertRejected(
-        () -> engine.orders().cancelUnpaid(unpaid),
-        new NotCancellable(unpaid, OrderStatus.CANCELLED));
-    assertThat(stock(red)).isEqualTo(4);
-    assertThat(balance(ada)).isEqualTo(90);
-  }
-
-  @Test
   void anOrderIsEitherPaidOrCancelledUnpaid() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 100);
     for (int i = 0; i < 20; i++) {
-      OrderId order = engine.orders().place(cart(ada, red, 1)).orElseThrow().id();
+      Order placed = engine.orders().place(cart(ada, red, 1)).orElseThrow();
+      OrderId order = placed.id();
       List<Boolean> accepted =
           Crowd.of(
               2,
               caller ->
-                  (caller == 0 ? engine.orders().pay(order) : engine.orders().cancelUnpaid(order))
+                  (caller == 0
+                          ? engine.orders().pay(order)
+                          : engine.orders().ifVersion(placed.version()).cancel(order))
                       .isAccepted());
       assertThat(accepted).as("paid, cancelled").containsExactlyInAnyOrder(true, false);
     }

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.order.OrderStatus.PAID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -433,7 +434,7 @@ final class Races implements AutoCloseable {
   private int expireAll() {
     int expired = 0;
     while (!store.queries().expiredOrders(clock.instant(), 1).isEmpty()) {
-      expired += engine.orders().expireUnpaid(7);
+      expired += StoreContract.expire(engine);
     }
     return expired;
   }

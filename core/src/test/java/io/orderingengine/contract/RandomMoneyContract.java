@@ -9,7 +9,6 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.Refund;
-import io.orderingengine.order.Repayment;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -76,33 +75,25 @@ public abstract class RandomMoneyContract extends StoreContract {
   }
 
   private static long[] split(Refund refund) {
-    return new long[] {refund.toReturn().amount(), refund.toBalance().amount()};
+    return new long[] {
+      refund.amount().minus(refund.toBalance()).amount(), refund.toBalance().amount()
+    };
   }
 
   @Test
   void allMoneyGoesBackToWhereItCameFrom() throws Exception {
     long seed = Long.getLong("money.seed", System.nanoTime());
     ExecutorService callers = Executors.newFixedThreadPool(CALLERS);
-    try (OrderingEngine shop = owing()) {
+    try {
       List<ProductOptionId> options =
           List.of(option(997, 1_000_000), option(10, 1_000_000), option(333, 1_000_000));
       UserId user = user(RICH);
       for (int i = 0; i < orders(); i++) {
-        assertAllGoesBack(shop, user, options, seed + i, callers);
+        assertAllGoesBack(engine, user, options, seed + i, callers);
       }
     } finally {
       callers.shutdown();
     }
-  }
-
-  private OrderingEngine owing() {
-    return OrderingEngine.builder()
-        .store(store)
-        .clock(clock)
-        .events(true)
-        .bestSellers(true)
-        .repayments(true)
-        .build();
   }
 
   private void assertAllGoesBack(
@@ -121,7 +112,7 @@ public abstract class RandomMoneyContract extends StoreContract {
     Order placed = shop.orders().find(id).orElseThrow();
     long outside = placed.toPay().amount();
     if (random.nextInt(5) > 0 && placed.awaitsPayment()) {
-      shop.orders().confirmPayment(id, "card " + id, placed.toPay()).orElseThrow();
+      receive(shop, id, "card " + id, outside);
     } else {
       outside = 0;
     }
@@ -136,12 +127,15 @@ public abstract class RandomMoneyContract extends StoreContract {
     }
     Order before = shop.orders().find(id).orElseThrow();
     assertThat(before.refundedAmount()).as(repeat).isLessThanOrEqualTo(before.paymentAmount());
-    Order cancelled = shop.orders().cancel(id).orElseThrow();
-    assertThat(toCard + cancelled.toReturn().amount()).as(repeat).isEqualTo(outside);
-    assertThat(
-            shop.repayments().of(id).stream().map(Repayment::amount).mapToLong(Money::amount).sum())
-        .as(repeat)
-        .isEqualTo(outside);
+    assertThat(owed(shop, id)).as(repeat).isEqualTo(toCard);
+    shop.orders().cancel(id).orElseThrow();
+    assertThat(owed(shop, id)).as(repeat).isEqualTo(outside);
     assertThat(balance(user)).as(repeat).isEqualTo(RICH);
+  }
+
+  private static long owed(OrderingEngine shop, OrderId order) {
+    return shop.payments().pendingRefunds(order).stream()
+        .mapToLong(refund -> refund.amount().amount())
+        .sum();
   }
 }

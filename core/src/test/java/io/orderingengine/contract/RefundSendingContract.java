@@ -218,7 +218,7 @@ public abstract class RefundSendingContract extends LedgerShopContract {
             throw new IOException("429\0" + "x".repeat(1_000));
           }
         };
-    engine.payments().sendRefunds(blind, 10);
+    send(blind);
     assertThat(provider.requests()).isEmpty();
     assertThat(pending().get(0).lastError()).startsWith("429 x").hasSize(255);
   }
@@ -239,28 +239,6 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
-  void refundOfTheDeprecatedJobCountsOnceAfterAnotherWasReported() {
-    refundWithoutAnId(200);
-    try (OrderingEngine old = anotherEngine().repayments(true).build()) {
-      record(PaymentEvent.refunded("c", "re_dashboard", Money.of(7)));
-      old.repayments().returned("c", "re_job", Money.of(200)).orElseThrow();
-    }
-    assertThat(due()).isEqualTo(7);
-  }
-
-  @Test
-  void claimOfTheDeprecatedJobBlocksSendingButNotAManualRefund() {
-    refund(300);
-    long id = pending().get(0).id();
-    try (OrderingEngine old = anotherEngine().repayments(true).build()) {
-      assertThat(old.repayments().claim(id, HOUR)).isTrue();
-    }
-    assertThat(send()).isZero();
-    engine.payments().recordManualRefund(id).orElseThrow();
-    assertThat(owed()).isEmpty();
-  }
-
-  @Test
   void reportsUseUpRefundsThatWereRecordedWithoutAnId() {
     try (OrderingEngine old = anotherEngine().repayments(false).build()) {
       old.orders().refund(order, Money.of(500)).orElseThrow();
@@ -271,61 +249,5 @@ public abstract class RefundSendingContract extends LedgerShopContract {
     sendFor(HOUR);
     assertThat(provider.refunds()).containsExactly("c 300", "c 200", "c 500");
     assertThat(owed()).isEmpty();
-  }
-
-  private void refundWithoutAnId(long amount) {
-    refund(amount);
-    try (OrderingEngine old = anotherEngine().repayments(true).build()) {
-      old.repayments().done(pending().get(0).id()).orElseThrow();
-    }
-  }
-
-  @Test
-  void ownRefundNeverUsesUpABankTransferEvenIfItsResponseIsLost() {
-    refundWithoutAnId(300);
-    refund(300);
-    provider.responsesToLose = 1;
-    send();
-    provider.forgetKeys();
-    sendFor(HOUR);
-    assertThat(provider.refunds()).containsExactly("c 300");
-    cancel();
-    assertThat(owed()).containsExactly("c 400");
-  }
-
-  @Test
-  void earlierRefundThatIsReportedDuringAnAttemptCountsOnce() {
-    provider.lists = false;
-    refundWithoutAnId(300);
-    refund(300);
-    provider.beforeResponse = own -> record(PaymentEvent.refunded("c", "earlier", Money.of(300)));
-    send();
-    assertThat(due()).isZero();
-    cancel();
-    assertThat(owed()).containsExactly("c 400");
-  }
-
-  @Test
-  void onlyOneReportStandsForAnAttemptWithoutAResponse() {
-    provider.lists = false;
-    refundWithoutAnId(300);
-    refund(300);
-    provider.responsesToLose = 1;
-    send();
-    record(PaymentEvent.refunded("c", "earlier", Money.of(300)));
-    record(PaymentEvent.refunded("c", "re_1", Money.of(300)));
-    assertThat(due()).isZero();
-    assertThat(owed()).isEmpty();
-  }
-
-  @Test
-  void ownRefundNeverUsesUpABankTransferEvenIfItsWebhookIsFirst() {
-    refundWithoutAnId(300);
-    refund(300);
-    provider.beforeResponse = this::record;
-    sendFor(HOUR);
-    assertThat(provider.refunds()).containsExactly("c 300");
-    cancel();
-    assertThat(owed()).containsExactly("c 400");
   }
 }

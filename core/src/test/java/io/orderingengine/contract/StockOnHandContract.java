@@ -74,7 +74,7 @@ public abstract class StockOnHandContract extends StoreContract {
   void unitsThatComeBackOrArriveCoverTheShortageFirst() {
     assertThat(count(0)).isEqualTo(new StockLevel(mug, 0, 3, 0, 3));
     clock.advance(UNPAID_FOR);
-    assertThat(engine.orders().expireUnpaid(10)).isEqualTo(1);
+    assertThat(expire(engine)).isEqualTo(1);
     assertLevel(0, 1, 0, 1);
     engine.catalog().adjustStock(mug, 5).orElseThrow();
     assertLevel(5, 1, 4, 0);

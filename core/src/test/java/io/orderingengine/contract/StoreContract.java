@@ -3,6 +3,8 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
@@ -12,8 +14,10 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.RepaymentReason;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.OutsidePaymentRow;
@@ -111,6 +115,23 @@ public abstract class StoreContract {
 
   static Checkout cart(UserId user, ProductOptionId option, long quantity) {
     return Checkout.by(user).item(option, quantity);
+  }
+
+  /** Records the total that a provider has received under a payment. */
+  static Order receive(OrderingEngine engine, OrderId order, String paymentId, long total) {
+    PaymentEvent event = PaymentEvent.received(paymentId, Money.of(total));
+    return engine.payments().record(order, event).orElseThrow();
+  }
+
+  /** Cancels the orders that were not paid in time, and returns their number. */
+  static int expire(OrderingEngine engine) {
+    return engine.maintenance().runOnce(MaintenanceTask.EXPIRY).orElseThrow().expiredOrders();
+  }
+
+  /** Deletes the idempotency keys that have reached an age, and returns their number. */
+  final int purgeKeys(Duration age) {
+    MaintenanceSettings.of(engine.maintenance()).forgetKeysAfter(age);
+    return engine.maintenance().runOnce(MaintenanceTask.KEY_PURGE).orElseThrow().purgedKeys();
   }
 
   /** Makes the delivery of all events fail, so that each has a delay. */

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * The base of the suites for payments from outside the engine: a shop with repayments, and a placed
- * order. Its price is 1,000, paid under the reference {@code c}, unless a test says otherwise.
+ * The base of the suites for {@code Repayments}: a shop with refund tracking, and a placed order.
+ * Its price is 1,000, paid under the reference {@code c}, unless a test says otherwise.
  */
-abstract class CardShopContract extends StoreContract {
+abstract class DeprecatedShopContract extends StoreContract {
   static final long PRICE = 1_000;
 
   OrderingEngine shop;

@@ -1,0 +1,112 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.NotPayable;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderNotFound;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.PaymentStatus;
+import io.orderingengine.order.Refund;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.WrongPaymentAmount;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.KeyReused;
+import io.orderingengine.value.Money;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The deprecated {@code confirmPayment} and {@code toReturn()}, without refund tracking. */
+abstract class DeprecatedConfirmationsContract extends StoreContract {
+  private static final String CARD = "card-1";
+
+  private OrderId placed(UserId user, ProductOptionId option, long quantity) {
+    return engine.orders().place(cart(user, option, quantity)).orElseThrow().id();
+  }
+
+  /** Payment providers repeat themselves. */
+  @Test
+  void aReferencePaysOneOrderOnce() {
+    UserId ada = user(0);
+    ProductOptionId red = option(10, 5);
+    OrderId order = placed(ada, red, 1);
+    OrderId other = placed(ada, red, 1);
+    Order paid = engine.orders().confirmPayment(order, CARD).orElseThrow();
+    reopen();
+    clock.advance(Duration.ofDays(1_000));
+    assertThat(engine.forgetKeys(Duration.ofDays(1), 9)).as("references forgotten").isZero();
+    assertThat(engine.orders().confirmPayment(order, CARD).orElseThrow()).isEqualTo(paid);
+    assertRejected(() -> engine.orders().confirmPayment(other, CARD), new KeyReused(CARD));
+    Order cancelled = engine.orders().cancel(order).orElseThrow();
+    assertThat(engine.orders().confirmPayment(order, CARD).orElseThrow()).isEqualTo(cancelled);
+  }
+
+  @Test
+  void aPaymentThatComesTooLateMustBeReturned() {
+    UserId ada = user(100);
+    ProductOptionId red = option(10, 5);
+    OrderId unknown = OrderId.of(Long.MAX_VALUE);
+    assertRejected(() -> engine.orders().confirmPayment(unknown, CARD), new OrderNotFound(unknown));
+    OrderId paid = placed(ada, red, 2);
+    engine.orders().pay(paid).orElseThrow();
+    assertThat(engine.orders().confirmPayment(paid, CARD).rejection())
+        .contains(new NotPayable(paid, OrderStatus.PAID, Money.of(20)));
+    OrderId late = placed(ada, red, 1);
+    clock.advance(UNPAID_FOR);
+    assertThat(engine.orders().expireUnpaid(10)).isEqualTo(1);
+    NotPayable no = new NotPayable(late, OrderStatus.CANCELLED, Money.of(10));
+    assertThat(engine.orders().confirmPayment(late, "card-2").rejection()).contains(no);
+    assertRejected(() -> engine.orders().confirmPayment(late, "card-2"), no);
+    assertThat(no.message()).endsWith("The 10 that was paid must go back to the payer.");
+  }
+
+  /** A provider may collect an amount in parts, and report each time how much it has. */
+  @Test
+  void onlyTheWholeAmountPays() {
+    OrderId order = placed(user(5), option(10, 5), 2);
+    Money due = Money.of(20);
+    for (Money wrong : List.of(Money.ZERO, Money.of(19), Money.of(21))) {
+      assertRejected(
+          () -> engine.orders().confirmPayment(order, CARD, wrong),
+          new WrongPaymentAmount(order, due, wrong));
+    }
+    Order paid = engine.orders().confirmPayment(order, CARD, due).orElseThrow();
+    assertThat(paid.status()).isEqualTo(OrderStatus.PAID);
+    assertThat(engine.orders().confirmPayment(order, CARD, Money.of(19)).orElseThrow())
+        .as("the same payment again")
+        .isEqualTo(paid);
+    assertThat(engine.orders().confirmPayment(order, "card-2", Money.of(7)).rejection())
+        .contains(new NotPayable(order, OrderStatus.PAID, Money.of(7)));
+  }
+
+  @Test
+  void theApplicationReturnsTheMoney() {
+    UserId ada = user(5);
+    ProductOptionId red = option(10, 5);
+    OrderId order = placed(ada, red, 3);
+    Order paid = engine.orders().confirmPayment(order, CARD).orElseThrow();
+    Refund refund =
+        engine.orders().refundItems(order, List.of(ReturnedItem.toStock(red, 1))).orElseThrow();
+    assertThat(refund.amount()).isEqualTo(Money.of(10));
+    assertThat(refund.reference()).isEqualTo(CARD);
+    Order cancelled = engine.orders().cancel(order).orElseThrow();
+    assertThat(cancelled.payment().status()).isEqualTo(PaymentStatus.REFUNDED);
+    assertThat(cancelled.toReturn()).isEqualTo(Money.of(20));
+    assertThat(paid.toReturn()).isEqualTo(Money.ZERO);
+    assertThat(balance(ada)).isEqualTo(5);
+    assertThat(stock(red)).isEqualTo(5);
+  }
+
+  /** The card that comes too late goes back, also if nobody says how much it was. */
+  @Test
+  void aCancelledOrderThatWasAcceptedKeepsNoMoney() {
+    OrderId order = placed(user(0), option(10, 5), 2);
+    engine.orders().acceptUnpaid(order).orElseThrow();
+    engine.orders().cancel(order).orElseThrow();
+    assertThat(engine.orders().confirmPayment(order, "card 1").rejection())
+        .contains(new NotPayable(order, OrderStatus.CANCELLED, Money.of(20)));
+  }
+}
