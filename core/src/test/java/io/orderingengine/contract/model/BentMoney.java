@@ -18,6 +18,7 @@ record BentMoney(String name, String sign, BentRules.Bent bent) {
           new BentMoney("returns the fee with the units", "refund", ReturnsTheFee::new),
           new BentMoney("keeps the charge of returned units", "refund", KeepsCharges::new),
           new BentMoney("returns money to the balance first", "refund", BalanceFirst::new),
+          new BentMoney("ignores that refunds are shared", "refund", NeverShares::new),
           new BentMoney("takes a coupon's percentage off the fee", "order", ReducesTheFee::new),
           new BentMoney("forgets what must go back", "owed", Forgetful::new),
           new BentMoney("returns the money of a cancelled order twice", "owed", Twice::new),
@@ -172,6 +173,17 @@ record BentMoney(String name, String sign, BentRules.Bent bent) {
     @Override
     long known(Ledger payment) {
       return 0;
+    }
+  }
+
+  private static final class NeverShares extends Model {
+    NeverShares(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    long outside(Order order, long returned) {
+      return Math.min(returned, order.outside());
     }
   }
 }

@@ -25,19 +25,30 @@ public abstract class BrokenRulesContract {
     BentMoney.ALL.forEach(bug -> assertFound(bug.name(), bug.bent(), bug.sign()));
   }
 
-  /** Hunts and shrinks between models, where that is quick; then the store must tell as well. */
+  /** Ten attempts take twenty calls, so these sequences cannot become as short as the others. */
+  @Test
+  void aBrokenRuleOfSendingIsFoundForItsOwnSake() {
+    BentSending.ALL.forEach(bug -> assertFound(bug.name(), bug.bent(), bug.sign(), true));
+  }
+
   private void assertFound(String name, BentRules.Bent bent, String sign) {
+    assertFound(name, bent, sign, false);
+  }
+
+  /** Hunts and shrinks between models, where that is quick; then the store must tell as well. */
+  private void assertFound(String name, BentRules.Bent bent, String sign, boolean isSending) {
     var right = new Comparison(this::newFixture, Model::new, answer -> {});
     var comparison = new Comparison(this::newFixture, bent::model, answer -> {});
     Optional<List<Call>> found =
         LongStream.rangeClosed(1, PLANTED_SEQUENCES)
+            .filter(seed -> RandomCalls.isSending(seed) == isSending)
             .mapToObj(RandomCalls::of)
             .filter(comparison::differsFromTheModel)
             .findFirst();
     assertThat(found).as(name).isPresent();
     assertThat(comparison.difference(found.get())).as(name).isPresent();
     List<Call> few = Shrinking.of(found.get(), comparison::differsFromTheModel);
-    assertThat(few).as(name).hasSizeLessThanOrEqualTo(12);
+    assertThat(few).as(name).hasSizeLessThanOrEqualTo(isSending ? 30 : 12);
     assertThat(comparison.difference(few)).as(name).get().asString().containsIgnoringCase(sign);
     assertThat(right.difference(few)).as("the same calls, " + name + " no longer").isEmpty();
   }

@@ -9,6 +9,10 @@ import java.util.List;
  * them. A key, an external id, a coupon or a user that is not given is null.
  */
 sealed interface Call {
+  /** Returns whether the engine for these calls has no setting for refund tracking. */
+  static boolean followShop(List<Call> calls) {
+    return calls.stream().anyMatch(c -> c instanceof FollowShop || c instanceof HandleRefunds);
+  }
 
   /** A command on an existing order. */
   sealed interface OnOrder extends Call {
@@ -139,6 +143,36 @@ sealed interface Call {
   record RecordEvent(long order, PaymentEvent.Type type, String reference, String id, long amount)
       implements OnLedger {}
 
+  /** A call about the refunds that maintenance sends. */
+  sealed interface OnSending extends Call {}
+
+  /** How the provider responds during a run of maintenance. */
+  enum Response {
+    /** Makes each refund and returns its id. */
+    ACCEPTS,
+    /** Throws without making the refund. */
+    FAILS,
+    /** Makes the refund and then throws. */
+    TIMES_OUT,
+    /** Like {@code FAILS}, but also throws when it lists events. */
+    IS_DOWN
+  }
+
+  /** The engine has a refund handler and no setting for refund tracking, from the first call on. */
+  record HandleRefunds(boolean listsEvents) implements OnSending {}
+
+  /** Runs the maintenance task that sends refunds. */
+  record SendRefunds(Response response) implements OnSending {}
+
+  /** Retries an order's oldest or newest pending refund. */
+  record RetryRefund(long order, boolean isOldest) implements OnSending {}
+
+  /** Records an order's oldest or newest pending refund as paid by an operator. */
+  record ManualRefund(long order, boolean isOldest) implements OnSending {}
+
+  /** Records the webhook that reports the provider's latest refund of an order, or its failure. */
+  record RefundWebhook(long order, boolean hasFailed) implements OnSending {}
+
   record Returned(long option, long quantity, boolean restocked, long kept) {
     Returned(long option, long quantity, boolean restocked) {
       this(option, quantity, restocked, 0);
@@ -155,7 +189,13 @@ sealed interface Call {
 
   record ReturnCoupon(long order) implements OnOrder {}
 
-  record Expire(int max) implements Call {}
+  /**
+   * Expires orders through maintenance if {@code max} is null, and otherwise the deprecated way.
+   */
+  record Expire(Integer max) implements Call {}
+
+  /** The engine has {@code sharedRefunds(true)}, from the first call on. */
+  record ShareRefunds() implements Call {}
 
   /** The engine remembers what must go back outside of it. It does so from the first call on. */
   record RememberRepayments() implements Call {}

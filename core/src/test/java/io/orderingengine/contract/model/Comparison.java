@@ -132,8 +132,13 @@ final class Comparison {
   private static OrderingEngineBuilder settings(
       OrderingEngineBuilder builder, SettableClock clock, List<Call> calls) {
     OrderingEngineBuilder common =
-        builder.clock(clock).unpaidOrdersExpireAfter(UNPAID_FOR).events(true).bestSellers(true);
-    return calls.contains(new Call.FollowShop())
+        builder
+            .clock(clock)
+            .unpaidOrdersExpireAfter(UNPAID_FOR)
+            .events(true)
+            .bestSellers(true)
+            .sharedRefunds(calls.contains(new Call.ShareRefunds()));
+    return Call.followShop(calls)
         ? common
         : common.repayments(calls.contains(new Call.RememberRepayments()));
   }

@@ -37,6 +37,7 @@ final class EngineSide {
   private final CatalogCalls catalog;
   private final OrderCalls orders;
   private final PaymentCalls payments;
+  private final SendingCalls sending;
 
   /**
    * One side of a comparison.
@@ -59,6 +60,7 @@ final class EngineSide {
     catalog = new CatalogCalls(engine, numbers);
     orders = new OrderCalls(engine, numbers);
     payments = new PaymentCalls(engine, numbers);
+    sending = new SendingCalls(engine, numbers, reasons);
   }
 
   Numbers numbers() {
@@ -137,8 +139,12 @@ final class EngineSide {
       return told(orders.ship(c), this::order);
     } else if (call instanceof Call.ReturnCoupon c) {
       return told(orders.returnCoupon(c), this::order);
-    } else if (call instanceof Call.RememberRepayments || call instanceof Call.FollowShop) {
+    } else if (call instanceof Call.RememberRepayments
+        || call instanceof Call.FollowShop
+        || call instanceof Call.ShareRefunds) {
       return () -> Text.NOTHING;
+    } else if (call instanceof Call.OnSending c) {
+      return told(sending.make(c));
     } else if (call instanceof Call.RecordEvent c) {
       return unlessOff(() -> told(payments.record(c), this::order));
     } else if (call instanceof Call.Report c) {
@@ -150,7 +156,7 @@ final class EngineSide {
     } else if (call instanceof Call.FindMoney c) {
       return told(payments.money(c));
     } else if (call instanceof Call.Expire c) {
-      int expired = engine.orders().expireUnpaid(c.max());
+      int expired = orders.expire(c);
       return () -> Text.line("expired", expired);
     } else if (call instanceof Call.FindByKey c) {
       Optional<Order> found = engine.orders().forUser(user(c.user())).findByKey(c.key());

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 record InGroups(EngineSide side, GroupedEngine groups, boolean followsShop, Set<Long> withLedger)
     implements Asking {
   InGroups(EngineSide side, GroupedEngine groups, List<Call> calls) {
-    this(side, groups, calls.contains(new Call.FollowShop()), new HashSet<>());
+    this(side, groups, Call.followShop(calls), new HashSet<>());
   }
 
   @Override

@@ -29,6 +29,7 @@ class Model {
   private final PaymentRules paymentRules = new PaymentRules(this);
   private final RefundRules refundRules = new RefundRules(this, paymentRules);
   private final OrderRules orderRules = new OrderRules(this, refundRules, paymentRules);
+  private final SendingRules sendingRules = new SendingRules(this, paymentRules);
   private final Map<List<Object>, Used> keys = new HashMap<>();
   final Instant start;
   final Duration unpaidFor;
@@ -43,6 +44,9 @@ class Model {
   /** Whether refunds through a provider stay owed until they are reported as sent. */
   boolean tracks;
 
+  /** Whether the engine was built with {@code sharedRefunds(true)}. */
+  boolean sharesRefunds;
+
   /** A key that was used: for what, and what came of it. */
   private record Used(Object content, String result) {}
 
@@ -54,6 +58,12 @@ class Model {
 
   /** The expected result of a call. */
   final String answer(Call call) {
+    String answer = call instanceof Call.OnSending c ? sendingRules.answer(c) : decide(call);
+    sendingRules.updatePending();
+    return answer;
+  }
+
+  private String decide(Call call) {
     if (call instanceof Call.Register c) {
       return userRules.register(c);
     } else if (call instanceof Call.TopUp c) {
@@ -119,7 +129,11 @@ class Model {
     } else if (call instanceof Call.ReturnCoupon c) {
       return onOrder("return", null, c.order(), null, orderRules::returnCoupon);
     } else if (call instanceof Call.Expire c) {
-      return c.max() < 1 ? Text.BAD : orderRules.expire(c.max());
+      int max = c.max() == null ? Integer.MAX_VALUE : c.max();
+      return max < 1 ? Text.BAD : orderRules.expire(max);
+    } else if (call instanceof Call.ShareRefunds) {
+      sharesRefunds = true;
+      return Text.NOTHING;
     } else if (call instanceof Call.RememberRepayments) {
       remembers = true;
       tracks = true;
@@ -206,7 +220,7 @@ class Model {
 
   final void writeEvent(String event, Order order, long amount) {
     rows.entries.add(
-        Text.line("event", event, order.id, order.user.id, amount, order.version, now));
+        Text.line("event", event, order.id, order.user.id, amount, rows.version(order), now));
   }
 
   /** Returns everything as lines, to be compared with the rows of a store. */
@@ -334,9 +348,19 @@ class Model {
     return all.min(BigInteger.valueOf(order.amount())).longValueExact() - order.kept;
   }
 
-  /** The part of the money that went back which went outside: all, until nothing is left there. */
+  /**
+   * Returns the part of a sum of refunds that does not go to the balance. Shared refunds are split
+   * only after they have lowered the amount due, and the provider's share is rounded down.
+   */
   long outside(Order order, long returned) {
-    return Math.min(returned, order.outside());
+    if (!sharesRefunds || returned <= order.deducted) {
+      return Math.min(returned, order.outside());
+    }
+    BigInteger share =
+        BigInteger.valueOf(returned - order.deducted)
+            .multiply(BigInteger.valueOf(order.outside() - order.deducted))
+            .divide(BigInteger.valueOf(order.amount() - order.deducted));
+    return order.deducted + share.longValueExact();
   }
 
   /** How much of a payment was reported before. */
@@ -374,5 +398,25 @@ class Model {
 
   boolean isAccepted(Order order) {
     return order.accepted != null;
+  }
+
+  /** Returns the number of attempts after which a refund needs an operator. */
+  int maxAttempts() {
+    return 10;
+  }
+
+  Duration backoff(int attempts) {
+    return Duration.ofMinutes(1L << (attempts - 1));
+  }
+
+  /** Returns whether an attempt that starts now ends while the provider still has its key. */
+  boolean isKeyKept(Instant firstAttempt) {
+    return now.plus(ScriptedProvider.LEASE)
+        .isBefore(firstAttempt.plus(ScriptedProvider.KEY_LIFETIME));
+  }
+
+  /** Returns whether the key of an earlier attempt is used again. */
+  boolean keepsKey() {
+    return true;
   }
 }

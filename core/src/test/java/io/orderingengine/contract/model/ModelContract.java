@@ -73,6 +73,7 @@ public abstract class ModelContract {
           "due",
           "expired",
           "issued",
+          "manual",
           "money",
           "no ALREADY_ACCEPTED",
           "no ALREADY_SHIPPED",
@@ -116,7 +117,10 @@ public abstract class ModelContract {
           "product",
           "refund",
           "repayment",
-          "user");
+          "retried",
+          "sent",
+          "user",
+          "webhook");
 
   private static void assertEqual(long seed, Comparison comparison) {
     assertEqual(seed, comparison::difference);

@@ -33,6 +33,9 @@ final class ModelRows {
   /** History, stock adjustments and events, as they happened. */
   final List<String> entries = new ArrayList<>();
 
+  /** Whether the engine has a refund handler. */
+  boolean hasHandler;
+
   static final class Product {
     long id;
     String name = "Mug";
@@ -194,6 +197,8 @@ final class ModelRows {
 
     boolean hasRefunds;
 
+    final PendingRefunds pending = new PendingRefunds();
+
     boolean is(String wanted) {
       return status.equals(wanted);
     }
@@ -255,6 +260,11 @@ final class ModelRows {
   /** What a user buys of the options that one of them counts. */
   record Counted(User user, Option counter) {}
 
+  /** Returns zero with a refund handler: how many versions an attempt takes is not specified. */
+  long version(Order order) {
+    return hasHandler ? 0 : order.version;
+  }
+
   /** Everything as lines, to be compared with the rows of a store. */
   List<String> lines() {
     List<String> lines = new ArrayList<>(entries);
@@ -312,7 +322,7 @@ final class ModelRows {
               i.expires,
               i.created));
     }
-    orders.values().forEach(order -> OrderLines.add(order, lines));
+    orders.values().forEach(order -> OrderLines.add(order, version(order), lines));
     paid.values().forEach(payment -> lines.add(payment.line()));
     addLimits(lines);
     addSales(lines);

@@ -27,6 +27,8 @@ final class Numbers {
   /** The versions that the model does not count, by order id. */
   private final Map<Long, Set<Long>> skipped = new HashMap<>();
 
+  private boolean ignoresVersions;
+
   Numbers() {
     for (Kind kind : Kind.values()) {
       ids.put(kind, new HashMap<>());
@@ -56,8 +58,16 @@ final class Numbers {
     skipped.computeIfAbsent(orderId, any -> new HashSet<>()).add(version);
   }
 
+  /** Makes all versions zero; see {@link ModelRows#version}. */
+  void ignoreVersions() {
+    ignoresVersions = true;
+  }
+
   /** Returns an order's version as the model counts it. */
   long version(long orderId, long version) {
+    if (ignoresVersions) {
+      return 0;
+    }
     return version
         - skipped.getOrDefault(orderId, Set.of()).stream().filter(each -> each <= version).count();
   }

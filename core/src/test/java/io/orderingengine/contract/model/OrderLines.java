@@ -8,7 +8,7 @@ import java.util.List;
 final class OrderLines {
   private OrderLines() {}
 
-  static void add(Order o, List<String> lines) {
+  static void add(Order o, long version, List<String> lines) {
     lines.add(
         Text.line(
             "order",
@@ -29,7 +29,7 @@ final class OrderLines {
             o.expires,
             o.accepted,
             o.shippedAt,
-            o.version,
+            version,
             o.created,
             o.lastChange()));
     for (Item i : o.items) {

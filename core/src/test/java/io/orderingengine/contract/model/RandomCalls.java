@@ -69,8 +69,18 @@ final class RandomCalls {
     isAboutMoney = random.nextBoolean();
   }
 
+  /** Every eighth sequence is about sending refunds, and every third has shared refunds. */
   static List<Call> of(long seed) {
-    return new RandomCalls(seed).sequence();
+    var random = new RandomCalls(seed);
+    List<Call> calls = isSending(seed) ? RandomSending.of(random.random) : random.sequence();
+    if (seed % 3 == 0) {
+      calls.add(0, new Call.ShareRefunds());
+    }
+    return calls;
+  }
+
+  static boolean isSending(long seed) {
+    return seed % 8 == 0;
   }
 
   private List<Call> sequence() {
@@ -151,7 +161,7 @@ final class RandomCalls {
       case 15, 16, 17 -> order(false);
       case 18, 19 -> new Pay(caller(), order(), key());
       case 20, 21 -> new Cancel(caller(), order(), key());
-      case 22 -> new Expire(odd(0) ? 0 : 1 + random.nextInt(3));
+      case 22 -> expire();
       case 23 -> new FindByKey(user(), "k" + random.nextInt(3));
       case 24 -> new Withdraw(user(), odd(-1, 0, HUGE) ? rare : oneOf(1, 9, 40), key());
       case 25, 26 -> confirmed();
@@ -169,6 +179,11 @@ final class RandomCalls {
       case 42, 43 -> limit();
       default -> new PassTime(oneOf(-3_600, -1, 1, 60, 600, 1_799, 1_800, 4_000));
     };
+  }
+
+  private Call expire() {
+    int max = odd(0) ? 0 : 1 + random.nextInt(3);
+    return new Expire(max == 3 ? null : max);
   }
 
   private Call limit() {

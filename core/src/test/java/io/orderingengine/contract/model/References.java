@@ -43,6 +43,7 @@ final class References {
         || call instanceof FindDue
         || call instanceof FindMoney
         || call instanceof Repaid
+        || call instanceof Call.OnSending
         || call instanceof PassTime
         || call instanceof Rename
         || call instanceof Limit

@@ -53,7 +53,7 @@ final class RefundRules {
       }
     }
     long before = model.returned(order);
-    long due = payments.due(order);
+    long deductible = deductible(order);
     Map<Long, Back> known = Map.copyOf(order.back);
     long keeps = 0;
     for (Call.Returned line : lines) {
@@ -63,8 +63,11 @@ final class RefundRules {
     }
     keeps = Math.min(keeps, model.returned(order) - before);
     order.kept += keeps;
+    long deducted = Math.min(deductible, model.returned(order) - before);
+    order.deducted += deducted;
     long toBalance = toBalance(order, before);
     if (isTooMuch(order, toBalance)) {
+      order.deducted -= deducted;
       order.kept -= keeps;
       order.back.clear();
       order.back.putAll(known);
@@ -72,11 +75,16 @@ final class RefundRules {
     }
     units.forEach(
         (option, back) -> model.putBack(order, model.rows.options.get(option), back.restocked()));
-    return grant(order, before, due);
+    return grant(order, before, deducted);
   }
 
   private boolean isRefundable(Order order) {
     return order.is("PAID") || (order.is("PLACED") && model.isAccepted(order));
+  }
+
+  /** Returns by how much a refund can lower the amount due of an unpaid order. */
+  private long deductible(Order order) {
+    return order.is("PLACED") ? Math.min(payments.due(order), payments.entitled(order)) : 0;
   }
 
   private static long left(Order order, long option) {
@@ -107,20 +115,23 @@ final class RefundRules {
     if (amount > left) {
       return Text.no("TOO_MUCH_REFUNDED", order.id, amount, left);
     }
-    long due = payments.due(order);
+    long deductible = deductible(order);
     Long goodwill = order.goodwill;
     long ofKept = Math.min(order.kept, amount);
     order.kept -= ofKept;
     if (amount > ofKept) {
       order.goodwill = amount - ofKept + (goodwill == null ? 0 : goodwill);
     }
+    long deducted = Math.min(deductible, model.returned(order) - before);
+    order.deducted += deducted;
     long toBalance = toBalance(order, before);
     if (isTooMuch(order, toBalance)) {
+      order.deducted -= deducted;
       order.kept += ofKept;
       order.goodwill = goodwill;
       return Text.no("AMOUNT_OUT_OF_RANGE", "balance", toBalance);
     }
-    return grant(order, before, due);
+    return grant(order, before, deducted);
   }
 
   /** Returns what the balance gets now that the refunds have grown from {@code before}. */
@@ -146,14 +157,12 @@ final class RefundRules {
     return order.user.balance > Long.MAX_VALUE - toBalance;
   }
 
-  /** Derives what follows from a refund, given the refunds and the amount due before it. */
-  private String grant(Order order, long before, long due) {
+  /** Derives what follows from a refund, given the refunds before it. */
+  private String grant(Order order, long before, long deducted) {
     long amount = model.returned(order) - before;
     long toBalance = toBalance(order, before);
-    long deducted = order.is("PLACED") ? due - payments.due(order) : 0;
     long released = payments.releasable(order);
     order.settled -= released;
-    order.deducted += deducted;
     order.hasRefunds = true;
     giveBack(order, toBalance);
     payments.sendUntracked(order);

@@ -1,0 +1,231 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.contract.model.Call.Response;
+import io.orderingengine.contract.model.ModelRows.Order;
+import io.orderingengine.contract.model.PendingRefunds.Made;
+import io.orderingengine.contract.model.PendingRefunds.Pending;
+import io.orderingengine.payment.PaymentEvent;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/**
+ * The model's rules for sending refunds, as {@code RefundHandler} and {@code Payments} describe
+ * them. Each order has one payment.
+ */
+final class SendingRules {
+  private final Model model;
+  private final PaymentRules payments;
+  private boolean listsEvents;
+
+  // the current run of maintenance
+  private final List<String> requests = new ArrayList<>();
+  private int sent;
+  private int failures;
+
+  SendingRules(Model model, PaymentRules payments) {
+    this.model = model;
+    this.payments = payments;
+  }
+
+  String answer(Call.OnSending call) {
+    if (call instanceof Call.HandleRefunds c) {
+      model.rows.hasHandler = true;
+      model.followsShop = true;
+      listsEvents = c.listsEvents();
+      return Text.NOTHING;
+    } else if (!model.rows.hasHandler) {
+      return Text.OFF;
+    } else if (call instanceof Call.SendRefunds c) {
+      return run(c.response());
+    } else if (call instanceof Call.RetryRefund c) {
+      return onRefund("retried", c.order(), c.isOldest(), this::retry);
+    } else if (call instanceof Call.ManualRefund c) {
+      return onRefund("manual", c.order(), c.isOldest(), this::payManually);
+    }
+    return webhook((Call.RefundWebhook) call);
+  }
+
+  /** Adapts the pending refunds to what is owed after a call. */
+  void updatePending() {
+    if (model.rows.hasHandler) {
+      model.rows.orders.values().forEach(this::updatePending);
+    }
+  }
+
+  private Pending updatePending(Order order) {
+    return order.pending.owe(payments.owed(order).longValueExact(), model.now);
+  }
+
+  private String run(Response response) {
+    model.tracks = true;
+    requests.clear();
+    sent = 0;
+    failures = 0;
+    for (Order order : model.rows.orders.values()) {
+      while (next(order) != null) {
+        attempt(order, response);
+      }
+    }
+    return Text.line("sent", sent, failures, requests, pending());
+  }
+
+  private void attempt(Order order, Response response) {
+    if (listsEvents && response == Response.IS_DOWN) {
+      failListing(next(order));
+      return;
+    }
+    if (listsEvents) {
+      order.pending.made.forEach(made -> record(order, made, PaymentEvent.Type.REFUNDED));
+    }
+    Pending refund = next(order);
+    order.pending.unknown = listsEvents ? null : order.pending.unknown;
+    if (refund != null && maySend(order, refund)) {
+      send(order, refund, response);
+    }
+  }
+
+  /** Returns the refund to try now, or null. An attempt with an unknown outcome comes first. */
+  private Pending next(Order order) {
+    return order.pending.isLeased(model.now)
+        ? null
+        : order.pending.all.stream()
+            .filter(refund -> !needsOperator(refund) && !model.now.isBefore(refund.retryAt))
+            .min(Comparator.comparing(refund -> refund != order.pending.unknown))
+            .orElse(null);
+  }
+
+  private boolean needsOperator(Pending refund) {
+    return refund.attempts >= model.maxAttempts();
+  }
+
+  /** A failed listing lengthens the backoff, but never leads to an operator. */
+  private void failListing(Pending refund) {
+    refund.attempts = Math.min(refund.attempts + 1, model.maxAttempts() - 1);
+    failures++;
+    backOff(refund);
+  }
+
+  /**
+   * An attempt with an unknown outcome blocks other refunds, and is repeated while its key lasts.
+   */
+  private boolean maySend(Order order, Pending refund) {
+    Pending unknown = order.pending.unknown;
+    if (unknown == null) {
+      return true;
+    }
+    boolean canRepeat =
+        order.pending.all.contains(unknown)
+            && !needsOperator(unknown)
+            && model.isKeyKept(order.pending.unknownSince);
+    if (canRepeat) {
+      refund.retryAt = unknown.retryAt;
+    } else {
+      refund.attempts = model.maxAttempts();
+      refund.hasError = true;
+    }
+    return canRepeat && refund == unknown;
+  }
+
+  private void send(Order order, Pending refund, Response response) {
+    PendingRefunds pending = order.pending;
+    refund.attempts++;
+    refund.key = refund.key > 0 && model.keepsKey() ? refund.key : ++pending.keys;
+    requests.add(Text.line("request", order.id, refund.key, refund.amount));
+    if (response == Response.ACCEPTS) {
+      sent++;
+      record(order, pending.make(refund), PaymentEvent.Type.REFUNDED);
+      return;
+    }
+    if (response == Response.TIMES_OUT) {
+      pending.make(refund);
+    }
+    failures++;
+    pending.unknownSince = pending.unknown == refund ? pending.unknownSince : model.now;
+    pending.unknown = refund;
+    pending.leased = refund;
+    pending.leasedUntil = model.now.plus(ScriptedProvider.LEASE);
+    backOff(refund);
+    refund.retryAt = pending.isLeased(refund.retryAt) ? pending.leasedUntil : refund.retryAt;
+  }
+
+  private void backOff(Pending refund) {
+    refund.retryAt = model.now.plus(model.backoff(refund.attempts));
+    refund.hasError = true;
+  }
+
+  /**
+   * Records a refund of the provider. After its failure, the next attempt continues the backoff.
+   */
+  private void record(Order order, Made made, PaymentEvent.Type type) {
+    Pending refund = made.refund();
+    order.pending.paid(refund);
+    record(order, type, made.id(), refund.amount);
+    Pending again = updatePending(order);
+    if (again != null && type == PaymentEvent.Type.REFUND_FAILED) {
+      again.attempts = Math.max(1, refund.attempts);
+      backOff(again);
+    }
+  }
+
+  private void record(Order order, PaymentEvent.Type type, String id, long amount) {
+    payments.record(
+        new Call.RecordEvent(order.id, type, order.payments.get(0).reference, id, amount));
+  }
+
+  private String webhook(Call.RefundWebhook c) {
+    Order order = model.rows.orders.get(c.order());
+    if (order == null || order.pending.made.isEmpty()) {
+      return Text.NOTHING;
+    }
+    Made latest = order.pending.made.get(order.pending.made.size() - 1);
+    record(
+        order,
+        latest,
+        c.hasFailed() ? PaymentEvent.Type.REFUND_FAILED : PaymentEvent.Type.REFUNDED);
+    return Text.line("webhook", pending());
+  }
+
+  private String onRefund(
+      String kind, long id, boolean isOldest, BiConsumer<Order, Pending> action) {
+    Order order = model.rows.orders.get(id);
+    if (order == null || order.pending.all.isEmpty()) {
+      return Text.NOTHING;
+    }
+    action.accept(order, order.pending.all.get(isOldest ? 0 : order.pending.all.size() - 1));
+    return Text.line(kind, pending());
+  }
+
+  /** An operator who retries a refund that needed one has looked up the unknown outcome. */
+  private void retry(Order order, Pending refund) {
+    if (needsOperator(refund) && !order.pending.isLeased(model.now)) {
+      order.pending.unknown = null;
+    }
+    for (Pending each : order.pending.all) {
+      each.attempts = 0;
+      each.retryAt = Instant.MIN;
+    }
+  }
+
+  private void payManually(Order order, Pending refund) {
+    order.pending.paid(refund);
+    record(
+        order,
+        PaymentEvent.Type.REFUNDED,
+        "manual" + order.payments.get(0).events.size(),
+        refund.amount);
+  }
+
+  private List<String> pending() {
+    List<String> lines = new ArrayList<>();
+    for (Order order : model.rows.orders.values()) {
+      for (Pending refund : order.pending.all) {
+        String status = needsOperator(refund) ? "NEEDS_OPERATOR" : "WAITING";
+        lines.add(Text.line("pending", order.id, refund.amount, status, refund.hasError));
+      }
+    }
+    return lines;
+  }
+}
