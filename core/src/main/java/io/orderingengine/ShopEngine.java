@@ -18,6 +18,7 @@ import io.orderingengine.internal.EngineUsers;
 import io.orderingengine.internal.IdempotencyKeys;
 import io.orderingengine.internal.OrderCalls;
 import io.orderingengine.internal.ShopSettings;
+import io.orderingengine.internal.ShopTracking;
 import io.orderingengine.internal.audit.Audit;
 import io.orderingengine.internal.command.order.RefundTracking;
 import io.orderingengine.internal.delivery.Outbox;
@@ -95,7 +96,7 @@ final class ShopEngine implements OrderingEngine {
             calls, LegacyConfirmations::new, settings.unpaidFor, settings.sharesRefunds);
     Runnable startTracking =
         () -> ShopSettings.turnOn(RefundTracking.setting(clock.instant()), store);
-    payments = new EnginePayments(calls, startTracking);
+    payments = new EnginePayments(calls, new ShopTracking(gateway, tracking, startTracking));
     repayments = tracking == RefundTracking.ON ? new LegacyRepayments(calls) : null;
     events = new EngineEvents(gateway, new Outbox(store, clock, ids, retry));
     hasEvents = settings.events;

@@ -165,14 +165,12 @@ public final class EngineOrders extends OrderAccess implements Orders {
   @Deprecated
   @Override
   public Outcome<Order> cancelUnpaid(OrderId orderId) {
-    return calls.run(
-        orderId, OrderOperation.cancel(/* evenIfPaid= */ false, /* evenIfShipped= */ false));
+    return calls.run(orderId, OrderOperation.cancelUnpaid());
   }
 
   @Override
   public Outcome<Order> returnUnpaid(OrderId orderId) {
-    return calls.run(
-        orderId, OrderOperation.cancel(/* evenIfPaid= */ false, /* evenIfShipped= */ true));
+    return calls.run(orderId, OrderOperation.returnUnpaid());
   }
 
   @Override

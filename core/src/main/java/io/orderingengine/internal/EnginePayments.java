@@ -1,31 +1,22 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
-import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.ledger.LedgerEntry;
-import io.orderingengine.internal.command.ledger.LedgerHistory;
-import io.orderingengine.internal.command.ledger.RefundAttempts;
+import io.orderingengine.internal.command.ledger.LedgerViews;
 import io.orderingengine.internal.command.order.ChangeOptions;
 import io.orderingengine.internal.command.order.OrderOperation;
-import io.orderingengine.internal.command.order.RefundTracking;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.payment.PaymentOfAnotherOrder;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundNotPending;
 import io.orderingengine.spi.OrderRows;
-import io.orderingengine.spi.RepaymentRow;
-import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.StoreQueries;
-import io.orderingengine.spi.Table;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -35,62 +26,20 @@ public final class EnginePayments implements Payments {
 
   private final OrderCalls calls;
   private final CommandGateway gateway;
-  private final Runnable startTracking;
-
-  /** Whether the shop is known to track refunds. */
-  private volatile boolean isTracked;
-
+  private final ShopTracking tracking;
   private volatile Runnable afterRetry = () -> {};
 
-  public EnginePayments(OrderCalls calls, Runnable startTracking) {
+  public EnginePayments(OrderCalls calls, ShopTracking tracking) {
     this.calls = calls;
-    this.startTracking = startTracking;
+    this.tracking = tracking;
     gateway = calls.gateway();
-    isTracked = calls.tracking() == RefundTracking.ON;
-  }
-
-  /** Throws unless refunds are tracked, or tracking can start because there are no payments yet. */
-  private void requireTracking() {
-    if (calls.tracking() == RefundTracking.OFF) {
-      throw new IllegalStateException(
-          "this engine was built with repayments(false), so it tracks no refunds: remove that setting");
-    }
-    if (isTracked) {
-      return;
-    }
-    // The first payment commits together with the setting, so the setting is read second.
-    boolean hasPayments =
-        !gateway.read(queries -> queries.chunk(Table.OUTSIDE_PAYMENTS, 0, 1)).isEmpty();
-    isTracked =
-        gateway
-            .find(queries -> queries.find(Table.SETTINGS, SettingRow.REFUND_TRACKING), row -> row)
-            .isPresent();
-    if (hasPayments && !isTracked) {
-      throw new IllegalStateException(
-          "this shop has provider payments whose refunds the engine has not tracked. Stop sending"
-              + " toReturn() amounts yourself, then build an engine with repayments(true) once:"
-              + " earlier refunds count as sent from then on");
-    }
   }
 
   @Override
   public Outcome<Order> record(OrderId orderId, PaymentEvent event) {
-    String paymentId = Require.present("event", event).paymentId();
-    requireTracking();
-    return calls.run(
-        orderId,
-        OrderOperation.onLedger(
-            "record payment event",
-            paymentId,
-            order -> {
-              OrderId owner = order.otherOwner(paymentId);
-              if (owner != null) {
-                return Decision.reject(new PaymentOfAnotherOrder(paymentId, owner));
-              }
-              order.startTracking();
-              order.eventsOf(paymentId).record(event);
-              return order.accept();
-            }));
+    Require.present("event", event);
+    tracking.require();
+    return calls.run(orderId, OrderOperation.record(event));
   }
 
   @Override
@@ -101,30 +50,26 @@ public final class EnginePayments implements Payments {
           OrderRows order = queries.order(id);
           return order == null
               ? List.of()
-              : LedgerHistory.of(order, queries.outsidePayments(id), queries.repayments(id));
+              : LedgerViews.history(order, queries.outsidePayments(id), queries.repayments(id));
         });
   }
 
   @Override
   public List<PendingRefund> pendingRefunds(OrderId orderId) {
     long id = Require.present("orderId", orderId).value();
-    requireTracking();
-    return gateway.read(queries -> queries.repayments(id)).stream()
-        .filter(row -> row.doneAt() == null)
-        .map(this::pending)
-        .sorted(Comparator.comparing(PendingRefund::createdAt))
-        .toList();
+    tracking.require();
+    return LedgerViews.pendingRefunds(
+        gateway.read(queries -> queries.repayments(id)), gateway.now());
   }
 
   @Override
   public Page<PendingRefund> pendingRefunds(PageRequest request) {
-    requireTracking();
+    tracking.require();
     return gateway.page(
-        request, StoreQueries::dueRepayments, CommandGateway::position, this::pending);
-  }
-
-  private PendingRefund pending(RepaymentRow row) {
-    return RefundAttempts.pending(new LedgerEntry(row), gateway.now());
+        request,
+        StoreQueries::dueRepayments,
+        CommandGateway::position,
+        row -> LedgerViews.pendingRefund(row, gateway.now()));
   }
 
   @Deprecated
@@ -152,10 +97,7 @@ public final class EnginePayments implements Payments {
     return gateway.outside(
         "sending refunds",
         () -> {
-          requireTracking();
-          if (!isTracked) {
-            startTracking.run();
-          }
+          tracking.start();
           EnginePayments plain = with(ChangeOptions.NONE);
           return new RefundSender(plain.calls, plain, handler, onSent, onFailure)
               .send(max, isStopped);
@@ -164,8 +106,7 @@ public final class EnginePayments implements Payments {
 
   @Override
   public Outcome<Order> retryRefund(long refundId) {
-    Outcome<Order> outcome =
-        onRefund("retry refund", refundId, attempts -> attempts.retry(refundId));
+    Outcome<Order> outcome = onRefund(refundId, OrderOperation.retryRefund(refundId));
     afterRetry.run();
     return outcome;
   }
@@ -177,7 +118,7 @@ public final class EnginePayments implements Payments {
 
   @Override
   public Outcome<Order> recordManualRefund(long refundId) {
-    return onRefund("manual refund", refundId, attempts -> attempts.payManually(refundId));
+    return onRefund(refundId, OrderOperation.recordManualRefund(refundId));
   }
 
   @Override
@@ -191,24 +132,15 @@ public final class EnginePayments implements Payments {
   }
 
   private EnginePayments with(ChangeOptions options) {
-    var view = new EnginePayments(calls.with(options), startTracking);
-    view.isTracked = isTracked;
+    var view = new EnginePayments(calls.with(options), tracking);
     view.afterRetry = afterRetry;
     return view;
   }
 
-  private Outcome<Order> onRefund(String kind, long refundId, Consumer<RefundAttempts> change) {
+  private Outcome<Order> onRefund(long refundId, OrderOperation<Order> operation) {
     Require.positive("refundId", refundId);
-    requireTracking();
+    tracking.require();
     return calls.runOnOwner(
-        OrderCalls.ownerOfRefund(refundId),
-        new RefundNotPending(refundId),
-        OrderOperation.onLedger(
-            kind,
-            null,
-            order -> {
-              change.accept(new RefundAttempts(order.ledger()));
-              return order.accept();
-            }));
+        OrderCalls.ownerOfRefund(refundId), new RefundNotPending(refundId), operation);
   }
 }

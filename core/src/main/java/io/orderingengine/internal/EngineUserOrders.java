@@ -26,12 +26,12 @@ final class EngineUserOrders extends OrderAccess implements UserOrders {
 
   @Override
   public CompletionStage<Outcome<Order>> payAsync(OrderId orderId) {
-    return gateway.submit(calls.lookup(orderId, OrderOperation.pay(null), null));
+    return gateway.submit(calls.lookup(orderId, OrderOperation.pay(), null));
   }
 
   @Override
   public CompletionStage<Outcome<Order>> payAsync(OrderId orderId, String key) {
-    return gateway.submit(calls.lookup(orderId, OrderOperation.pay(null), Require.key(key)));
+    return gateway.submit(calls.lookup(orderId, OrderOperation.pay(), Require.key(key)));
   }
 
   @Override

@@ -19,26 +19,24 @@ abstract class OrderAccess {
   }
 
   public final Outcome<Order> pay(OrderId orderId) {
-    return calls.run(orderId, OrderOperation.pay(null));
+    return calls.run(orderId, OrderOperation.pay());
   }
 
   public final Outcome<Order> pay(OrderId orderId, String key) {
-    return calls.run(orderId, OrderOperation.pay(null), key);
+    return calls.run(orderId, OrderOperation.pay(), key);
   }
 
   public final Outcome<Order> payFromBalance(OrderId orderId, Money amount) {
     Require.notNegative("amount", Require.present("amount", amount).amount());
-    return calls.run(orderId, OrderOperation.pay(amount));
+    return calls.run(orderId, OrderOperation.payFromBalance(amount));
   }
 
   public final Outcome<Order> cancel(OrderId orderId) {
-    return calls.run(
-        orderId, OrderOperation.cancel(/* evenIfPaid= */ true, /* evenIfShipped= */ false));
+    return calls.run(orderId, OrderOperation.cancel());
   }
 
   public final Outcome<Order> cancel(OrderId orderId, String key) {
-    return calls.run(
-        orderId, OrderOperation.cancel(/* evenIfPaid= */ true, /* evenIfShipped= */ false), key);
+    return calls.run(orderId, OrderOperation.cancel(), key);
   }
 
   public final Optional<Order> find(OrderId orderId) {

@@ -4,7 +4,7 @@ import static io.orderingengine.order.OrderStatus.CANCELLED;
 import static io.orderingengine.order.OrderStatus.PAID;
 import static io.orderingengine.order.OrderStatus.PLACED;
 
-import io.orderingengine.internal.command.order.OrderViews;
+import io.orderingengine.internal.command.order.OrderFacts;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
@@ -65,7 +65,7 @@ record OrderSearch(OrderQuery query) {
     OrderFilter inAnyState = filter(null);
     return candidates.stream()
         .filter(rows -> inAnyState.matches(rows, issued -> coupons.getOrDefault(issued, 0L)))
-        .filter(rows -> query.states().contains(OrderViews.state(rows)));
+        .filter(rows -> query.states().contains(new OrderFacts(rows).state()));
   }
 
   /** Returns the coupons of the issued coupons, for the orders whose rows do not name them. */

@@ -1,7 +1,7 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
-import io.orderingengine.internal.command.ledger.LedgerEntry;
+import io.orderingengine.internal.command.ledger.EntryEncoding;
 import io.orderingengine.internal.command.ledger.RefundAttempts;
 import io.orderingengine.internal.command.ledger.RefundAttempts.Attempt;
 import io.orderingengine.internal.command.ledger.RefundAttempts.Lease;
@@ -22,6 +22,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -75,7 +76,7 @@ final class RefundSender {
         && !Thread.currentThread().isInterrupted()
         && open.hasNext()) {
       RepaymentRow row = open.next();
-      if (RefundAttempts.isReady(new LedgerEntry(row), gateway.now())) {
+      if (RefundAttempts.isReady(EntryEncoding.refund(row), gateway.now())) {
         attempts += sendNext(OrderId.of(row.orderId())) ? 1 : 0;
       }
     }
@@ -92,7 +93,7 @@ final class RefundSender {
     try {
       isListed = recordEvents(order, lease);
     } catch (Throwable e) {
-      fail(order, lease, false, e);
+      fail(order, lease, e, (attempts, error) -> attempts.listingFailed(lease, error));
       return true;
     }
     step(order, "begin refund", attempts -> attempts.begin(lease, isListed, keyLifetime, leaseTime))
@@ -119,25 +120,27 @@ final class RefundSender {
       payments.record(order, refunded.withRefundKey(request.key())).orElseThrow();
       onSent.run();
     } catch (Throwable e) {
-      fail(order, attempt.lease(), true, e);
+      Lease lease = attempt.lease();
+      fail(order, lease, e, (attempts, error) -> attempts.requestFailed(lease, error));
     }
   }
 
-  private void fail(OrderId order, Lease lease, boolean wasSent, Throwable failure) {
+  private void fail(
+      OrderId order, Lease lease, Throwable failure, BiConsumer<RefundAttempts, String> record) {
     onFailure.accept(failure);
     if (failure instanceof InterruptedException) {
       Thread.currentThread().interrupt();
     }
     LOGGER.log(
         Level.WARNING,
-        "refund " + lease.entryId() + " of order " + order + " is still pending",
+        "refund " + lease.refundId() + " of order " + order + " is still pending",
         failure);
     String error = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     step(
         order,
         "refund attempt failed",
         attempts -> {
-          attempts.failed(lease, wasSent, error);
+          record.accept(attempts, error);
           return lease;
         });
   }
@@ -147,11 +150,7 @@ final class RefundSender {
         .run(
             order,
             OrderOperation.onLedger(
-                kind,
-                null,
-                aggregate -> {
-                  return aggregate.accept(change.apply(new RefundAttempts(aggregate.ledger())));
-                }))
+                kind, null, update -> update.accept(change.apply(update.order().refundAttempts()))))
         .orElseThrow();
   }
 }

@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  *     the engine sends that refund, as with {@code repayments(true)}. Use {@code engine.payments()}
  *     instead
  * @param state the order's lifecycle state, such as awaiting shipment
+ * @param refundedAmount the total refunded so far by {@link Orders#refundItems} and {@link
+ *     Orders#refund}; never more than {@code paymentAmount}
  */
 public record Order(
     OrderId id,
@@ -61,11 +63,11 @@ public record Order(
     Money otherRefunds,
     Money toPay,
     Money toReturn,
-    OrderState state) {
+    OrderState state,
+    Money refundedAmount) {
   /**
-   * Creates an order with an immutable copy of the items. Amounts that are null, as in JSON written
-   * by an earlier version, are derived from the other arguments. The state is always derived; the
-   * {@code state} argument is used only to distinguish an expired order from a cancelled order.
+   * Creates an order with an immutable copy of the items. Values that are null, as in JSON written
+   * by an earlier version, are derived from the other arguments.
    */
   public Order {
     items = List.copyOf(items);
@@ -75,21 +77,73 @@ public record Order(
     if (toPay == null) {
       toPay = status == OrderStatus.PLACED ? paymentAmount.minus(balanceAmount) : Money.ZERO;
     }
+    if (refundedAmount == null) {
+      refundedAmount = OrderDefaults.refunded(items, otherRefunds, paymentAmount);
+    }
     if (toReturn == null) {
-      Money refunded = refunded(items, otherRefunds, paymentAmount);
-      Money left = paymentAmount.minus(balanceAmount).minus(refunded);
+      Money left = paymentAmount.minus(balanceAmount).minus(refundedAmount);
       boolean isOwed = status == OrderStatus.CANCELLED && payment.reference() != null;
       toReturn = isOwed && left.isPositive() ? left : Money.ZERO;
     }
-    if (status == OrderStatus.CANCELLED) {
-      state = state == OrderState.EXPIRED ? state : OrderState.CANCELLED;
-    } else {
-      boolean isRefunded = isRefunded(items, otherRefunds, paymentAmount);
-      state =
-          status == OrderStatus.PLACED
-              ? unpaidState(shippedAt != null, expiresAt == null && !isRefunded)
-              : paidState(toPay.isPositive(), isRefunded, shippedAt != null);
+    if (state == null) {
+      boolean isRefunded = OrderDefaults.isRefunded(items, refundedAmount, paymentAmount);
+      state = OrderDefaults.state(status, expiresAt, shippedAt, toPay, isRefunded);
     }
+  }
+
+  /**
+   * Creates an order, and derives its state. The {@code state} argument is used only to distinguish
+   * an expired order from a cancelled order.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
+  @SuppressWarnings("NullAway") // the last values follow from the others
+  public Order(
+      OrderId id,
+      UserId userId,
+      @Nullable IssuedCouponId issuedCouponId,
+      OrderStatus status,
+      Money totalAmount,
+      Money discountAmount,
+      Money paymentAmount,
+      @Nullable String externalId,
+      @Nullable Instant expiresAt,
+      long version,
+      Instant createdAt,
+      Instant modifiedAt,
+      List<OrderItem> items,
+      Payment payment,
+      @Nullable Instant shippedAt,
+      Money feeAmount,
+      Money balanceAmount,
+      Money otherRefunds,
+      Money toPay,
+      Money toReturn,
+      OrderState state) {
+    this(
+        id,
+        userId,
+        issuedCouponId,
+        status,
+        totalAmount,
+        discountAmount,
+        paymentAmount,
+        externalId,
+        expiresAt,
+        version,
+        createdAt,
+        modifiedAt,
+        items,
+        payment,
+        shippedAt,
+        feeAmount,
+        balanceAmount,
+        otherRefunds,
+        toPay,
+        toReturn,
+        status == OrderStatus.CANCELLED && state == OrderState.EXPIRED ? state : null,
+        /* refundedAmount= */ null);
   }
 
   /**
@@ -276,32 +330,6 @@ public record Order(
         null);
   }
 
-  private static OrderState unpaidState(boolean isShipped, boolean isShippable) {
-    if (isShipped) {
-      return OrderState.SHIPPED_UNPAID;
-    }
-    return isShippable ? OrderState.AWAITING_SHIPMENT : OrderState.AWAITING_PAYMENT;
-  }
-
-  private static OrderState paidState(boolean isDue, boolean isRefunded, boolean isShipped) {
-    if (isDue || isRefunded) {
-      return isDue ? OrderState.PAYMENT_REVERSED : OrderState.REFUNDED;
-    }
-    return isShipped ? OrderState.SHIPPED : OrderState.AWAITING_SHIPMENT;
-  }
-
-  /** Returns whether all units or all money were refunded. */
-  private static boolean isRefunded(List<OrderItem> items, Money others, Money payment) {
-    boolean hasUnits = false;
-    boolean hasRefunds = others.isPositive();
-    for (OrderItem item : items) {
-      hasUnits |= item.refunded() < item.quantity();
-      hasRefunds |= item.refunded() > 0;
-    }
-    return !hasUnits
-        || (hasRefunds && payment.isPositive() && refunded(items, others, payment).equals(payment));
-  }
-
   /**
    * Returns whether the order is placed, and neither paid nor cancelled.
    *
@@ -343,18 +371,5 @@ public record Order(
   @Override
   public Money toReturn() {
     return toReturn;
-  }
-
-  /**
-   * Returns the total refunded so far by {@link Orders#refundItems} and {@link Orders#refund}. The
-   * total never exceeds the payment amount.
-   */
-  public Money refundedAmount() {
-    return refunded(items, otherRefunds, paymentAmount);
-  }
-
-  private static Money refunded(List<OrderItem> items, Money others, Money payment) {
-    Money ofUnits = items.stream().map(OrderItem::refundedAmount).reduce(Money.ZERO, Money::plus);
-    return others.compareTo(payment.minus(ofUnits)) > 0 ? payment : ofUnits.plus(others);
   }
 }

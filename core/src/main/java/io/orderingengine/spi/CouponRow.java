@@ -147,7 +147,8 @@ public record CouponRow(
   /**
    * Returns a copy that cannot be issued or used from {@code at} on.
    *
-   * @deprecated Use {@link #ending}.
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
   @Deprecated
   public CouponRow stopped(Instant at) {
@@ -188,7 +189,11 @@ public record CouponRow(
    * Returns a copy with a new end date that has not yet been applied to the issued coupons. A
    * coupon that was valid until the old end date is now valid until the new one. {@code issueUntil}
    * also becomes {@code end}, unless it is before both the old and the new end date.
+   *
+   * @deprecated Stores do not need this business logic. Use the canonical constructor and the
+   *     accessors.
    */
+  @Deprecated
   public CouponRow ending(Instant end, Instant at) {
     Instant old = usableUntil;
     boolean isIssuedToTheEnd =

@@ -3,6 +3,7 @@ package io.orderingengine.spi;
 /**
  * An option and its reserved units, from one snapshot.
  *
- * @param reserved the number of unrefunded units in orders that are neither shipped nor cancelled
+ * @param reserved the sum of the option's {@linkplain OrderRows#reserved reserved units} in all
+ *     orders
  */
 public record StockRows(ProductOptionRow option, long reserved) {}

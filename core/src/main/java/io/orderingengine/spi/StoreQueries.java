@@ -179,14 +179,12 @@ public interface StoreQueries {
    */
   default @Nullable StockRows stock(long optionId) {
     ProductOptionRow option = find(Table.PRODUCT_OPTIONS, optionId);
-    long reserved =
-        orderChunk(0, Integer.MAX_VALUE).stream()
-            .filter(rows -> rows.order().status() != OrderStatus.CANCELLED)
-            .filter(rows -> rows.order().shippedAt() == null)
-            .flatMap(rows -> rows.items().stream())
-            .filter(item -> item.productDetailId() == optionId)
-            .mapToLong(item -> item.quantity() - item.refunded())
-            .sum();
+    long reserved = 0;
+    for (OrderRows order : orderChunk(0, Integer.MAX_VALUE)) {
+      for (OrderItemRow item : order.items()) {
+        reserved += item.productDetailId() == optionId ? order.reserved(item) : 0;
+      }
+    }
     if (option != null && !option.equals(find(Table.PRODUCT_OPTIONS, optionId))) {
       throw new StoreConflictException("option " + optionId + " changed while it was read");
     }

@@ -3,9 +3,9 @@ package io.orderingengine.internal.audit;
 import io.orderingengine.audit.Drift;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.internal.command.ledger.LedgerEntry;
+import io.orderingengine.internal.command.ledger.LedgerRows;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
-import io.orderingengine.internal.command.ledger.ProviderEvents;
+import io.orderingengine.internal.command.ledger.ProviderPayment;
 import io.orderingengine.internal.command.order.OrderFacts;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
@@ -165,17 +165,16 @@ final class AuditRules {
   /** Recomputes a ledger: what its events add up to, and the refund that is owed. */
   void ledger(OrderRows rows, List<OutsidePaymentRow> payments, List<RepaymentRow> repayments) {
     long id = rows.order().id();
-    var ledger = PaymentLedger.readOnly(rows, payments, repayments);
-    var events = new ProviderEvents(ledger);
+    var stored = LedgerRows.readOnly(rows, payments, repayments);
+    PaymentLedger ledger = stored.ledger();
     long refused = 0;
-    for (String payment : ledger.paymentIds()) {
-      long open = PaymentLedger.sum(ledger.entries(payment).filter(LedgerEntry::isOpen));
-      long held = Math.max(0, ledger.available(payment) + open);
-      refused += ledger.isRefused(payment) ? held : 0;
-      owed.actual(id, open);
-      uncovered.actual(id, Math.max(0, open - held));
-      reversals.actual(id, PaymentLedger.sum(events.countedReversals(payment)));
-      reversals.expected(id, events.netReversal(payment));
+    for (ProviderPayment each : ledger.payments()) {
+      long held = Math.max(0, each.held());
+      refused += each.isRefused() ? held : 0;
+      owed.actual(id, each.pending());
+      uncovered.actual(id, Math.max(0, each.pending() - held));
+      reversals.actual(id, stored.storedNetReversal(each));
+      reversals.expected(id, each.netReversal());
     }
     owed.expected(id, refused + Math.max(0, ledger.held() - new OrderFacts(rows).entitled()));
   }

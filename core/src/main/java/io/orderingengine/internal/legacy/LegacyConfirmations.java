@@ -8,6 +8,7 @@ import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.internal.command.order.OrderAggregate;
 import io.orderingengine.internal.command.order.OrderFacts;
 import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.internal.command.order.OrderUpdate;
 import io.orderingengine.internal.command.order.RefundTracking;
 import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.Order;
@@ -33,35 +34,34 @@ public record LegacyConfirmations(OrderCalls calls) implements PaymentConfirmati
           "reportPayment needs an engine with repayments(true); payments().record works without it");
     }
     return run(
-        orderId, "report payment", reference, order -> receive(order, reference, amount.amount()));
+        orderId,
+        "report payment",
+        reference,
+        update -> receive(update, reference, amount.amount()));
   }
 
   @Override
   public Outcome<Order> confirm(OrderId orderId, String reference, @Nullable Money amount) {
     Require.notNegative("amount", amount == null ? 0 : amount.amount());
     Require.text("reference", reference, Require.TEXT);
-    return run(orderId, "confirm", reference, order -> confirm(order, reference, amount));
+    return run(orderId, "confirm", reference, update -> confirm(update, reference, amount));
   }
 
   private Outcome<Order> run(
-      OrderId orderId,
-      String kind,
-      String reference,
-      Function<OrderAggregate, Decision<Order>> body) {
+      OrderId orderId, String kind, String reference, Function<OrderUpdate, Decision<Order>> body) {
     return calls.run(
         orderId,
         OrderOperation.onLedger(
             kind,
             reference,
-            order ->
-                order.otherOwner(reference) == null
-                    ? body.apply(order)
+            update ->
+                update.order().otherOwner(reference) == null
+                    ? body.apply(update)
                     : Decision.reject(new KeyReused(reference))));
   }
 
-  private static Decision<Order> receive(OrderAggregate order, String reference, long total) {
-    order.eventsOf(reference).record(PaymentEvent.received(reference, Money.of(total)));
-    return order.accept();
+  private static Decision<Order> receive(OrderUpdate update, String reference, long total) {
+    return update.decide(update.order().record(PaymentEvent.received(reference, Money.of(total))));
   }
 
   /**
@@ -69,28 +69,30 @@ public record LegacyConfirmations(OrderCalls calls) implements PaymentConfirmati
    * tracking, a wrong amount leaves no trace, so that the right one can still be confirmed.
    */
   private static Decision<Order> confirm(
-      OrderAggregate order, String reference, @Nullable Money amount) {
-    OrderFacts state = order.state();
+      OrderUpdate update, String reference, @Nullable Money amount) {
+    OrderAggregate order = update.order();
+    OrderFacts facts = order.facts();
     PaymentLedger ledger = order.ledger();
-    boolean isUnpaid = state.status() == OrderStatus.PLACED;
-    boolean isKnown = ledger.paymentIds().contains(reference);
-    long known = ledger.received(reference);
+    boolean isUnpaid = facts.status() == OrderStatus.PLACED;
+    boolean isKnown = ledger.hasPayment(reference);
+    long known = ledger.payment(reference).received();
     long due =
         isUnpaid
-            ? state.amountDue()
-            : state.wasPaidAtCheckout() ? 0 : state.payable() - state.chosenBalancePart();
+            ? facts.amountDue()
+            : facts.wasPaidAtCheckout() ? 0 : facts.payable() - facts.chosenBalancePart();
     long paid = amount != null ? amount.amount() : known > 0 ? known : due;
-    if (isKnown ? !ledger.isRefused(reference) : isUnpaid && paid == due) {
-      return receive(order, reference, paid);
+    if (isKnown ? !ledger.payment(reference).isRefused() : isUnpaid && paid == due) {
+      return receive(update, reference, paid);
     }
     Rejection reason =
         isUnpaid
             ? new WrongPaymentAmount(order.id(), Money.of(due), Money.of(isKnown ? known : paid))
             : new NotPayable(
-                order.id(), state.status(), Money.of(order.hidesToReturn() ? 0 : paid));
-    if (paid <= known || (isUnpaid && !order.isTracked())) {
+                order.id(), facts.status(), Money.of(update.hidesToReturn() ? 0 : paid));
+    if (paid <= known || (isUnpaid && !update.isTracked())) {
       return Decision.reject(reason);
     }
-    return order.refuse(reference, paid, reason);
+    ledger.refuse(reference, paid);
+    return update.rejectAndSave(reason);
   }
 }

@@ -3,13 +3,13 @@ package io.orderingengine.internal.legacy;
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.CommandGateway;
 import io.orderingengine.internal.OrderCalls;
-import io.orderingengine.internal.command.ledger.LedgerEntry;
-import io.orderingengine.internal.command.ledger.LedgerEntry.Kind;
-import io.orderingengine.internal.command.ledger.LedgerEntry.Sending;
+import io.orderingengine.internal.command.ledger.EntryEncoding;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.internal.command.ledger.ProviderEvents;
-import io.orderingengine.internal.command.order.OrderAggregate;
+import io.orderingengine.internal.command.ledger.ProviderRefund;
+import io.orderingengine.internal.command.ledger.ProviderRefund.State;
 import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.internal.command.order.OrderUpdate;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.PaymentNotFound;
@@ -18,7 +18,6 @@ import io.orderingengine.order.RepaymentNotFound;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.order.RepaymentStatus;
 import io.orderingengine.order.Repayments;
-import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.StoreQueries;
@@ -27,20 +26,17 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.Rejection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Maps {@link Repayments} to the ledger. Its calls do not say whether money went back in a refund
- * or in a chargeback, so their entries have no kind until a partial failure shows it. Thread-safe.
- */
+/** Maps {@link Repayments} to the ledger. Thread-safe. */
 @SuppressWarnings("deprecation")
 public record LegacyRepayments(OrderCalls calls) implements Repayments {
   @Override
@@ -58,11 +54,12 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
     return onEntry(
             "claim repayment",
             repaymentId,
-            (order, entry) -> {
-              Instant now = order.now();
-              boolean isFree = entry.isOpen() && !entry.isLeased(now);
+            (update, refund) -> {
+              Instant now = update.order().ledger().now();
+              boolean isFree = refund.isPending() && !refund.isLeased(now);
               if (isFree) {
-                entry.claimUntil(now.plus(time));
+                // Its holder reports no failure, so a claim is no running attempt.
+                refund.attempts().claim(now.plus(time));
               }
               return isFree;
             })
@@ -78,7 +75,7 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
         onEntry(
                 "send repayment",
                 repaymentId,
-                (order, entry) -> entry.beginSending(order.now(), time))
+                (update, refund) -> Sending.begin(refund, update.order().ledger().now(), time))
             .fold(begun -> begun, notFound -> Optional.empty());
     if (sending.isEmpty()) {
       return;
@@ -88,8 +85,7 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
     } catch (Exception | Error failure) {
       try {
         var unused =
-            onEntry(
-                "repayment failed", repaymentId, (order, entry) -> entry.endSending(sending.get()));
+            onEntry("repayment failed", repaymentId, (update, refund) -> sending.get().end(refund));
       } catch (RuntimeException second) {
         failure.addSuppressed(second);
       }
@@ -102,11 +98,12 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
     return onEntry(
         "repaid",
         Require.positive("repaymentId", repaymentId),
-        (order, entry) -> {
-          if (entry.isOpen() || (entry.isWithdrawn() && !wasReported(order.ledger(), entry))) {
-            entry.payOut(null, order.now());
+        (update, refund) -> {
+          PaymentLedger ledger = update.order().ledger();
+          if (refund.isPending() || (refund.is(State.WITHDRAWN) && !wasReported(ledger, refund))) {
+            refund.markSent(null, ledger.now());
           }
-          return view(entry.toRow(order.now()));
+          return view(update.ledgerRows().row(repaymentId));
         });
   }
 
@@ -114,113 +111,45 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
    * Returns whether the provider has reported a refund that was withdrawn while a job was sending
    * it. If not, its money counts when the job calls {@link #done}.
    */
-  private static boolean wasReported(PaymentLedger ledger, LedgerEntry withdrawn) {
+  private static boolean wasReported(PaymentLedger ledger, ProviderRefund withdrawn) {
     return ledger
-        .entries(withdrawn.paymentId())
-        .dropWhile(entry -> entry != withdrawn)
-        .anyMatch(entry -> entry.isReported() && entry.amount() == withdrawn.amount());
+        .payment(withdrawn.paymentId())
+        .refunds()
+        .dropWhile(refund -> refund != withdrawn)
+        .anyMatch(refund -> refund.isReported() && refund.amount() == withdrawn.amount());
   }
 
   private <T> Outcome<T> onEntry(
-      String kind, long id, BiFunction<OrderAggregate, LedgerEntry, T> change) {
+      String kind, long id, BiFunction<OrderUpdate, ProviderRefund, T> change) {
     return calls.runOnOwner(
         OrderCalls.ownerOfRefund(id),
         new RepaymentNotFound(id),
         OrderOperation.onLedger(
-            kind, null, order -> order.accept(change.apply(order, order.ledger().entry(id)))));
+            kind,
+            null,
+            update -> update.accept(change.apply(update, update.order().ledger().refund(id)))));
   }
 
   @Override
   public Outcome<Order> returned(String reference, String movement, Money amount) {
     return report(
-        "returned",
-        reference,
-        movement,
-        amount,
-        events -> {
-          LedgerEntry known = find(events, reference, movement);
-          boolean wasReinstatedFirst =
-              known == null
-                  ? events.find(reference, movement, Kind.REINSTATEMENT) != null
-                  : known.kind() == Kind.UNKNOWN
-                      && known.hasFailed()
-                      && known.amount() < amount.amount();
-          if (wasReinstatedFirst) {
-            events.record(PaymentEvent.reversed(reference, movement, amount));
-          } else if (known == null) {
-            identify(events, reference, movement, amount);
-          }
-        });
+        "returned", new LegacyMovement(reference, movement, amount), LegacyMovement::returned);
   }
 
   @Override
   public Outcome<Order> failed(String reference, String movement, Money amount) {
     return report(
         "repayment failed",
-        reference,
-        movement,
-        amount,
-        events -> {
-          LedgerEntry known = find(events, reference, movement);
-          if (events.find(reference, movement, Kind.REINSTATEMENT) != null) {
-            return;
-          }
-          if (known == null) {
-            events.ledger().fail(identify(events, reference, movement, amount));
-          } else if (isReinstatement(known, amount)) {
-            Money most = Money.of(Math.min(known.amount(), amount.amount()));
-            events.record(PaymentEvent.reinstated(reference, movement, most));
-          } else {
-            events.ledger().fail(known);
-          }
-        });
+        new LegacyMovement(reference, movement, amount),
+        LegacyMovement::failed);
   }
 
-  /** A refund fails as a whole, so a part can only come back from a chargeback. */
-  private static boolean isReinstatement(LedgerEntry known, Money amount) {
-    return known.kind() == Kind.UNKNOWN
-        ? !known.hasFailed() && amount.amount() < known.amount()
-        : known.kind() != Kind.REFUND;
+  private interface Report {
+    @Nullable Rejection record(LegacyMovement movement, ProviderEvents events);
   }
 
-  private static @Nullable LedgerEntry find(
-      ProviderEvents events, String reference, String movement) {
-    return events.find(
-        reference, movement, Kind.UNKNOWN, Kind.REFUND, Kind.REVERSAL, Kind.OFFSET_REVERSAL);
-  }
-
-  /**
-   * The money may be a chargeback, so it uses up only lump sums, and only if they can contain it.
-   * The rest of a sent refund is such a sum, if another refund was reported first and took a part.
-   */
-  private static LedgerEntry identify(
-      ProviderEvents events, String reference, String movement, Money amount) {
-    long lumpSums =
-        PaymentLedger.sum(
-            events
-                .ledger()
-                .entries(reference)
-                .filter(entry -> entry.isUnidentified() && entry.isLumpSum()));
-    boolean isContained =
-        amount.amount() <= lumpSums
-            || events
-                .ledger()
-                .entries(reference)
-                .anyMatch(
-                    entry -> entry.kind() == Kind.REPLACED && entry.amount() == amount.amount());
-    return events.identify(
-        reference, movement, amount.amount(), entry -> entry.isLumpSum() && isContained);
-  }
-
-  private Outcome<Order> report(
-      String kind,
-      String reference,
-      String movement,
-      Money amount,
-      Consumer<ProviderEvents> change) {
-    Require.text("reference", reference, Require.TEXT);
-    Require.text("movement", movement, Require.TEXT);
-    Require.positive("amount", Require.present("amount", amount).amount());
+  private Outcome<Order> report(String kind, LegacyMovement movement, Report report) {
+    String reference = movement.paymentId();
     return calls.runOnOwner(
         queries ->
             Optional.ofNullable(queries.find(Table.OUTSIDE_PAYMENTS.key(reference)))
@@ -229,10 +158,7 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
         OrderOperation.onLedger(
             kind,
             null,
-            order -> {
-              change.accept(order.eventsOf(reference));
-              return order.accept();
-            }));
+            update -> update.decide(report.record(movement, update.order().eventsOf(reference)))));
   }
 
   @Override
@@ -252,11 +178,13 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
   }
 
   private static Repayment view(RepaymentRow row) {
-    var entry = new LedgerEntry(row);
+
     RepaymentStatus ended =
         row.movement() == null ? RepaymentStatus.WITHDRAWN : RepaymentStatus.FAILED;
     RepaymentStatus status =
-        entry.isOpen() ? RepaymentStatus.DUE : entry.hasFailed() ? ended : RepaymentStatus.DONE;
+        row.doneAt() == null
+            ? RepaymentStatus.DUE
+            : row.failedAt() != null ? ended : RepaymentStatus.DONE;
     return new Repayment(
         row.id(),
         OrderId.of(row.orderId()),
@@ -265,7 +193,7 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
         Money.of(row.amount()),
         row.createdAt(),
         row.doneAt(),
-        entry.key(),
+        EntryEncoding.refund(row).key(),
         row.failedAt(),
         status);
   }

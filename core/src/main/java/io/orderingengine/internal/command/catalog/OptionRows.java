@@ -47,21 +47,22 @@ final class OptionRows {
             option.value(),
             option.price().amount(),
             stock,
-            true,
+            /* onSale= */ true,
             option.externalId(),
             now,
             now,
             product.itemName(option.value()),
             option.perCustomer(),
-            false,
-            false,
-            null,
-            null,
-            null);
+            /* onLimitedSale= */ false,
+            /* onSharedSale= */ false,
+            /* limitOptionId= */ null,
+            /* countedAt= */ null,
+            /* shortage= */ null);
     context.insert(Table.PRODUCT_OPTIONS, row);
     context.insert(
         Table.STOCK_ADJUSTMENTS,
-        new StockAdjustmentRow(context.nextId(), id, stock, now, null, null));
+        new StockAdjustmentRow(
+            context.nextId(), id, stock, now, /* orderId= */ null, /* reason= */ null));
     context.emit(EventType.OPTION_ADDED, id, 0, stock);
     return row;
   }

@@ -8,7 +8,11 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.spi.CouponRow;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +36,47 @@ public record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements Cou
     if (isSame) {
       return unchanged(row, context);
     }
-    CouponRow after = row.ending(next, now);
+    CouponRow after = withEnd(row, next, now);
     return isStop
         ? update(row, after, EventType.COUPON_STOPPED, 0, context)
         : update(row, after, EventSubtype.COUPON_END_CHANGED, context);
+  }
+
+  /** Issuing and validity move with the end date if they lasted until the old one. */
+  private static CouponRow withEnd(CouponRow row, Instant end, Instant now) {
+    Instant oldEnd = row.usableUntil();
+    Instant issueUntil = row.issueUntil();
+    boolean isIssuedToTheEnd =
+        issueUntil == null || FromRows.isOver(oldEnd, issueUntil) || issueUntil.isAfter(end);
+    boolean isValidToTheEnd =
+        oldEnd != null
+            && Duration.between(row.createdAt(), oldEnd)
+                .equals(Duration.of(row.validityMicros(), ChronoUnit.MICROS));
+    return new CouponRow(
+            row.id(),
+            row.discountPrice(),
+            row.quantity(),
+            row.openingQuantity(),
+            row.validityMicros(),
+            row.issueFrom(),
+            /* issueUntil= */ isIssuedToTheEnd ? end : issueUntil,
+            row.externalId(),
+            row.createdAt(),
+            /* modifiedAt= */ now.isAfter(row.modifiedAt()) ? now : row.modifiedAt(),
+            row.name(),
+            row.percent(),
+            row.highestDiscount(),
+            row.minimumOrder(),
+            /* usableUntil= */ end,
+            /* earlierEnd= */ beforeAllEnds(row, end))
+        .validFor(isValidToTheEnd ? null : row.validity());
+  }
+
+  /** Returns a microsecond before the earliest end, so that no two running changes look alike. */
+  private static Instant beforeAllEnds(CouponRow row, Instant end) {
+    return Stream.of(row.usableUntil(), row.earlierEnd())
+        .filter(Objects::nonNull)
+        .reduce(end, (one, other) -> other.isBefore(one) ? other : one)
+        .minus(1, ChronoUnit.MICROS);
   }
 }

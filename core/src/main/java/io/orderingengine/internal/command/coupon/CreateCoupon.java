@@ -81,7 +81,7 @@ public record CreateCoupon(NewCoupon coupon) implements RepeatableCommand<Coupon
         terms.dependsOnOrder() ? 0 : terms.amount().amount(),
         coupon.quantity(),
         coupon.quantity(),
-        0,
+        /* validityMicros= */ 0,
         coupon.issueFrom(),
         earlier(coupon.issueUntil(), coupon.usableUntil()),
         coupon.externalId(),
@@ -92,7 +92,7 @@ public record CreateCoupon(NewCoupon coupon) implements RepeatableCommand<Coupon
         terms.dependsOnOrder() && highest != null ? (Long) highest.amount() : null,
         terms.minimumOrder().amount(),
         coupon.usableUntil(),
-        null);
+        /* earlierEnd= */ null);
   }
 
   private static @Nullable Instant earlier(@Nullable Instant one, @Nullable Instant other) {

@@ -1,13 +1,11 @@
 package io.orderingengine.internal.command.ledger;
 
-import io.orderingengine.internal.command.Rejected;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundInProgress;
 import io.orderingengine.payment.RefundNotPending;
 import io.orderingengine.payment.RefundRequest;
-import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -15,71 +13,62 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The attempts to send an order's open refunds. A sender takes the order's lease, records the
+ * The rules for sending an order's pending refunds. A sender takes the order's lease, records the
  * events that the provider lists, begins an attempt, and records its result. An attempt's outcome
  * stays unknown until its refund is recorded under its key, a later listing succeeds, or an
  * operator decides. Until then no other refund of the order is sent.
  */
-public record RefundAttempts(PaymentLedger ledger) {
-  private static final int MAX_ATTEMPTS = 10;
-  private static final int MAX_ERROR = 255;
-
-  /** The right to send an order's refunds until a time. It is stored with one entry. */
-  public record Lease(long entryId, Instant until, List<String> paymentIds) {}
+public record RefundAttempts(OrderId orderId, PaymentLedger ledger) {
+  /** The right to send an order's refunds until a time. It is stored with one refund. */
+  public record Lease(long refundId, Instant until, List<String> paymentIds) {}
 
   /** A request that may be sent under a lease. */
   public record Attempt(Lease lease, RefundRequest request) {}
 
-  /** Returns whether an entry may be tried, unless another entry of its order is leased. */
-  public static boolean isReady(LedgerEntry entry, Instant now) {
-    return entry.isOpen()
-        && entry.attempts < MAX_ATTEMPTS
-        && !entry.isLeased(now)
-        && (entry.retryAt == null || !now.isBefore(entry.retryAt));
+  /** Returns whether a refund may be tried, unless another refund of its order is leased. */
+  public static boolean isReady(ProviderRefund refund, Instant now) {
+    return refund.isPending()
+        && !refund.attempts().areExhausted()
+        && !refund.isLeased(now)
+        && !refund.attempts().isBackingOff(now);
   }
 
-  private static boolean isRunning(LedgerEntry entry, Instant now) {
-    return entry.isLeased(now) && entry.retryAt == null;
-  }
-
-  public static PendingRefund pending(LedgerEntry entry, Instant now) {
-    PendingRefund.Status waiting =
-        entry.attempts < MAX_ATTEMPTS
-            ? PendingRefund.Status.WAITING
-            : PendingRefund.Status.NEEDS_OPERATOR;
-    RepaymentRow row = entry.row;
-    return new PendingRefund(
-        row.id(),
-        OrderId.of(row.orderId()),
-        row.reference(),
-        Money.of(row.amount()),
-        entry.reason(),
-        row.createdAt(),
-        isRunning(entry, now) ? PendingRefund.Status.SENDING : waiting,
-        entry.lastError);
+  static boolean isRunning(ProviderRefund refund, Instant now) {
+    return refund.isLeased(now) && refund.attempts().retryAt() == null;
   }
 
   /** Takes the lease, if a refund is ready and no other sender has it. */
   public Optional<Lease> lease(Duration time) {
-    return next().map(entry -> lease(entry, time));
+    return next().map(refund -> lease(refund, time));
   }
 
-  private Optional<LedgerEntry> next() {
-    return ledger.entries().anyMatch(entry -> entry.isLeased(ledger.now()))
+  private Optional<ProviderRefund> next() {
+    return isLeased()
         ? Optional.empty()
         : ledger
-            .entries()
-            .filter(entry -> isReady(entry, ledger.now()))
-            .min(Comparator.comparing(entry -> !entry.hasUnknownOutcome()));
+            .refunds()
+            .filter(refund -> isReady(refund, ledger.now()))
+            .min(Comparator.comparing(refund -> !refund.hasUnknownOutcome()));
   }
 
-  private Lease lease(LedgerEntry entry, Duration time) {
+  private boolean isLeased() {
+    return ledger.refunds().anyMatch(refund -> refund.isLeased(ledger.now()));
+  }
+
+  private Lease lease(ProviderRefund refund, Duration time) {
     Instant until = ledger.now().plus(time).truncatedTo(ChronoUnit.MICROS);
-    entry.leasedUntil = until;
-    entry.retryAt = null;
-    return new Lease(entry.id(), until, List.copyOf(ledger.paymentIds()));
+    refund.attempts().lease(until);
+    List<String> paymentIds = ledger.payments().stream().map(ProviderPayment::id).toList();
+    return new Lease(refund.id(), until, paymentIds);
+  }
+
+  /** Returns the attempts that a lease is stored with, unless another lease has followed it. */
+  private Optional<Attempts> heldUnder(Lease lease) {
+    return Optional.of(ledger.refund(lease.refundId()).attempts())
+        .filter(attempts -> lease.until().equals(attempts.leasedUntil()));
   }
 
   /**
@@ -89,117 +78,116 @@ public record RefundAttempts(PaymentLedger ledger) {
    */
   public Optional<Attempt> begin(
       Lease lease, boolean isListed, Duration keyLifetime, Duration time) {
-    LedgerEntry leased = ledger.entry(lease.entryId());
-    if (!lease.until().equals(leased.leasedUntil) || !ledger.now().isBefore(lease.until())) {
+    Attempts leased = heldUnder(lease).orElse(null);
+    if (leased == null || !leased.isLeased(ledger.now())) {
       return Optional.empty();
     }
-    leased.leasedUntil = null;
-    LedgerEntry next = next().orElse(null);
-    if (isListed && ledger.entries().noneMatch(entry -> entry.isLeased(ledger.now()))) {
-      ledger.entries().forEach(entry -> entry.attemptedAt = null);
+    leased.endLease();
+    ProviderRefund next = next().orElse(null);
+    if (isListed && !isLeased()) {
+      ledger.refunds().forEach(refund -> refund.attempts().resolve());
     }
-    if (next == null || !maySend(next, keyLifetime.minus(time))) {
+    if (next == null || isHeldBack(next, keyLifetime.minus(time))) {
       return Optional.empty();
     }
-    next.attempts++;
-    next.attemptedAt = Objects.requireNonNullElse(next.attemptedAt, ledger.now());
-    RepaymentRow row = next.row;
+    next.attempts().begin(ledger.now());
     var request =
         new RefundRequest(
-            OrderId.of(row.orderId()),
-            row.reference(),
-            Money.of(row.amount()),
-            next.reason(),
-            next.key());
+            orderId, next.paymentId(), Money.of(next.amount()), next.reason(), next.key());
     return Optional.of(new Attempt(lease(next, time), request));
   }
 
-  /** Returns false, and stores why, if an unknown outcome could make this refund one too many. */
-  private boolean maySend(LedgerEntry next, Duration keyLifetime) {
-    LedgerEntry unknown =
-        ledger.entries().filter(LedgerEntry::hasUnknownOutcome).findFirst().orElse(null);
+  /** Returns true, and stores why, if an unknown outcome could make this refund one too many. */
+  private boolean isHeldBack(ProviderRefund next, Duration keyLifetime) {
+    ProviderRefund unknown =
+        ledger.refunds().filter(ProviderRefund::hasUnknownOutcome).findFirst().orElse(null);
     if (unknown == null) {
+      return false;
+    }
+    if (!isRepeatable(unknown, keyLifetime)) {
+      next.attempts()
+          .giveUp(
+              "the outcome of the request with the key %s is unknown: look it up at the provider"
+                  .formatted(unknown.key()));
       return true;
     }
-    boolean isKeyKept =
-        Duration.between(unknown.attemptedAt, ledger.now()).compareTo(keyLifetime) < 0;
-    if (unknown.isOpen() && unknown.attempts < MAX_ATTEMPTS && isKeyKept) {
-      next.retryAt = unknown == next ? null : unknown.retryAt;
-      return unknown == next;
-    }
-    next.attempts = MAX_ATTEMPTS;
-    next.lastError =
-        "the outcome of the request with the key %s is unknown: look it up at the provider"
-            .formatted(unknown.key());
-    return false;
+    next.attempts().waitFor(unknown.attempts());
+    return unknown != next;
+  }
+
+  private boolean isRepeatable(ProviderRefund refund, Duration keyLifetime) {
+    Duration age = Duration.between(refund.attempts().unresolvedSince(), ledger.now());
+    return refund.isPending()
+        && !refund.attempts().areExhausted()
+        && age.compareTo(keyLifetime) < 0;
+  }
+
+  /** Records a failed request. Its lease stays, because the provider may still be working on it. */
+  public void requestFailed(Lease lease, String error) {
+    heldUnder(lease).ifPresent(attempts -> attempts.backOff(error, ledger.now()));
+  }
+
+  /** Records that the provider's events could not be listed, so that no request was sent. */
+  public void listingFailed(Lease lease, String error) {
+    heldUnder(lease)
+        .ifPresent(
+            attempts -> {
+              attempts.countUnsent();
+              attempts.endLease();
+              attempts.backOff(error, ledger.now());
+            });
   }
 
   /**
-   * Records a failure. The lease of a request that was sent stays, because the provider may still
-   * be working on it. A provider that cannot be asked never makes a refund need an operator.
-   */
-  public void failed(Lease lease, boolean wasSent, String error) {
-    LedgerEntry entry = ledger.entry(lease.entryId());
-    if (lease.until().equals(entry.leasedUntil)) {
-      if (!wasSent) {
-        entry.attempts = Math.min(entry.attempts + 1, MAX_ATTEMPTS - 1);
-        entry.leasedUntil = null;
-      }
-      backOff(entry, error, ledger.now());
-    }
-  }
-
-  static void backOff(LedgerEntry entry, String error, Instant now) {
-    Instant next = now.plus(Duration.ofMinutes(1L << (Math.min(entry.attempts, MAX_ATTEMPTS) - 1)));
-    entry.retryAt =
-        entry.leasedUntil != null && entry.leasedUntil.isAfter(next) ? entry.leasedUntil : next;
-    entry.lastError =
-        error
-            .substring(0, Math.min(error.length(), MAX_ERROR))
-            .replaceAll("[\\p{Cntrl}\\p{Cs}]", " ");
-  }
-
-  /**
-   * Ends the backoff of all open refunds. Unknown outcomes count as checked only if this refund
+   * Ends the backoff of all pending refunds. Unknown outcomes count as checked only if this refund
    * needs an operator: otherwise an attempt may have been made after the operator looked.
    */
-  public void retry(long refundId) {
-    boolean isChecked =
-        requirePending(refundId).attempts >= MAX_ATTEMPTS
-            && ledger.entries().noneMatch(entry -> entry.isLeased(ledger.now()));
-    for (LedgerEntry entry :
-        ledger.entries().filter(each -> each.isOpen() || each.hasUnknownOutcome()).toList()) {
-      entry.attempts = 0;
-      entry.attemptedAt = isChecked ? null : entry.attemptedAt;
-      entry.retryAt = entry.leasedUntil;
+  public @Nullable Rejection retry(long refundId) {
+    ProviderRefund chosen = ledger.refund(refundId);
+    Rejection rejection = checkOperatorAction(chosen);
+    if (rejection != null) {
+      return rejection;
     }
+    boolean isChecked = chosen.attempts().areExhausted() && !isLeased();
+    for (ProviderRefund refund : ledger.refunds().toList()) {
+      if (refund.isPending() || refund.hasUnknownOutcome()) {
+        refund.attempts().restart();
+        if (isChecked) {
+          refund.attempts().resolve();
+        }
+      }
+    }
+    return null;
   }
 
   /**
-   * Records that an operator has paid a refund. It is not a provider's refund, so no report uses it
-   * up.
+   * Records that an operator has paid a refund. It counts as an attempt, so that it is never
+   * matched with a refund that the provider reports.
    */
-  public void payManually(long refundId) {
+  public @Nullable Rejection payManually(long refundId) {
     String id = "manual-" + refundId;
-    if (!id.equals(ledger.entry(refundId).eventId)) {
-      LedgerEntry entry = requirePending(refundId);
-      entry.payOut(id, ledger.now());
-      entry.kind = LedgerEntry.Kind.REFUND;
-      entry.attempts = Math.max(1, entry.attempts);
+    ProviderRefund refund = ledger.refund(refundId);
+    if (id.equals(refund.providerId())) {
+      return null;
     }
+    Rejection rejection = checkOperatorAction(refund);
+    if (rejection == null) {
+      refund.markSent(id, ledger.now());
+      refund.attempts().countAtLeast(1);
+    }
+    return rejection;
   }
 
-  private LedgerEntry requirePending(long refundId) {
-    LedgerEntry refund = ledger.entry(refundId);
-    if (!refund.isOpen()) {
-      throw new Rejected(new RefundNotPending(refundId));
+  private @Nullable Rejection checkOperatorAction(ProviderRefund chosen) {
+    if (!chosen.isPending()) {
+      return new RefundNotPending(chosen.id());
     }
-    for (LedgerEntry entry : ledger.entries().toList()) {
-      if (entry.leasedUntil != null && isRunning(entry, ledger.now())) {
-        throw new Rejected(
-            new RefundInProgress(OrderId.of(entry.row.orderId()), entry.leasedUntil));
-      }
-    }
-    return refund;
+    return ledger
+        .refunds()
+        .filter(refund -> isRunning(refund, ledger.now()))
+        .map(refund -> Objects.requireNonNull(refund.attempts().leasedUntil()))
+        .map(until -> new RefundInProgress(orderId, until))
+        .findFirst()
+        .orElse(null);
   }
 }

@@ -3,75 +3,83 @@ package io.orderingengine.internal.command.ledger;
 import io.orderingengine.order.RepaymentReason;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a ledger's open entries equal to the refund that is owed. */
-public record RefundQueue(PaymentLedger ledger) {
+/**
+ * Keeps a ledger's pending refunds equal to the amount that is owed.
+ *
+ * @param isTracked false if the application sends the money itself, so that it counts as sent
+ */
+public record RefundQueue(PaymentLedger ledger, boolean isTracked) {
   /**
-   * Withdraws and adds open entries. A refused payment is owed whole. No payment owes more than it
-   * holds.
+   * Withdraws and adds pending refunds. A refused payment is owed in full. No payment owes more
+   * than it holds.
    *
    * @param owed what the order holds beyond what the shop may keep
    * @param preferred the payment to refund before the largest, or null
-   * @param isTracked false if the application sends the money itself, so that it counts as sent
    */
-  public void settle(
-      long owed, @Nullable String preferred, RepaymentReason reason, boolean isTracked) {
-    for (String id : ledger.paymentIds()) {
-      withdraw(ledger.entries(id), Math.max(0, ledger.held(id)));
-      if (ledger.isRefused(id) && ledger.available(id) > 0) {
-        owe(id, ledger.available(id), RepaymentReason.UNUSABLE_PAYMENT, isTracked);
+  public void settle(long owed, @Nullable String preferred, RepaymentReason reason) {
+    for (ProviderPayment payment : ledger.payments()) {
+      withdrawBeyond(Math.max(0, payment.held()), payment.refunds());
+      if (payment.isRefused() && payment.available() > 0) {
+        owe(payment, payment.available(), RepaymentReason.UNUSABLE_PAYMENT);
       }
     }
-    long missing =
-        owed - withdraw(ledger.entries().filter(entry -> !ledger.isRefused(entry.paymentId)), owed);
-    String first =
-        preferred == null && ledger.replaced != null ? ledger.replaced.paymentId : preferred;
+    Stream<ProviderRefund> ofOrder =
+        ledger.refunds().filter(refund -> !ledger.payment(refund.paymentId()).isRefused());
+    long missing = owed - withdrawBeyond(owed, ofOrder);
     while (missing > 0) {
-      String id =
-          first != null && !ledger.isRefused(first) && ledger.available(first) > 0
-              ? first
-              : ledger.largest();
-      long amount = Math.min(missing, ledger.available(id));
-      owe(id, amount, reason, isTracked);
+      ProviderPayment payment = paymentToRefund(preferred);
+      long amount = Math.min(missing, payment.available());
+      owe(payment, amount, reason);
       missing -= amount;
     }
   }
 
+  private ProviderPayment paymentToRefund(@Nullable String preferred) {
+    return Optional.ofNullable(preferred)
+        .or(() -> Optional.ofNullable(ledger.predecessor()).map(ProviderRefund::paymentId))
+        .map(ledger::payment)
+        .filter(payment -> !payment.isRefused() && payment.available() > 0)
+        .orElseGet(ledger::largestPayment);
+  }
+
   /**
-   * Withdraws open entries until their sum fits, and returns that sum. The newest goes first, and
-   * one that may have been sent goes last.
+   * Withdraws pending refunds until their sum fits, and returns that sum. The newest goes first,
+   * and one that may have been sent goes last.
    */
-  private long withdraw(Stream<LedgerEntry> entries, long most) {
-    List<LedgerEntry> open =
-        entries
-            .filter(LedgerEntry::isOpen)
+  private long withdrawBeyond(long limit, Stream<ProviderRefund> refunds) {
+    List<ProviderRefund> pending =
+        refunds
+            .filter(ProviderRefund::isPending)
             .sorted(
                 Comparator.comparing(
-                    entry -> !entry.hasUnknownOutcome() && !entry.isLeased(ledger.now())))
+                    refund -> !refund.hasUnknownOutcome() && !refund.isLeased(ledger.now())))
             .toList();
-    long sum = PaymentLedger.sum(open.stream());
-    for (int i = open.size() - 1; sum > most; i--) {
-      ledger.fail(open.get(i));
-      sum -= open.get(i).amount();
+    long sum = ProviderPayment.sum(pending.stream());
+    for (int i = pending.size() - 1; sum > limit; i--) {
+      ledger.withdraw(pending.get(i));
+      sum -= pending.get(i).amount();
     }
     return sum;
   }
 
-  /** Adds an open entry. One that follows a failed refund also continues its backoff. */
-  private void owe(String paymentId, long amount, RepaymentReason reason, boolean isTracked) {
-    LedgerEntry replaced = ledger.replaced;
-    boolean follows = replaced != null && replaced.reason() != RepaymentReason.RETURNED_ELSEWHERE;
-    LedgerEntry entry =
-        ledger.add(
-            paymentId, amount, replaced != null && follows ? replaced.reason() : reason, false);
+  /** Adds a pending refund. One that follows a failed refund also continues its backoff. */
+  private void owe(ProviderPayment payment, long amount, RepaymentReason cause) {
+    ProviderRefund earlier = ledger.predecessor();
+    RepaymentReason reason =
+        earlier == null || earlier.reason() == RepaymentReason.RETURNED_ELSEWHERE
+            ? cause
+            : earlier.reason();
+    ProviderRefund refund = ledger.addRefund(payment.id(), amount, reason);
     if (!isTracked) {
-      entry.payOut(null, entry.row.createdAt());
-    } else if (replaced != null && replaced.eventId != null && replaced.attempts > 0) {
-      entry.attempts = replaced.attempts;
-      RefundAttempts.backOff(
-          entry, "the provider reported that refund " + replaced.eventId + " failed", ledger.now());
+      refund.markSent(null, refund.entryId().createdAt());
+    } else if (earlier != null && earlier.isReported() && earlier.attempts().count() > 0) {
+      String error = "the provider reported that refund " + earlier.providerId() + " failed";
+      refund.attempts().countAtLeast(earlier.attempts().count());
+      refund.attempts().backOff(error, ledger.now());
     }
   }
 }

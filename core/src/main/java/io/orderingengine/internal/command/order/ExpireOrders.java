@@ -1,6 +1,5 @@
 package io.orderingengine.internal.command.order;
 
-import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
@@ -46,12 +45,13 @@ public record ExpireOrders(List<KnownOrder> orders, RefundTracking tracking)
     int expired = 0;
     List<Long> broken = new ArrayList<>();
     for (KnownOrder known : orders) {
-      var order = new OrderAggregate(known, tracking, ChangeOptions.NONE, context);
-      if (order.isExpired() && isBroken(order.state(), context)) {
-        broken.add(order.state().id());
-      } else if (order.isExpired()) {
-        order.cancel(false, true, EventType.ORDER_EXPIRED);
-        order.save();
+      var update = new OrderUpdate(known, tracking, ChangeOptions.NONE, context);
+      OrderAggregate order = update.order();
+      if (order.isOverdue() && isBroken(order.facts(), context)) {
+        broken.add(order.facts().id());
+      } else if (order.isOverdue()) {
+        order.expire();
+        update.saveOrThrow();
         expired++;
       }
     }
@@ -62,8 +62,10 @@ public record ExpireOrders(List<KnownOrder> orders, RefundTracking tracking)
     long points = order.takenFromBalance();
     return order.items.stream()
             .anyMatch(item -> context.find(Table.PRODUCT_OPTIONS, item.productDetailId()) == null)
-        || (order.couponId != null && context.find(Table.ISSUED_COUPONS, order.couponId) == null)
+        || (order.issuedCouponId != null
+            && context.find(Table.ISSUED_COUPONS, order.issuedCouponId) == null)
         || (points > 0
-            && !OrderWriter.fits(context.get(Table.BALANCES, order.rows.order().userId()), points));
+            && !OrderBalance.fits(
+                context.get(Table.BALANCES, order.rows.order().userId()), points));
   }
 }

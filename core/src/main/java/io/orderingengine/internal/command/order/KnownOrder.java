@@ -1,6 +1,7 @@
 package io.orderingengine.internal.command.order;
 
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.ledger.LedgerRows;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
@@ -87,6 +88,12 @@ public record KnownOrder(
             && payments.stream()
                 .allMatch(row -> row.equals(context.find(Table.OUTSIDE_PAYMENTS, row.id())))
         : !holdsProviderMoney(order, context.get(Table.PAYMENTS, rows.payment().id()));
+  }
+
+  LedgerRows ledger(OrderRows current, DecisionContext context) {
+    List<RepaymentRow> entries =
+        repayments.stream().map(row -> context.get(Table.REPAYMENTS, row.id())).toList();
+    return new LedgerRows(context, current, payments, entries);
   }
 
   OrderRows current(DecisionContext context) {

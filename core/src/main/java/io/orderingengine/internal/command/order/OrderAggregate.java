@@ -1,13 +1,11 @@
 package io.orderingengine.internal.command.order;
 
 import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.event.EventType;
-import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.FromRows;
-import io.orderingengine.internal.command.Rejected;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.internal.command.ledger.ProviderEvents;
+import io.orderingengine.internal.command.ledger.RefundAttempts;
 import io.orderingengine.order.AlreadyAccepted;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.NotCancellable;
@@ -15,98 +13,81 @@ import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.NotRefundable;
 import io.orderingengine.order.NotReturned;
 import io.orderingengine.order.NotShippable;
-import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.order.Refund;
 import io.orderingengine.order.TooMuchRefunded;
 import io.orderingengine.order.WrongPaymentAmount;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PaymentOfAnotherOrder;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
-import io.orderingengine.spi.PaymentRow;
-import io.orderingengine.spi.RefundRow;
-import io.orderingengine.spi.RepaymentRow;
-import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
-import java.time.Instant;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An existing order with its payment ledger, while a decision changes it. An operation changes only
- * facts, or throws {@link Rejected}. {@link OrderWriter} derives everything else from them: whether
- * the order is paid, the refund owed, the change of the balance, the version and the event. Used by
- * one thread.
+ * An existing order with its payment ledger, while a decision changes it. Each operation returns
+ * its rejection, or null after it has changed the order's facts. {@link Settlement} and {@link
+ * OrderWriter} derive everything else. Used by one thread.
  */
 public final class OrderAggregate {
   private final DecisionContext context;
-  private final RefundTracking tracking;
   private final ChangeOptions options;
   private final OrderFacts before;
   private final OrderFacts order;
   private final PaymentLedger ledger;
-  private boolean isShopTracked;
-
-  /** The event of the operation, or null if it changes only money. */
-  private @Nullable EventType event;
+  private OrderChange change = OrderChange.MONEY;
 
   /** The payment whose event is being recorded, or null. */
   private @Nullable String reportedPayment;
 
   OrderAggregate(
-      KnownOrder known, RefundTracking tracking, ChangeOptions options, DecisionContext context) {
+      OrderRows rows, PaymentLedger ledger, ChangeOptions options, DecisionContext context) {
+    this.ledger = ledger;
     this.options = options;
     this.context = context;
-    this.tracking = tracking;
-    OrderRows rows = known.current(context);
     before = new OrderFacts(rows);
     order = new OrderFacts(rows);
-    List<RepaymentRow> repayments =
-        known.repayments().stream().map(row -> context.get(Table.REPAYMENTS, row.id())).toList();
-    ledger = new PaymentLedger(context, rows, known.payments(), repayments);
-    isShopTracked =
-        known.hasLedger() && context.find(Table.SETTINGS, SettingRow.REFUND_TRACKING) != null;
-    if (order.paymentId != null
-        && rows.order().outsideAmount() == null
-        && known.payments().size() < 2) {
-      ledger.assume(order.paymentId, order.providerPart(), order.held);
-    }
-  }
-
-  public OrderFacts state() {
-    return order;
-  }
-
-  public PaymentLedger ledger() {
-    return ledger;
-  }
-
-  public Instant now() {
-    return context.now();
   }
 
   public OrderId id() {
     return OrderId.of(order.id());
   }
 
-  public boolean isTracked() {
-    return tracking == RefundTracking.ON || hidesToReturn();
+  /** Returns the facts with the changes so far. */
+  public OrderFacts facts() {
+    return order;
   }
 
-  /** Returns whether the engine sends refunds that this application may expect to send itself. */
-  public boolean hidesToReturn() {
-    return tracking == RefundTracking.AS_STORED && isShopTracked;
+  OrderFacts factsBefore() {
+    return before;
   }
 
-  /** Turns on refund tracking for the shop. */
-  public void startTracking() {
-    if (!isShopTracked) {
-      context.insert(Table.SETTINGS, RefundTracking.setting(context.now()));
-      isShopTracked = true;
+  OrderChange change() {
+    return change;
+  }
+
+  @Nullable String reportedPayment() {
+    return reportedPayment;
+  }
+
+  public PaymentLedger ledger() {
+    return ledger;
+  }
+
+  public RefundAttempts refundAttempts() {
+    return new RefundAttempts(id(), ledger);
+  }
+
+  /** Records a provider's event. The command must name the payment's key. */
+  public @Nullable Rejection record(PaymentEvent event) {
+    OrderId owner = otherOwner(event.paymentId());
+    if (owner != null) {
+      return new PaymentOfAnotherOrder(event.paymentId(), owner);
     }
+    return eventsOf(event.paymentId()).record(event);
   }
 
   /** Returns the ledger's events, to record one of this payment. */
@@ -115,186 +96,184 @@ public final class OrderAggregate {
     return new ProviderEvents(ledger);
   }
 
-  /**
-   * Returns the other order that has this payment, or null. The command must name the payment's
-   * key.
-   */
+  /** Returns the other order that has this payment, or null. */
   public @Nullable OrderId otherOwner(String paymentId) {
     OutsidePaymentRow row = context.find(Table.OUTSIDE_PAYMENTS.key(paymentId));
-    return row == null || row.orderId() == order.id() || ledger.paymentIds().contains(paymentId)
+    return row == null || row.orderId() == order.id() || ledger.hasPayment(paymentId)
         ? null
         : OrderId.of(row.orderId());
   }
 
-  /**
-   * Pays from the balance.
-   *
-   * @param part the balance's part, in place of what it has paid so far; or null to pay all
-   */
-  void payFromBalance(@Nullable Money part) {
-    long due = order.amountDue();
-    if (order.status == OrderStatus.PAID && due > 0) {
-      if (part != null && part.amount() < due) {
-        throw new Rejected(new WrongPaymentAmount(id(), Money.of(due), part));
-      }
-      order.settled += due;
-    } else if (order.status == OrderStatus.PLACED && !isExpired()) {
-      order.balancePart =
-          part == null
-              ? order.payable()
-              : Math.min(part.amount(), order.payable() - Math.max(0, order.held));
-      if (order.acceptedAt != null && order.balancePart < before.balancePart) {
-        throw new Rejected(new AlreadyAccepted(id(), Money.of(before.balancePart)));
-      }
-    } else if (part == null
-        || order.status != OrderStatus.PAID
-        || part.amount() < order.balancePart) {
-      throw new Rejected(new NotPayable(id(), order.status));
+  /** Pays the whole order from the balance, or what is due again after a reversal. */
+  @Nullable Rejection pay() {
+    if (order.isDueAgain()) {
+      return settleFromBalance(Money.of(order.amountDue()));
     }
+    return isPayable() ? chooseBalancePart(order.payable()) : new NotPayable(id(), order.status);
   }
 
-  boolean isExpired() {
-    return order.status == OrderStatus.PLACED && FromRows.isOver(order.expiresAt(), context.now());
+  /** Pays a part from the balance, in place of what the balance has paid so far. */
+  @Nullable Rejection payFromBalance(Money part) {
+    if (order.isDueAgain()) {
+      return settleFromBalance(part);
+    }
+    if (isPayable()) {
+      return chooseBalancePart(Math.min(part.amount(), order.payable() - Math.max(0, order.held)));
+    }
+    boolean isRepeat = order.status == OrderStatus.PAID && part.amount() >= order.balancePart;
+    return isRepeat ? null : new NotPayable(id(), order.status);
   }
 
-  void acceptUnpaid() {
+  private boolean isPayable() {
+    return order.status == OrderStatus.PLACED && !isOverdue();
+  }
+
+  private @Nullable Rejection settleFromBalance(Money offered) {
+    long due = order.amountDue();
+    if (offered.amount() < due) {
+      return new WrongPaymentAmount(id(), Money.of(due), offered);
+    }
+    order.settled += due;
+    return null;
+  }
+
+  private @Nullable Rejection chooseBalancePart(long part) {
+    if (order.acceptedAt != null && part < order.balancePart) {
+      return new AlreadyAccepted(id(), Money.of(order.balancePart));
+    }
+    order.balancePart = part;
+    return null;
+  }
+
+  @Nullable Rejection acceptUnpaid() {
     if (order.status == OrderStatus.CANCELLED) {
-      throw new Rejected(new NotPayable(id(), order.status));
+      return new NotPayable(id(), order.status);
     }
     if (order.status == OrderStatus.PLACED && order.acceptedAt == null) {
       order.acceptedAt = context.now();
-      event = EventType.ORDER_ACCEPTED;
+      change = OrderChange.ACCEPTED;
     }
-  }
-
-  private boolean isAcceptedUnpaid() {
-    return order.status == OrderStatus.PLACED && order.acceptedAt != null;
+    return null;
   }
 
   /** Ships the order. One whose money was refunded can be shipped too, as a gift. */
-  void ship() {
-    if (order.shippedAt == null) {
-      boolean isPaid = order.status == OrderStatus.PAID && order.amountDue() == 0;
-      if (!(isPaid || isAcceptedUnpaid()) || order.unreturnedUnits() == 0) {
-        throw new Rejected(new NotShippable(id(), order.status));
-      }
-      order.shippedAt = context.now();
-      event = EventType.ORDER_SHIPPED;
+  @Nullable Rejection ship() {
+    if (order.shippedAt != null) {
+      return null;
     }
+    if (!order.isConfirmed() || order.isDueAgain() || order.unreturnedUnits() == 0) {
+      return new NotShippable(id(), order.status);
+    }
+    order.shippedAt = context.now();
+    change = OrderChange.SHIPPED;
+    return null;
   }
 
-  /** Cancels the order, and gives back its units and its coupon. */
-  void cancel(boolean evenIfPaid, boolean evenIfShipped, EventType type) {
-    if (order.status == OrderStatus.CANCELLED
-        || (order.status == OrderStatus.PAID && !evenIfPaid)) {
-      throw new Rejected(new NotCancellable(id(), order.status));
+  @Nullable Rejection cancel() {
+    if (order.status == OrderStatus.CANCELLED) {
+      return new NotCancellable(id(), order.status);
     }
-    if (order.shippedAt != null && !evenIfShipped) {
-      throw new Rejected(new AlreadyShipped(id(), order.shippedAt));
+    if (order.shippedAt != null) {
+      return new AlreadyShipped(id(), order.shippedAt);
     }
+    close(OrderChange.CANCELLED);
+    return null;
+  }
+
+  @Nullable Rejection cancelUnpaid() {
+    return order.status == OrderStatus.PLACED ? cancel() : new NotCancellable(id(), order.status);
+  }
+
+  /** Cancels an unpaid order, even if it was shipped. */
+  @Nullable Rejection returnUnpaid() {
+    if (order.status != OrderStatus.PLACED) {
+      return new NotCancellable(id(), order.status);
+    }
+    close(OrderChange.CANCELLED);
+    return null;
+  }
+
+  boolean isOverdue() {
+    return order.status == OrderStatus.PLACED && FromRows.isOver(order.expiresAt(), context.now());
+  }
+
+  /** Cancels an {@linkplain #isOverdue overdue} order. */
+  void expire() {
+    order.isExpired = true;
+    close(OrderChange.EXPIRED);
+  }
+
+  private void close(OrderChange cause) {
     ReturnedUnits.releaseAll(order, options, context);
     releaseCoupon();
     order.status = OrderStatus.CANCELLED;
-    order.isExpired = type == EventType.ORDER_EXPIRED;
-    event = type;
+    change = cause;
   }
 
   /**
    * Gives back the coupon of a shipped order whose units were all returned. The customer may spend
-   * it again at once, so the order forgets it: a repeated call must not release it from the next
+   * it again at once, so the order drops its id: a repeated call must not release it from the next
    * order.
    */
-  void returnCoupon() {
+  @Nullable Rejection returnCoupon() {
     if (order.shippedAt == null || order.unreturnedUnits() > 0) {
-      throw new Rejected(new NotReturned(id(), order.shippedAt, order.unreturnedUnits()));
+      return new NotReturned(id(), order.shippedAt, order.unreturnedUnits());
     }
-    if (order.couponId != null && order.status != OrderStatus.CANCELLED) {
+    if (order.issuedCouponId != null && order.status != OrderStatus.CANCELLED) {
       releaseCoupon();
-      order.couponId = null;
-      event = EventType.ORDER_REFUNDED;
+      order.issuedCouponId = null;
+      change = OrderChange.COUPON_RETURNED;
     }
+    return null;
   }
 
   private void releaseCoupon() {
-    if (order.couponId != null) {
-      IssuedCouponRow coupon = context.get(Table.ISSUED_COUPONS, order.couponId);
+    if (order.issuedCouponId != null) {
+      IssuedCouponRow coupon = context.get(Table.ISSUED_COUPONS, order.issuedCouponId);
       context.update(Table.ISSUED_COUPONS, coupon, coupon.with(IssuedCouponStatus.ISSUED, null));
     }
   }
 
-  Decision<Refund> refund(ReturnedUnits units) {
-    requireRefundable();
+  @Nullable Rejection refundItems(ReturnedUnits units) {
+    if (!order.isConfirmed()) {
+      return new NotRefundable(id(), order.status);
+    }
+    Rejection tooMany = units.checkQuantities(order);
+    if (tooMany != null) {
+      return tooMany;
+    }
     order.items = units.takeBack(order, context);
-    order.kept += Math.min(units.kept(before.items), order.refunded() - before.refunded());
-    return acceptRefund();
+    order.kept += Math.min(units.kept(before.items), newlyRefunded());
+    grantRefund();
+    return null;
   }
 
   /** Refunds an amount. What the shop has kept of returned units goes back first. */
-  Decision<Refund> refund(Money amount) {
-    requireRefundable();
+  @Nullable Rejection refund(Money amount) {
+    if (!order.isConfirmed()) {
+      return new NotRefundable(id(), order.status);
+    }
     long left = order.price() - order.refunded();
     if (amount.amount() > left) {
-      throw new Rejected(new TooMuchRefunded(id(), amount, Money.of(left)));
+      return new TooMuchRefunded(id(), amount, Money.of(left));
     }
     long fromKept = Math.min(order.kept, amount.amount());
     order.kept -= fromKept;
     order.otherRefunds += amount.amount() - fromKept;
-    return acceptRefund();
+    grantRefund();
+    return null;
   }
 
-  private void requireRefundable() {
-    if (order.status != OrderStatus.PAID && !isAcceptedUnpaid()) {
-      throw new Rejected(new NotRefundable(id(), order.status));
+  /** Before the order is paid, a refund first lowers the amount due. */
+  private void grantRefund() {
+    if (order.status == OrderStatus.PLACED) {
+      long due = Math.min(before.amountDue(), before.providerPart());
+      order.deducted += Math.min(newlyRefunded(), due);
     }
+    change = OrderChange.REFUNDED;
   }
 
-  private Decision<Refund> acceptRefund() {
-    long amount = order.refunded() - before.refunded();
-    long due = Math.min(before.amountDue(), before.providerPart());
-    long deducted = order.status == OrderStatus.PLACED ? Math.min(amount, due) : 0;
-    order.deducted += deducted;
-    event = EventType.ORDER_REFUNDED;
-    long id = context.nextId();
-    PaymentRow payment = save().payment();
-    long toBalance = order.paymentId == null ? 0 : order.balanceRefunds() - before.balanceRefunds();
-    var row =
-        new RefundRow(
-            id,
-            order.id(),
-            amount,
-            context.now(),
-            OrderFacts.nullIfZero(toBalance),
-            OrderFacts.nullIfZero(deducted),
-            OrderFacts.nullIfZero(before.settled - order.settled));
-    context.insert(Table.REFUNDS, row);
-    return context.accept(OrderViews.refund(row, payment, hidesToReturn()), id);
-  }
-
-  /** Saves the order, and accepts the command with it. */
-  public Decision<Order> accept() {
-    return context.accept(OrderViews.order(new OrderFacts(save()), hidesToReturn()), order.id());
-  }
-
-  /** Saves the order, and accepts the command with another result. */
-  public <T> Decision<T> accept(T result) {
-    save();
-    return context.accept(result, order.id());
-  }
-
-  /** Records money that does not count towards the order, and rejects the command. */
-  public Decision<Order> refuse(String paymentId, long total, Rejection reason) {
-    ledger.receive(paymentId, total, true);
-    writer().saveRefusal();
-    return context.rejectAndWrite(reason);
-  }
-
-  /** Writes what the operation has changed. Call it once. */
-  OrderRows save() {
-    return writer().save();
-  }
-
-  private OrderWriter writer() {
-    return new OrderWriter(
-        context, before, order, ledger, event, reportedPayment, isTracked(), options.reason());
+  long newlyRefunded() {
+    return order.refunded() - before.refunded();
   }
 }

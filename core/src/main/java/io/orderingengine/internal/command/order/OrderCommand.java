@@ -3,7 +3,6 @@ package io.orderingengine.internal.command.order;
 import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.Rejected;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.order.OrderChanged;
 import io.orderingengine.order.OrderId;
@@ -61,9 +60,7 @@ public record OrderCommand<T>(
           new OrderChanged(OrderId.of(row.id()), options.version(), row.version()));
     }
     try {
-      return operation.body().apply(new OrderAggregate(known, tracking, options, context));
-    } catch (Rejected rejected) {
-      return Decision.reject(rejected.reason());
+      return operation.body().apply(new OrderUpdate(known, tracking, options, context));
     } catch (ArithmeticException beyond64Bits) {
       return Decision.reject(new AmountOutOfRange("money of the order", Money.of(Long.MAX_VALUE)));
     }

@@ -1,6 +1,5 @@
 package io.orderingengine.internal.command.order;
 
-import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.catalog.NotForSale;
 import io.orderingengine.catalog.OutOfStock;
@@ -25,7 +24,6 @@ import io.orderingengine.order.PaymentAmountChanged;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.RemainderUnpaid;
 import io.orderingengine.order.TotalChanged;
-import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
@@ -40,7 +38,6 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserNotFound;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,8 +46,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order that is being placed. Each step checks one rule and returns whether it holds; {@link
- * #accept} writes the rows. Used for one decision, on one thread.
+ * An order that is being placed. Each step checks one rule and returns its rejection, or null;
+ * {@link #accept} writes the rows. Used for one decision, on one thread.
  */
 final class OrderDraft {
   private final PlaceOrder command;
@@ -60,7 +57,6 @@ final class OrderDraft {
   private final ProductOptionRow[] options;
   private final Bill bill;
 
-  private @Nullable Rejection rejection;
   private @Nullable BalanceRow balance;
   private @Nullable IssuedCouponRow coupon;
   private long fromBalance;
@@ -74,44 +70,46 @@ final class OrderDraft {
     bill = new Bill(checkout);
   }
 
-  /** Returns whether there is no reason to reject the order, and keeps the reason otherwise. */
-  boolean passes(@Nullable Rejection reason) {
-    rejection = reason;
-    return reason == null;
+  /** Checks the user and the stock, which also finds the options. */
+  @Nullable Rejection checkAvailability() {
+    Rejection rejection = findUser();
+    rejection = rejection == null ? command.chosen().taken(context) : rejection;
+    return rejection == null ? findStock() : rejection;
   }
 
-  private boolean fail(Rejection reason) {
-    return passes(reason);
+  /** Checks the purchase limits and the amounts. */
+  @Nullable Rejection checkTerms() {
+    Rejection rejection = CustomerLimits.check(checkout, options, context);
+    rejection = rejection == null ? bill.sumUp(options) : rejection;
+    rejection = rejection == null ? checkExpectedTotal() : rejection;
+    rejection = rejection == null ? applyCoupon() : rejection;
+    rejection = rejection == null ? checkPayment() : rejection;
+    return rejection == null ? debit() : rejection;
   }
 
-  /** Returns the rejection of the step that has failed. */
-  Decision<Order> rejection() {
-    return Decision.reject(Objects.requireNonNull(rejection));
-  }
-
-  boolean findUser(boolean withBalance) {
+  private @Nullable Rejection findUser() {
     long user = checkout.userId().value();
-    balance = withBalance ? context.find(Table.BALANCES, user) : null;
-    return (withBalance ? balance : context.find(Table.USERS, user)) != null
-        || fail(new UserNotFound(checkout.userId()));
+    balance = command.debits() ? context.find(Table.BALANCES, user) : null;
+    boolean exists = command.debits() ? balance != null : context.find(Table.USERS, user) != null;
+    return exists ? null : new UserNotFound(checkout.userId());
   }
 
-  boolean takeStock() {
+  private @Nullable Rejection findStock() {
     for (int i = 0; i < options.length; i++) {
       CheckoutItem item = checkout.items().get(i);
       ProductOptionRow option = context.find(Table.PRODUCT_OPTIONS, item.optionId().value());
       if (option == null) {
-        return fail(new ProductOptionNotFound(item.optionId()));
+        return new ProductOptionNotFound(item.optionId());
       }
       if (!option.onSale()) {
-        return fail(new NotForSale(item.optionId()));
+        return new NotForSale(item.optionId());
       }
       if (option.stock() < item.quantity()) {
-        return fail(new OutOfStock(item.optionId(), item.quantity(), option.stock()));
+        return new OutOfStock(item.optionId(), item.quantity(), option.stock());
       }
       options[i] = option;
     }
-    return true;
+    return null;
   }
 
   /** Returns the keys of what the customer has left of the options with a limit. */
@@ -126,71 +124,66 @@ final class OrderDraft {
     return limits == null ? PlaceOrder.NO_LIMITS : limits.build();
   }
 
-  boolean checkLimits() {
-    return passes(CustomerLimits.check(checkout, options, context));
-  }
-
-  boolean sumUp() {
+  private @Nullable Rejection checkExpectedTotal() {
     Money expected = checkout.expectedTotal();
-    return passes(bill.sumUp(options))
-        && (expected == null
-            || expected.amount() == bill.total()
-            || fail(new TotalChanged(expected, Money.of(bill.total()))));
+    return expected == null || expected.amount() == bill.total()
+        ? null
+        : new TotalChanged(expected, Money.of(bill.total()));
   }
 
-  boolean applyCoupon() {
+  private @Nullable Rejection applyCoupon() {
     IssuedCouponId id = checkout.issuedCouponId();
     if (id == null) {
-      return true;
+      return null;
     }
     coupon = context.find(Table.ISSUED_COUPONS, id.value());
     if (coupon == null || coupon.userId() != checkout.userId().value()) {
-      return fail(new IssuedCouponNotFound(id));
+      return new IssuedCouponNotFound(id);
     }
     if (coupon.status() == IssuedCouponStatus.USED) {
-      return fail(new CouponAlreadyUsed(id));
+      return new CouponAlreadyUsed(id);
     }
     CouponRow row = context.get(Table.COUPONS, coupon.couponId());
     Instant end = FromRows.end(coupon.expiredAt(), row);
     if (FromRows.isOver(end, now)) {
-      return fail(new CouponExpired(id, end));
+      return new CouponExpired(id, end);
     }
     CouponTerms terms = FromRows.terms(row);
     if (bill.goods().amount() < terms.minimumOrder().amount()) {
-      return fail(new BelowMinimumOrder(id, terms.minimumOrder(), bill.goods()));
+      return new BelowMinimumOrder(id, terms.minimumOrder(), bill.goods());
     }
     bill.takeOff(terms.discountOn(bill.goods()));
-    return true;
+    return null;
   }
 
   /** Checks that the payment is what the user has agreed to. */
-  boolean checkPayment() {
+  private @Nullable Rejection checkPayment() {
     Money expected = checkout.expectedPayment();
     long payment = bill.payment();
     if (expected != null && expected.amount() != payment) {
-      return fail(new PaymentAmountChanged(expected, Money.of(payment)));
+      return new PaymentAmountChanged(expected, Money.of(payment));
     }
     if (command.paysNow()
         && checkout.limitsBalance()
         && checkout.fromBalance().amount() < payment) {
-      return fail(new RemainderUnpaid(Money.of(payment), checkout.fromBalance()));
+      return new RemainderUnpaid(Money.of(payment), checkout.fromBalance());
     }
-    return true;
+    return null;
   }
 
   /** Takes all of the payment from the balance, or the part that the checkout names. */
-  boolean debit() {
+  private @Nullable Rejection debit() {
     if (balance == null) {
-      return true;
+      return null;
     }
     fromBalance =
         command.paysNow()
             ? bill.payment()
             : Math.min(bill.payment(), checkout.fromBalance().amount());
     return balance.balance() >= fromBalance
-        || fail(
-            new InsufficientBalance(
-                checkout.userId(), Money.of(fromBalance), Money.of(balance.balance())));
+        ? null
+        : new InsufficientBalance(
+            checkout.userId(), Money.of(fromBalance), Money.of(balance.balance()));
   }
 
   /** Writes the order's rows. If there is nothing left to pay, the order is paid from the start. */
@@ -202,25 +195,21 @@ final class OrderDraft {
     PaymentStatus status = paid ? PaymentStatus.PAID : PaymentStatus.PENDING;
     var payment =
         new PaymentRow(
-            context.nextId(), orderId, status, bill.payment(), paid ? now : null, null, now, now);
+            context.nextId(),
+            orderId,
+            status,
+            bill.payment(),
+            /* paidAt= */ paid ? now : null,
+            /* reference= */ null,
+            now,
+            now);
     context.insert(Table.ORDERS, order);
     context.insert(Table.PAYMENTS, payment);
     if (coupon != null) {
       context.update(Table.ISSUED_COUPONS, coupon, coupon.with(IssuedCouponStatus.USED, now));
     }
     if (balance != null) {
-      context.update(Table.BALANCES, balance, balance.plus(-fromBalance, now));
-      context.insert(
-          Table.BALANCE_HISTORIES,
-          new BalanceHistoryRow(
-              context.nextId(),
-              balance.id(),
-              order.issuedCouponId(),
-              -fromBalance,
-              BalanceEntryType.USE,
-              now,
-              orderId,
-              null));
+      new OrderBalance(balance, orderId, context).debit(fromBalance, order.issuedCouponId());
     }
     context.emit(paid ? EventType.ORDER_PAID : EventType.ORDER_PLACED, null, order, bill.payment());
     String reason = command.reason();
@@ -250,8 +239,8 @@ final class OrderDraft {
               option.price(),
               wanted.quantity(),
               shares[i],
-              0,
-              0,
+              /* refunded= */ 0,
+              /* restocked= */ 0,
               now,
               now,
               option.itemName(),
@@ -266,34 +255,21 @@ final class OrderDraft {
   }
 
   private OrderRow order(long id, boolean paid) {
-    Duration unpaidFor = command.unpaidFor();
-    return new OrderRow(
-        id,
-        checkout.userId().value(),
-        coupon == null ? null : (Long) coupon.id(),
-        now,
-        paid ? OrderStatus.PAID : OrderStatus.PLACED,
-        bill.total(),
-        bill.discount(),
-        bill.payment(),
-        checkout.externalId(),
-        paid || unpaidFor == null ? null : now.plus(unpaidFor),
-        1,
-        now,
-        now,
-        null,
-        OrderFacts.nullIfZero(checkout.fee().amount()),
-        paid ? null : OrderFacts.nullIfZero(fromBalance),
-        null,
-        null,
-        null,
-        command.isShared(),
-        null,
-        null,
-        null,
-        null,
-        null,
-        coupon == null ? 0L : coupon.couponId(),
-        false);
+    var row = new OrderRowBuilder(id, checkout.userId().value(), now);
+    row.externalId = checkout.externalId();
+    row.isShared = command.isShared();
+    row.totalAmount = bill.total();
+    row.discountAmount = bill.discount();
+    row.paymentAmount = bill.payment();
+    row.feeAmount = OrderFacts.nullIfZero(checkout.fee().amount());
+    row.couponId = coupon == null ? 0 : coupon.couponId();
+    row.issuedCouponId = coupon == null ? null : coupon.id();
+    if (paid) {
+      row.status = OrderStatus.PAID;
+    } else {
+      row.expiresAt = now.plus(Objects.requireNonNull(command.unpaidFor()));
+      row.balanceAmount = OrderFacts.nullIfZero(fromBalance);
+    }
+    return row.build();
   }
 }

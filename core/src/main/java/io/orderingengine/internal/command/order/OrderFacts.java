@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command.order;
 
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.OrderItemRow;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An order's rows with all nulls normalised, and the amounts that follow from them. Only {@link
- * OrderAggregate} changes it.
+ * OrderAggregate} and {@link Settlement} change it.
  *
  * <pre>
  * price - deducted = balance part + provider part
@@ -29,7 +30,7 @@ public final class OrderFacts {
   OrderStatus status;
   boolean isExpired;
   List<OrderItemRow> items;
-  @Nullable Long couponId;
+  @Nullable Long issuedCouponId;
   @Nullable Instant acceptedAt;
   @Nullable Instant shippedAt;
   @Nullable Instant paidAt;
@@ -60,7 +61,7 @@ public final class OrderFacts {
     status = row.status();
     isExpired = row.isExpired();
     items = rows.items();
-    couponId = row.issuedCouponId();
+    issuedCouponId = row.issuedCouponId();
     acceptedAt = row.acceptedAt();
     shippedAt = row.shippedAt();
     paidAt = rows.payment().paidAt();
@@ -102,6 +103,15 @@ public final class OrderFacts {
     return acceptedAt == null ? rows.order().expiresAt() : null;
   }
 
+  /** Returns whether the order is paid, or was accepted unpaid. */
+  boolean isConfirmed() {
+    return status == OrderStatus.PAID || (status == OrderStatus.PLACED && acceptedAt != null);
+  }
+
+  boolean isDueAgain() {
+    return status == OrderStatus.PAID && amountDue() > 0;
+  }
+
   public boolean wasPaidAtCheckout() {
     return status != OrderStatus.PLACED && rows.order().expiresAt() == null;
   }
@@ -137,7 +147,11 @@ public final class OrderFacts {
   }
 
   long unreturnedUnits() {
-    return items.stream().mapToLong(item -> item.quantity() - item.refunded()).sum();
+    long sum = 0;
+    for (OrderItemRow item : items) {
+      sum += ReturnedUnits.left(item);
+    }
+    return sum;
   }
 
   /** Returns all refunds, capped at the price, less what the shop has kept. */
@@ -174,8 +188,40 @@ public final class OrderFacts {
   }
 
   /** Returns what an order holds whose row does not store it. */
-  private long impliedHeld() {
+  long impliedHeld() {
     return status == OrderStatus.PAID ? entitled() : 0;
+  }
+
+  public OrderState state() {
+    return switch (status) {
+      case PLACED -> unpaidState();
+      case PAID -> paidState();
+      case CANCELLED -> isExpired ? OrderState.EXPIRED : OrderState.CANCELLED;
+    };
+  }
+
+  private OrderState unpaidState() {
+    if (shippedAt != null) {
+      return OrderState.SHIPPED_UNPAID;
+    }
+    return expiresAt() == null && !isRefundedInFull()
+        ? OrderState.AWAITING_SHIPMENT
+        : OrderState.AWAITING_PAYMENT;
+  }
+
+  private OrderState paidState() {
+    if (isDueAgain()) {
+      return OrderState.PAYMENT_REVERSED;
+    }
+    if (isRefundedInFull()) {
+      return OrderState.REFUNDED;
+    }
+    return shippedAt == null ? OrderState.AWAITING_SHIPMENT : OrderState.SHIPPED;
+  }
+
+  /** Returns whether all units or all money were refunded. */
+  private boolean isRefundedInFull() {
+    return unreturnedUnits() == 0 || (price() > 0 && refunded() == price());
   }
 
   public PaymentStatus paymentStatus() {
@@ -192,46 +238,26 @@ public final class OrderFacts {
   }
 
   boolean differsFrom(OrderFacts other) {
-    return !toRow(false, 0, Instant.EPOCH).equals(other.toRow(false, 0, Instant.EPOCH));
+    return !toRow().build().equals(other.toRow().build());
   }
 
-  /**
-   * Returns the order's row.
-   *
-   * @param isInOnePayment whether all provider money of a paid order is in the payment that paid
-   *     it. Only then may processes of version 5 infer the amount
-   */
-  OrderRow toRow(boolean isInOnePayment, long version, Instant modifiedAt) {
-    OrderRow row = rows.order();
-    boolean keepsChoice = isPaidFromBalance() || balancePart == chosenBalancePart();
-    return new OrderRow(
-        row.id(),
-        row.userId(),
-        couponId,
-        row.orderDate(),
-        status,
-        row.totalAmount(),
-        row.discountAmount(),
-        row.paymentAmount(),
-        row.externalId(),
-        row.expiresAt(),
-        version,
-        row.createdAt(),
-        modifiedAt,
-        shippedAt,
-        row.feeAmount(),
-        row.balanceAmount(),
-        nullIfZero(otherRefunds),
-        null,
-        isInOnePayment && held == impliedHeld() ? null : (Long) held,
-        row.isShared(),
-        acceptedAt,
-        nullIfZero(kept),
-        keepsChoice ? row.chosenBalanceAmount() : (Long) balancePart,
-        nullIfZero(deducted),
-        nullIfZero(settled),
-        row.couponId(),
-        isExpired);
+  /** Returns the order's row with these facts. */
+  OrderRowBuilder toRow() {
+    var row = new OrderRowBuilder(rows.order());
+    row.status = status;
+    row.isExpired = isExpired;
+    row.issuedCouponId = issuedCouponId;
+    row.acceptedAt = acceptedAt;
+    row.shippedAt = shippedAt;
+    row.outsideAmount = held;
+    row.otherRefunds = nullIfZero(otherRefunds);
+    row.keptAmount = nullIfZero(kept);
+    row.deductedAmount = nullIfZero(deducted);
+    row.settledAmount = nullIfZero(settled);
+    if (!isPaidFromBalance() && balancePart != chosenBalancePart()) {
+      row.chosenBalanceAmount = balancePart;
+    }
+    return row;
   }
 
   PaymentRow toPaymentRow(Instant modifiedAt) {

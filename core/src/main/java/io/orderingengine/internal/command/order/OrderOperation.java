@@ -1,17 +1,18 @@
 package io.orderingengine.internal.command.order;
 
-import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -32,7 +33,7 @@ public record OrderOperation<T>(
     boolean needsLedger,
     BiConsumer<OrderRows, RowKeys.Builder> rows,
     Consumer<Content> arguments,
-    Function<OrderAggregate, Decision<T>> body,
+    Function<OrderUpdate, Decision<T>> body,
     Reader<T> reader) {
   static final String CANCEL = "cancel";
 
@@ -44,15 +45,30 @@ public record OrderOperation<T>(
     @Nullable T read(long resultId, RefundTracking tracking, StoreQueries queries);
   }
 
-  public static OrderOperation<Order> pay(@Nullable Money part) {
+  /** An operation of the aggregate, which returns its rejection or null. */
+  @FunctionalInterface
+  private interface Change {
+    @Nullable Rejection apply(OrderAggregate order);
+  }
+
+  public static OrderOperation<Order> pay() {
+    return of("pay", OrderOperation::nameBalance, OrderAggregate::pay);
+  }
+
+  public static OrderOperation<Order> payFromBalance(Money part) {
     return of("pay", OrderOperation::nameBalance, order -> order.payFromBalance(part));
   }
 
-  public static OrderOperation<Order> cancel(boolean evenIfPaid, boolean evenIfShipped) {
-    return of(
-        CANCEL,
-        OrderOperation::nameForCancellation,
-        order -> order.cancel(evenIfPaid, evenIfShipped, EventType.ORDER_CANCELLED));
+  public static OrderOperation<Order> cancel() {
+    return of(CANCEL, OrderOperation::nameForCancellation, OrderAggregate::cancel);
+  }
+
+  public static OrderOperation<Order> cancelUnpaid() {
+    return of(CANCEL, OrderOperation::nameForCancellation, OrderAggregate::cancelUnpaid);
+  }
+
+  public static OrderOperation<Order> returnUnpaid() {
+    return of(CANCEL, OrderOperation::nameForCancellation, OrderAggregate::returnUnpaid);
   }
 
   public static OrderOperation<Order> acceptUnpaid() {
@@ -75,7 +91,7 @@ public record OrderOperation<T>(
         false,
         rows.andThen(OrderOperation::nameBalance),
         units::describe,
-        order -> order.refund(units),
+        update -> update.decideRefund(update.order().refundItems(units)),
         OrderOperation::readRefund);
   }
 
@@ -85,8 +101,33 @@ public record OrderOperation<T>(
         false,
         OrderOperation::nameBalance,
         content -> content.number(amount.amount()),
-        order -> order.refund(amount),
+        update -> update.decideRefund(update.order().refund(amount)),
         OrderOperation::readRefund);
+  }
+
+  /** Records a provider's event. The first event of a shop turns on refund tracking. */
+  public static OrderOperation<Order> record(PaymentEvent event) {
+    return onLedger(
+        "record payment event",
+        event.paymentId(),
+        update -> {
+          update.startTracking();
+          return update.decide(update.order().record(event));
+        });
+  }
+
+  public static OrderOperation<Order> retryRefund(long refundId) {
+    return onLedger(
+        "retry refund",
+        null,
+        update -> update.decide(update.order().refundAttempts().retry(refundId)));
+  }
+
+  public static OrderOperation<Order> recordManualRefund(long refundId) {
+    return onLedger(
+        "manual refund",
+        null,
+        update -> update.decide(update.order().refundAttempts().payManually(refundId)));
   }
 
   /**
@@ -95,7 +136,7 @@ public record OrderOperation<T>(
    * @param paymentId a payment that may be new to the order, or null
    */
   public static <T> OrderOperation<T> onLedger(
-      String kind, @Nullable String paymentId, Function<OrderAggregate, Decision<T>> body) {
+      String kind, @Nullable String paymentId, Function<OrderUpdate, Decision<T>> body) {
     return new OrderOperation<>(
         kind,
         true,
@@ -107,16 +148,13 @@ public record OrderOperation<T>(
   }
 
   private static OrderOperation<Order> of(
-      String kind, BiConsumer<OrderRows, RowKeys.Builder> rows, Consumer<OrderAggregate> change) {
+      String kind, BiConsumer<OrderRows, RowKeys.Builder> rows, Change change) {
     return new OrderOperation<>(
         kind,
         false,
         rows,
         content -> {},
-        order -> {
-          change.accept(order);
-          return order.accept();
-        },
+        update -> update.decide(change.apply(update.order())),
         (id, tracking, queries) -> {
           OrderRows stored = queries.order(id);
           return stored == null ? null : OrderViews.order(stored, tracking, queries);

@@ -5,7 +5,6 @@ import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
-import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Payment;
 import io.orderingengine.order.Refund;
@@ -43,10 +42,6 @@ public final class OrderViews {
     return orders(List.of(stored), tracking, queries).get(0);
   }
 
-  public static OrderState state(OrderRows stored) {
-    return order(new OrderFacts(stored), true).state();
-  }
-
   static Order order(OrderFacts order, boolean hidesToReturn) {
     OrderRow row = order.rows.order();
     PaymentRow payment = order.rows.payment();
@@ -55,7 +50,7 @@ public final class OrderViews {
     return new Order(
         OrderId.of(row.id()),
         UserId.of(row.userId()),
-        FromRows.issuedCouponId(order.couponId),
+        FromRows.issuedCouponId(order.issuedCouponId),
         order.status,
         Money.of(row.totalAmount()),
         Money.of(row.discountAmount()),
@@ -79,7 +74,8 @@ public final class OrderViews {
             order.kept == 0 ? order.otherRefunds : order.refunded() - order.worthOfReturnedUnits()),
         Money.of(order.amountDue()),
         Money.of(hidesToReturn ? 0 : toReturn(order)),
-        order.isExpired ? OrderState.EXPIRED : OrderState.CANCELLED); // any other state is derived
+        order.state(),
+        Money.of(order.refunded()));
   }
 
   private static long toReturn(OrderFacts order) {

@@ -1,198 +1,145 @@
 package io.orderingengine.internal.command.order;
 
-import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.balance.InsufficientBalance;
-import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.Rejected;
-import io.orderingengine.internal.command.ledger.PaymentLedger;
-import io.orderingengine.internal.command.ledger.RefundQueue;
-import io.orderingengine.order.OrderReason.Change;
+import io.orderingengine.internal.command.ledger.LedgerRows;
+import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.order.RepaymentReason;
-import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.PaymentRow;
+import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
 import java.time.Instant;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Derives what follows from an operation on an order, and writes all changes. Used once.
- *
- * @param event the event of the operation, or null if it changes only money
- * @param reportedPayment the payment whose event was recorded, or null
- * @param isTracked whether the engine sends the refunds that become owed
- * @param reason the reason to store with a change, or null
- */
-record OrderWriter(
-    DecisionContext context,
-    OrderFacts before,
-    OrderFacts order,
-    PaymentLedger ledger,
-    @Nullable EventType event,
-    @Nullable String reportedPayment,
-    boolean isTracked,
-    @Nullable String reason) {
+/** Writes a settled order: its rows, its version, its events and the change of the balance. */
+final class OrderWriter {
+  private final DecisionContext context;
+  private final OrderAggregate aggregate;
+  private final OrderFacts before;
+  private final OrderFacts order;
+  private final @Nullable String reason;
+
   /**
-   * Returns the rows after the operation. Each change of the order or its ledger is a new version.
+   * Creates a writer.
+   *
+   * @param reason the reason to store with a change, or null
    */
-  OrderRows save() {
-    return save(true);
+  OrderWriter(DecisionContext context, OrderAggregate aggregate, @Nullable String reason) {
+    this.context = context;
+    this.aggregate = aggregate;
+    this.reason = reason;
+    before = aggregate.factsBefore();
+    order = aggregate.facts();
   }
 
-  /** Saves a refused payment. The command is rejected, so the order keeps its version if it can. */
-  void saveRefusal() {
-    context.guard(Table.ORDERS, before.rows.order());
-    save(false);
-  }
-
-  private OrderRows save(boolean countsLedger) {
-    markPaidIfCovered();
-    settle();
+  /**
+   * Writes the changes, unless the balance cannot take them. Each change of the order or its ledger
+   * is a new version.
+   *
+   * @param onSaved makes the decision from the rows after the operation
+   */
+  <T> Decision<T> save(LedgerRows.Change ledger, Function<OrderRows, Decision<T>> onSaved) {
     OrderRow row = before.rows.order();
-    boolean hasMoneyChanged = ledger.hasChangedEntries() || order.differsFrom(before);
-    boolean hasLedgerChanged = ledger.save();
-    if (event == null && !hasMoneyChanged && !(hasLedgerChanged && countsLedger)) {
-      return before.rows;
+    boolean isVisible =
+        aggregate.change() != OrderChange.MONEY
+            || ledger == LedgerRows.Change.EVENTS
+            || order.differsFrom(before);
+    if (!isVisible && ledger == LedgerRows.Change.NONE) {
+      return onSaved.apply(before.rows);
     }
-    // Applications read the time of a cancellation from it, so a silent change does not move it.
-    Instant modifiedAt =
-        event == null && !hasMoneyChanged ? row.modifiedAt() : later(row.modifiedAt());
-    OrderRow saved = emit(row(row.version() + 1, modifiedAt), hasMoneyChanged);
+    // Applications read the time of a cancellation from modifiedAt, so bookkeeping keeps it.
+    OrderRow saved =
+        isVisible
+            ? emitEvents(row(row.version() + 1, later(row.modifiedAt())))
+            : row(row.version() + 1, row.modifiedAt());
     context.update(Table.ORDERS, row, saved);
-    saveBalance();
-    if (reason != null) {
-      context.insert(
-          Table.ORDER_REASONS,
-          new OrderReasonRow(
-              context.nextId(), row.id(), saved.version(), change(), reason, context.now()));
+    Rejection rejection = saveBalance();
+    if (rejection != null) {
+      return Decision.reject(rejection);
     }
-    return new OrderRows(saved, order.items, savePayment());
-  }
-
-  private Change change() {
-    if (event == null) {
-      return Change.PAYMENT;
-    }
-    return switch (event) {
-      case ORDER_ACCEPTED -> Change.ACCEPTED;
-      case ORDER_SHIPPED -> Change.SHIPPED;
-      case ORDER_REFUNDED -> returnsCoupon() ? Change.COUPON_RETURNED : Change.REFUNDED;
-      default -> Change.CANCELLED;
-    };
-  }
-
-  private boolean returnsCoupon() {
-    return before.couponId != null && order.couponId == null;
+    saveReason(saved.version());
+    return onSaved.apply(new OrderRows(saved, order.items, savePayment()));
   }
 
   private OrderRow row(long version, Instant modifiedAt) {
-    boolean isInOnePayment =
-        order.status != OrderStatus.PAID
-            || order.paymentId == null
-            || ledger.available(order.paymentId) == order.held;
-    return order.toRow(isInOnePayment, version, modifiedAt);
+    OrderRowBuilder row = order.toRow();
+    row.version = version;
+    row.modifiedAt = modifiedAt;
+    if (order.held == order.impliedHeld() && isInOnePayment()) {
+      row.outsideAmount = null;
+    }
+    return row.build();
   }
 
-  /**
-   * Returns the last version: a return that leaves nothing due has two events, each with its own.
-   */
-  private OrderRow emit(OrderRow next, boolean hasMoneyChanged) {
-    if (event != null) {
-      long refunded = order.refunded() - before.refunded();
-      context.emit(
-          event,
-          returnsCoupon() ? EventSubtype.COUPON_RETURNED : null,
-          next,
-          event == EventType.ORDER_REFUNDED ? refunded : order.price());
-    }
-    if (order.status == OrderStatus.PAID && before.status == OrderStatus.PLACED) {
-      OrderRow paid = event == null ? next : row(next.version() + 1, next.modifiedAt());
-      context.emit(EventType.ORDER_PAID, null, paid, order.payable());
-      return paid;
-    }
-    if (event == null && hasMoneyChanged) {
-      context.emit(EventType.ORDER_MONEY_CHANGED, null, next, order.amountDue());
-    }
-    return next;
+  /** Only then may processes of schema version 5 infer what the order holds. */
+  private boolean isInOnePayment() {
+    return order.status != OrderStatus.PAID
+        || order.paymentId == null
+        || aggregate.ledger().payment(order.paymentId).available() == order.held;
   }
 
-  private void markPaidIfCovered() {
-    long part = order.providerPart();
-    if (order.status == OrderStatus.PLACED && (part == 0 || ledger.held() >= part)) {
-      boolean isReported = reportedPayment != null && !ledger.isRefused(reportedPayment);
-      order.status = OrderStatus.PAID;
-      order.paidAt = context.now();
-      order.paymentId = part == 0 ? null : isReported ? reportedPayment : ledger.largest();
+  /** Returns the last version: a return that leaves nothing due has two events, and versions. */
+  private OrderRow emitEvents(OrderRow next) {
+    OrderChange change = aggregate.change();
+    boolean hasBecomePaid = order.status == OrderStatus.PAID && before.status == OrderStatus.PLACED;
+    OrderRow last = next;
+    if (change != OrderChange.MONEY) {
+      long amount = change.isRefund() ? aggregate.newlyRefunded() : order.price();
+      context.emit(change.event, change.subtype, next, amount);
+      last = hasBecomePaid ? row(next.version() + 1, next.modifiedAt()) : next;
+    } else if (!hasBecomePaid) {
+      context.emit(change.event, change.subtype, next, order.amountDue());
     }
-  }
-
-  /**
-   * Gives back what the order holds in excess: first what the balance has settled, then provider
-   * money.
-   */
-  private void settle() {
-    long held = ledger.held();
-    long excess =
-        Math.max(0, Math.addExact(Math.subtractExact(held, order.entitled()), order.settled));
-    long owed = Math.max(0, excess - order.settled);
-    order.settled -= excess - owed;
-    order.held = held - owed;
-    RepaymentReason cause =
-        event == EventType.ORDER_REFUNDED
-            ? RepaymentReason.REFUND
-            : order.status == OrderStatus.CANCELLED && !ledger.hasReceivedMore()
-                ? RepaymentReason.CANCELLATION
-                : RepaymentReason.UNUSABLE_PAYMENT;
-    // No result tells an application to send back a partial payment, so it is always tracked.
-    boolean isPartial = order.paymentId == null && before.held > 0;
-    String preferred = ledger.hasReceivedMore() ? reportedPayment : null;
-    new RefundQueue(ledger).settle(owed, preferred, cause, isTracked || isPartial);
+    if (hasBecomePaid) {
+      context.emit(EventType.ORDER_PAID, null, last, order.payable());
+    }
+    return last;
   }
 
   /**
    * Refunds and cancellations of an order that the balance has paid leave an entry even for zero.
    */
-  private void saveBalance() {
+  private @Nullable Rejection saveBalance() {
     long taken = order.takenFromBalance() - before.takenFromBalance();
     boolean isRefund = order.status != before.status || !order.items.equals(before.items);
     if (taken == 0 && !(isRefund && before.isPaidFromBalance())) {
-      return;
+      return null;
     }
     long user = order.rows.order().userId();
     BalanceRow balance = context.get(Table.BALANCES, user);
     if (balance.balance() < taken) {
-      throw new Rejected(
-          new InsufficientBalance(UserId.of(user), Money.of(taken), Money.of(balance.balance())));
+      return new InsufficientBalance(UserId.of(user), Money.of(taken), Money.of(balance.balance()));
     }
-    if (!fits(balance, -taken)) {
-      throw new Rejected(new AmountOutOfRange("balance", Money.of(-taken)));
+    if (!OrderBalance.fits(balance, -taken)) {
+      return new AmountOutOfRange("balance", Money.of(-taken));
     }
-    BalanceEntryType type = taken > 0 ? BalanceEntryType.USE : BalanceEntryType.REFUND;
-    context.update(Table.BALANCES, balance, balance.plus(-taken, context.now()));
-    context.insert(
-        Table.BALANCE_HISTORIES,
-        new BalanceHistoryRow(
-            context.nextId(),
-            balance.id(),
-            taken > 0 ? order.couponId : null,
-            -taken,
-            type,
-            context.now(),
-            order.id(),
-            null));
+    var entries = new OrderBalance(balance, order.id(), context);
+    if (taken > 0) {
+      entries.debit(taken, order.issuedCouponId);
+    } else {
+      entries.credit(-taken);
+    }
+    return null;
   }
 
-  static boolean fits(BalanceRow balance, long more) {
-    return more <= Long.MAX_VALUE - balance.balance();
+  private void saveReason(long version) {
+    if (reason != null) {
+      OrderReason.Change kind = aggregate.change().reasonKind;
+      context.insert(
+          Table.ORDER_REASONS,
+          new OrderReasonRow(context.nextId(), order.id(), version, kind, reason, context.now()));
+    }
   }
 
   private PaymentRow savePayment() {
@@ -203,6 +150,22 @@ record OrderWriter(
     PaymentRow saved = order.toPaymentRow(later(row.modifiedAt()));
     context.update(Table.PAYMENTS, row, saved);
     return saved;
+  }
+
+  /** Writes the refund that the operation has granted. */
+  RefundRow insertRefund(long id) {
+    long toBalance = order.paymentId == null ? 0 : order.balanceRefunds() - before.balanceRefunds();
+    var row =
+        new RefundRow(
+            id,
+            order.id(),
+            aggregate.newlyRefunded(),
+            context.now(),
+            /* balanceAmount= */ OrderFacts.nullIfZero(toBalance),
+            /* deductedAmount= */ OrderFacts.nullIfZero(order.deducted - before.deducted),
+            /* releasedAmount= */ OrderFacts.nullIfZero(before.settled - order.settled));
+    context.insert(Table.REFUNDS, row);
+    return row;
   }
 
   private Instant later(Instant modifiedAt) {

@@ -15,6 +15,7 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -117,7 +118,7 @@ public record PlaceOrder(
     return !paysNow() && checkout.fromBalance().isPositive();
   }
 
-  private boolean debits() {
+  boolean debits() {
     return paysNow() || paysPart();
   }
 
@@ -134,7 +135,7 @@ public record PlaceOrder(
     return limits.size() == 0 ? own : RowKeys.union(List.of(own, limits));
   }
 
-  private ChosenIds chosen() {
+  ChosenIds chosen() {
     return new ChosenIds(Table.ORDERS, 0, checkout.externalId());
   }
 
@@ -142,20 +143,16 @@ public record PlaceOrder(
   public Decision<Order> decide(DecisionContext context) {
     checkout.validate(); // not earlier, so that a retry of an order of an older version succeeds
     var draft = new OrderDraft(this, context);
-    if (!(draft.findUser(debits()) && draft.passes(chosen().taken(context)) && draft.takeStock())) {
-      return draft.rejection();
+    Rejection unavailable = draft.checkAvailability();
+    if (unavailable != null) {
+      return Decision.reject(unavailable);
     }
     RowKeys needed = draft.limits();
     if (!needed.uniqueKeys().equals(limits.uniqueKeys())) {
       return Decision.more(new PlaceOrder(checkout, unpaidFor, isShared, tracking, reason, needed));
     }
-    return draft.checkLimits()
-            && draft.sumUp()
-            && draft.applyCoupon()
-            && draft.checkPayment()
-            && draft.debit()
-        ? draft.accept()
-        : draft.rejection();
+    Rejection rejection = draft.checkTerms();
+    return rejection == null ? draft.accept() : Decision.reject(rejection);
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.orderingengine.internal.command.order;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.Rejected;
 import io.orderingengine.internal.command.catalog.Stock;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
@@ -13,12 +12,14 @@ import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
+import io.orderingengine.value.Rejection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Units of an order that come back: to stock, to the customer's limits, and out of the best
@@ -71,22 +72,26 @@ final class ReturnedUnits {
     CustomerLimits.name(items, keys);
   }
 
-  /** Returns the items after the return. Imported orders may have several items of one option. */
+  /** Rejects more units than the order has left. Imported orders may repeat an option. */
+  @Nullable Rejection checkQuantities(OrderFacts order) {
+    for (Map.Entry<Long, Units> returned : byOption.entrySet()) {
+      long option = returned.getKey();
+      long units = returned.getValue().all;
+      long left =
+          order.items.stream()
+              .filter(item -> item.productDetailId() == option)
+              .mapToLong(ReturnedUnits::left)
+              .sum();
+      if (units > left) {
+        return new TooManyReturned(OrderId.of(order.id()), ProductOptionId.of(option), units, left);
+      }
+    }
+    return null;
+  }
+
+  /** Returns the items after the return. */
   List<OrderItemRow> takeBack(OrderFacts order, DecisionContext context) {
     List<OrderItemRow> items = order.items;
-    byOption.forEach(
-        (option, units) -> {
-          long left =
-              items.stream()
-                  .filter(item -> item.productDetailId() == option)
-                  .mapToLong(ReturnedUnits::left)
-                  .sum();
-          if (units.all > left) {
-            throw new Rejected(
-                new TooManyReturned(
-                    OrderId.of(order.id()), ProductOptionId.of(option), units.all, left));
-          }
-        });
     Map<Long, Units> rest = new HashMap<>(byOption);
     List<OrderItemRow> after = new ArrayList<>(items);
     for (int i = 0; i < items.size(); i++) {
@@ -130,7 +135,7 @@ final class ReturnedUnits {
     return worth;
   }
 
-  private static long left(OrderItemRow item) {
+  static long left(OrderItemRow item) {
     return item.quantity() - item.refunded();
   }
 
@@ -149,9 +154,7 @@ final class ReturnedUnits {
       OrderFacts order, OrderItemRow item, Units returned, DecisionContext context) {
     long units = returned.all;
     Stock stock = new Stock(item.productDetailId(), context);
-    if (order.shippedAt == null) {
-      stock.cancelShortage(units - returned.toStock);
-    }
+    stock.cancelShortage(Math.min(order.rows.reserved(item), units - returned.toStock));
     if (returned.toStock > 0) {
       stock.add(returned.toStock, order.id(), null);
     }

@@ -83,7 +83,14 @@ public record MoveBalance(UserId userId, Money amount, Direction direction, @Nul
     context.insert(
         Table.BALANCE_HISTORIES,
         new BalanceHistoryRow(
-            context.nextId(), id, null, moved, direction.entry, now, null, reason));
+            context.nextId(),
+            id,
+            /* issuedCouponId= */ null,
+            moved,
+            direction.entry,
+            now,
+            /* orderId= */ null,
+            reason));
     context.emit(direction.event, id, id, amount.amount());
     return context.acceptAndRead(this, id);
   }

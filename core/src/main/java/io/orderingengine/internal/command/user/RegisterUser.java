@@ -74,7 +74,14 @@ public record RegisterUser(NewUser user) implements RepeatableCommand<User> {
     context.insert(
         Table.BALANCE_HISTORIES,
         new BalanceHistoryRow(
-            context.nextId(), id, null, amount, BalanceEntryType.TOP_UP, now, null, null));
+            context.nextId(),
+            id,
+            /* issuedCouponId= */ null,
+            amount,
+            BalanceEntryType.TOP_UP,
+            now,
+            /* orderId= */ null,
+            /* reason= */ null));
     context.emit(EventType.USER_REGISTERED, id, id, amount);
     return context.accept(FromRows.user(row), id);
   }

@@ -1,0 +1,173 @@
+package io.orderingengine.internal.command.ledger;
+
+import io.orderingengine.internal.command.ledger.ProviderRefund.Progress;
+import io.orderingengine.internal.command.ledger.ProviderRefund.State;
+import io.orderingengine.order.RepaymentReason;
+import io.orderingengine.spi.RepaymentRow;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Encodes ledger entries as {@code repayment} rows. Processes of schema version 5 know only two
+ * facts about a row: it is owed while {@code done_at} is null, and it counts against its payment
+ * while {@code failed_at} is null. Every encoding keeps their sums right.
+ *
+ * <pre>
+ * entry                      kind             movement  done_at  failed_at
+ * pending refund             -                -         -        -
+ * sent refund                REFUND           id        set      -
+ * failed refund              REFUND           id        set      set
+ * withdrawn refund           -                -         set      set
+ * sent, unidentified refund  -                -         set      -
+ * replaced refund            REPLACED         -         set      set
+ * untyped movement           -                id        set      set if it failed
+ * reversal                   REVERSAL         id        set      set if it was undone
+ * reversal, if offset        OFFSET_REVERSAL  id        set      set
+ * reinstatement              REINSTATEMENT    id        set      set
+ * none                       NET_REVERSAL     -         set      -
+ * </pre>
+ *
+ * <p>A row cannot count in part or negatively. So after a reinstatement, the payment's reversals
+ * are <em>offset</em>: they stop counting, and one {@code NET_REVERSAL} row counts the remainder. A
+ * chargeback of 1,000 with 300 reinstated is therefore three rows. An outdated {@code NET_REVERSAL}
+ * becomes {@code REPLACED}; one that a version 5 process has failed is a reinstatement.
+ */
+public final class EntryEncoding {
+  private static final String REFUND = "REFUND";
+  private static final String REPLACED = "REPLACED";
+  private static final String REVERSAL = "REVERSAL";
+  private static final String OFFSET_REVERSAL = "OFFSET_REVERSAL";
+  private static final String REINSTATEMENT = "REINSTATEMENT";
+  private static final String NET_REVERSAL = "NET_REVERSAL";
+
+  private EntryEncoding() {}
+
+  /**
+   * Returns the entries of a row. A reversal or reinstatement may have been a refund at first, so a
+   * second, reclassified entry keeps the key and the attempts of its row.
+   */
+  static List<LedgerEntry> decode(RepaymentRow row, String paymentId) {
+    ProviderRefund refund = refund(row, paymentId);
+    if (!refund.is(State.RECLASSIFIED)) {
+      return List.of(refund);
+    }
+    EntryId id = refund.entryId();
+    String eventId = eventId(refund);
+    Instant doneAt = Objects.requireNonNullElse(row.doneAt(), row.createdAt());
+    if (REVERSAL.equals(row.kind()) || OFFSET_REVERSAL.equals(row.kind())) {
+      Instant undoneAt = REVERSAL.equals(row.kind()) ? row.failedAt() : null;
+      return List.of(refund, new Reversal(id, paymentId, eventId, row.amount(), doneAt, undoneAt));
+    }
+    return row.failedAt() == null
+        ? List.of(refund)
+        : List.of(refund, new Reinstatement(id, paymentId, eventId, row.amount(), row.failedAt()));
+  }
+
+  /** Returns the id under which an entry appears in the history. */
+  static String eventId(ProviderRefund refund) {
+    return Objects.requireNonNullElse(refund.providerId(), "unidentified-" + refund.id());
+  }
+
+  /** Decodes a row outside of its ledger. A row that is no refund is reclassified. */
+  public static ProviderRefund refund(RepaymentRow row) {
+    return refund(row, row.reference());
+  }
+
+  private static ProviderRefund refund(RepaymentRow row, String paymentId) {
+    boolean isUntyped = row.kind() == null && row.movement() != null;
+    return new ProviderRefund(
+        RepaymentRowBuilder.idOf(row),
+        paymentId,
+        row.amount(),
+        RepaymentReason.valueOf(row.reason()),
+        new Progress(state(row), row.movement(), row.doneAt(), row.failedAt()),
+        new Attempts(
+            Objects.requireNonNullElse(row.attempts(), 0L),
+            row.attemptedAt(),
+            row.claimedUntil(),
+            row.retryAt(),
+            row.lastError()),
+        new Match(
+            Objects.requireNonNullElse(row.matchedAmount(), 0L), isUntyped, row.modifiedAt()));
+  }
+
+  private static State state(RepaymentRow row) {
+    if (row.kind() != null && !REFUND.equals(row.kind())) {
+      return REPLACED.equals(row.kind()) ? State.REPLACED : State.RECLASSIFIED;
+    }
+    if (row.doneAt() == null) {
+      return State.PENDING;
+    }
+    if (row.failedAt() == null) {
+      return State.SENT;
+    }
+    return row.movement() == null ? State.WITHDRAWN : State.FAILED;
+  }
+
+  /** Returns the row for an entry that has none yet. */
+  static RepaymentRowBuilder newRow(LedgerEntry entry, long orderId) {
+    RepaymentReason reason =
+        entry instanceof ProviderRefund refund
+            ? refund.reason()
+            : RepaymentReason.RETURNED_ELSEWHERE;
+    return new RepaymentRowBuilder(
+        entry.entryId(), orderId, reason.name(), entry.paymentId(), entry.amount());
+  }
+
+  /** Writes an entry's state to its row. */
+  static void encode(LedgerEntry entry, RepaymentRowBuilder row) {
+    if (entry instanceof ProviderRefund refund) {
+      encodeAttempts(refund, row);
+      if (!refund.is(State.RECLASSIFIED)) {
+        encodeProgress(refund, row);
+      }
+    } else if (entry instanceof Reversal reversal) {
+      row.kind = reversal.undoneAt() == null && row.failedAt != null ? OFFSET_REVERSAL : REVERSAL;
+      row.movement = reversal.eventId();
+      row.doneAt = reversal.recordedAt();
+    } else if (entry instanceof Reinstatement reinstatement && !NET_REVERSAL.equals(row.kind)) {
+      row.kind = REINSTATEMENT;
+      row.movement = reinstatement.eventId();
+      row.doneAt = Objects.requireNonNullElse(row.doneAt, reinstatement.recordedAt());
+      row.failedAt = reinstatement.recordedAt();
+    }
+  }
+
+  private static void encodeProgress(ProviderRefund refund, RepaymentRowBuilder row) {
+    boolean isTyped = refund.isReported() && !refund.match().isUntyped();
+    row.kind = refund.is(State.REPLACED) ? REPLACED : isTyped ? REFUND : null;
+    row.movement = refund.providerId();
+    row.doneAt = refund.progress().closedAt();
+    row.failedAt = refund.progress().voidedAt();
+  }
+
+  private static void encodeAttempts(ProviderRefund refund, RepaymentRowBuilder row) {
+    Attempts attempts = refund.attempts();
+    row.attempts = attempts.count() == 0 ? null : attempts.count();
+    row.attemptedAt = attempts.unresolvedSince();
+    row.claimedUntil = attempts.leasedUntil();
+    row.retryAt = attempts.retryAt();
+    row.lastError = attempts.lastError();
+    row.matchedAmount = refund.match().amount() == 0 ? null : refund.match().amount();
+  }
+
+  static boolean countsAsReversal(RepaymentRowBuilder row) {
+    return row.failedAt == null && (REVERSAL.equals(row.kind) || NET_REVERSAL.equals(row.kind));
+  }
+
+  /** Makes a row stop counting as a reversal. */
+  static void offset(RepaymentRowBuilder row, Instant now) {
+    row.kind = REVERSAL.equals(row.kind) ? OFFSET_REVERSAL : REPLACED;
+    row.failedAt = now;
+  }
+
+  static RepaymentRowBuilder netReversal(
+      EntryId id, long orderId, ProviderPayment payment, Instant now) {
+    String reason = RepaymentReason.RETURNED_ELSEWHERE.name();
+    var row = new RepaymentRowBuilder(id, orderId, reason, payment.id(), payment.netReversal());
+    row.kind = NET_REVERSAL;
+    row.doneAt = now;
+    return row;
+  }
+}

@@ -1,0 +1,97 @@
+package io.orderingengine.internal.command.ledger;
+
+import io.orderingengine.internal.command.ledger.ProviderRefund.State;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RecordedPaymentEvent;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.value.Money;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the rows of a ledger to what the API returns. */
+public final class LedgerViews {
+  private LedgerViews() {}
+
+  /** Returns the events, oldest first. */
+  public static List<RecordedPaymentEvent> history(
+      OrderRows order, List<OutsidePaymentRow> payments, List<RepaymentRow> entries) {
+    Stream<RecordedPaymentEvent> received =
+        payments.stream().filter(row -> row.received() > 0).map(row -> received(row, order));
+    Stream<RecordedPaymentEvent> others =
+        entries.stream()
+            .flatMap(row -> EntryEncoding.decode(row, row.reference()).stream())
+            .flatMap(LedgerViews::events);
+    return Stream.concat(received, others)
+        .sorted(Comparator.comparing(RecordedPaymentEvent::recordedAt))
+        .toList();
+  }
+
+  private static RecordedPaymentEvent received(OutsidePaymentRow row, OrderRows order) {
+    String id = LedgerRows.paymentId(row.reference(), order);
+    return new RecordedPaymentEvent(
+        PaymentEvent.received(id, Money.of(row.received())), row.modifiedAt());
+  }
+
+  private static Stream<RecordedPaymentEvent> events(LedgerEntry entry) {
+    if (entry instanceof Reversal reversal) {
+      return Stream.concat(
+          event(entry, PaymentEvent.Type.REVERSED, reversal.eventId(), reversal.recordedAt()),
+          event(entry, PaymentEvent.Type.REINSTATED, reversal.eventId(), reversal.undoneAt()));
+    }
+    if (entry instanceof Reinstatement reinstatement) {
+      return event(
+          entry, PaymentEvent.Type.REINSTATED, reinstatement.eventId(), reinstatement.recordedAt());
+    }
+    var refund = (ProviderRefund) entry;
+    String id = EntryEncoding.eventId(refund);
+    return refund.is(State.SENT) || refund.is(State.FAILED)
+        ? Stream.concat(
+            event(entry, PaymentEvent.Type.REFUNDED, id, refund.progress().closedAt()),
+            event(entry, PaymentEvent.Type.REFUND_FAILED, id, refund.progress().voidedAt()))
+        : Stream.empty();
+  }
+
+  private static Stream<RecordedPaymentEvent> event(
+      LedgerEntry entry, PaymentEvent.Type type, String id, @Nullable Instant at) {
+    var event = new PaymentEvent(type, entry.paymentId(), id, Money.of(entry.amount()), null);
+    return at == null ? Stream.empty() : Stream.of(new RecordedPaymentEvent(event, at));
+  }
+
+  /** Returns the pending refunds among an order's rows, oldest first. */
+  public static List<PendingRefund> pendingRefunds(List<RepaymentRow> entries, Instant now) {
+    return entries.stream()
+        .filter(row -> EntryEncoding.refund(row).isPending())
+        .map(row -> pendingRefund(row, now))
+        .sorted(Comparator.comparing(PendingRefund::createdAt))
+        .toList();
+  }
+
+  public static PendingRefund pendingRefund(RepaymentRow row, Instant now) {
+    ProviderRefund refund = EntryEncoding.refund(row);
+    return new PendingRefund(
+        refund.id(),
+        OrderId.of(row.orderId()),
+        refund.paymentId(),
+        Money.of(refund.amount()),
+        refund.reason(),
+        row.createdAt(),
+        status(refund, now),
+        refund.attempts().lastError());
+  }
+
+  private static PendingRefund.Status status(ProviderRefund refund, Instant now) {
+    if (RefundAttempts.isRunning(refund, now)) {
+      return PendingRefund.Status.SENDING;
+    }
+    return refund.attempts().areExhausted()
+        ? PendingRefund.Status.NEEDS_OPERATOR
+        : PendingRefund.Status.WAITING;
+  }
+}

@@ -1,0 +1,80 @@
+package io.orderingengine.internal.command.ledger;
+
+import io.orderingengine.spi.RepaymentRow;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** The columns of a {@link RepaymentRow} by name. */
+final class RepaymentRowBuilder {
+  private final EntryId id;
+  private final long orderId;
+  private final String reason;
+  private String cause;
+  final String reference;
+  final long amount;
+  @Nullable Instant doneAt;
+  @Nullable String movement;
+  @Nullable Instant failedAt;
+  @Nullable Instant claimedUntil;
+  @Nullable String kind;
+  @Nullable Long matchedAmount;
+  @Nullable Long attempts;
+  @Nullable Instant attemptedAt;
+  @Nullable Instant retryAt;
+  @Nullable String lastError;
+
+  RepaymentRowBuilder(EntryId id, long orderId, String reason, String reference, long amount) {
+    this.id = id;
+    this.orderId = orderId;
+    this.reason = reason;
+    this.reference = reference;
+    this.amount = amount;
+    cause = Long.toString(id.value());
+  }
+
+  RepaymentRowBuilder(RepaymentRow row) {
+    this(idOf(row), row.orderId(), row.reason(), row.reference(), row.amount());
+    cause = row.cause();
+    doneAt = row.doneAt();
+    movement = row.movement();
+    failedAt = row.failedAt();
+    claimedUntil = row.claimedUntil();
+    kind = row.kind();
+    matchedAmount = row.matchedAmount();
+    attempts = row.attempts();
+    attemptedAt = row.attemptedAt();
+    retryAt = row.retryAt();
+    lastError = row.lastError();
+  }
+
+  static EntryId idOf(RepaymentRow row) {
+    return new EntryId(row.id(), row.idempotencyKey(), row.createdAt());
+  }
+
+  Instant createdAt() {
+    return id.createdAt();
+  }
+
+  RepaymentRow build(Instant modifiedAt) {
+    return new RepaymentRow(
+        id.value(),
+        orderId,
+        reason,
+        cause,
+        reference,
+        amount,
+        doneAt,
+        id.createdAt(),
+        modifiedAt,
+        id.key(),
+        movement,
+        failedAt,
+        claimedUntil,
+        kind,
+        matchedAmount,
+        attempts,
+        attemptedAt,
+        retryAt,
+        lastError);
+  }
+}

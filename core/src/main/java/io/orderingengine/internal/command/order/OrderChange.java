@@ -1,0 +1,33 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.event.EventSubtype;
+import io.orderingengine.event.EventType;
+import io.orderingengine.order.OrderReason;
+import org.jspecify.annotations.Nullable;
+
+/** What an operation has done to an order, with the event and the kind of reason that record it. */
+enum OrderChange {
+  /** At most the order's money has changed. The event depends on the result. */
+  MONEY(EventType.ORDER_MONEY_CHANGED, null, OrderReason.Change.PAYMENT),
+  ACCEPTED(EventType.ORDER_ACCEPTED, null, OrderReason.Change.ACCEPTED),
+  SHIPPED(EventType.ORDER_SHIPPED, null, OrderReason.Change.SHIPPED),
+  REFUNDED(EventType.ORDER_REFUNDED, null, OrderReason.Change.REFUNDED),
+  COUPON_RETURNED(
+      EventType.ORDER_REFUNDED, EventSubtype.COUPON_RETURNED, OrderReason.Change.COUPON_RETURNED),
+  CANCELLED(EventType.ORDER_CANCELLED, null, OrderReason.Change.CANCELLED),
+  EXPIRED(EventType.ORDER_EXPIRED, null, OrderReason.Change.CANCELLED);
+
+  final EventType event;
+  final @Nullable EventSubtype subtype;
+  final OrderReason.Change reasonKind;
+
+  OrderChange(EventType event, @Nullable EventSubtype subtype, OrderReason.Change reasonKind) {
+    this.event = event;
+    this.subtype = subtype;
+    this.reasonKind = reasonKind;
+  }
+
+  boolean isRefund() {
+    return event == EventType.ORDER_REFUNDED;
+  }
+}

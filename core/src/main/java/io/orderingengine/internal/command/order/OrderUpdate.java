@@ -1,0 +1,124 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.ledger.LedgerRows;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.Refund;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.SettingRow;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Rejection;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One decision about an existing order: loads the aggregate, and turns the result of an operation
+ * into a decision. Call exactly one of the methods that return a decision. Used by one thread.
+ */
+public final class OrderUpdate {
+  private final DecisionContext context;
+  private final RefundTracking tracking;
+  private final LedgerRows ledgerRows;
+  private final OrderAggregate order;
+  private final OrderWriter writer;
+  private boolean isShopTracked;
+
+  OrderUpdate(
+      KnownOrder known, RefundTracking tracking, ChangeOptions options, DecisionContext context) {
+    this.context = context;
+    this.tracking = tracking;
+    OrderRows rows = known.current(context);
+    ledgerRows = known.ledger(rows, context);
+    order = new OrderAggregate(rows, ledgerRows.ledger(), options, context);
+    writer = new OrderWriter(context, order, options.reason());
+    isShopTracked =
+        known.hasLedger() && context.find(Table.SETTINGS, SettingRow.REFUND_TRACKING) != null;
+    OrderFacts facts = order.facts();
+    if (facts.paymentId != null
+        && rows.order().outsideAmount() == null
+        && known.payments().size() < 2) {
+      ledgerRows.assumePaid(facts.paymentId, facts.providerPart(), facts.held);
+    }
+  }
+
+  public OrderAggregate order() {
+    return order;
+  }
+
+  public LedgerRows ledgerRows() {
+    return ledgerRows;
+  }
+
+  public boolean isTracked() {
+    return tracking == RefundTracking.ON || hidesToReturn();
+  }
+
+  /** Returns whether the engine sends refunds that this application may expect to send itself. */
+  public boolean hidesToReturn() {
+    return tracking == RefundTracking.AS_STORED && isShopTracked;
+  }
+
+  /** Turns on refund tracking for the shop. */
+  void startTracking() {
+    if (!isShopTracked) {
+      context.insert(Table.SETTINGS, RefundTracking.setting(context.now()));
+      isShopTracked = true;
+    }
+  }
+
+  /** Rejects the command, or saves the order and returns it if there is no rejection. */
+  public Decision<Order> decide(@Nullable Rejection rejection) {
+    return rejection != null
+        ? Decision.reject(rejection)
+        : save(
+            rows ->
+                context.accept(
+                    OrderViews.order(new OrderFacts(rows), hidesToReturn()), rows.order().id()));
+  }
+
+  /** Rejects the command, or saves the order and returns its new refund. */
+  Decision<Refund> decideRefund(@Nullable Rejection rejection) {
+    if (rejection != null) {
+      return Decision.reject(rejection);
+    }
+    long id = context.nextId();
+    return save(
+        rows ->
+            context.accept(
+                OrderViews.refund(writer.insertRefund(id), rows.payment(), hidesToReturn()), id));
+  }
+
+  /** Saves the order, and accepts the command with another result. */
+  public <T> Decision<T> accept(T result) {
+    return save(rows -> context.accept(result, rows.order().id()));
+  }
+
+  /** Saves a refused payment, and rejects the command. The order keeps its version if it can. */
+  public Decision<Order> rejectAndSave(Rejection rejection) {
+    context.guard(Table.ORDERS, order.facts().rows.order());
+    LedgerRows.Change change = settle();
+    return writer.save(
+        change == LedgerRows.Change.BOOKKEEPING ? LedgerRows.Change.NONE : change,
+        rows -> context.rejectAndWrite(rejection));
+  }
+
+  /** Saves one of several orders of a command, which has checked that the balance allows it. */
+  void saveOrThrow() {
+    if (save(rows -> new Decision.Accept<>(rows, 0, Changes.none()))
+        instanceof Decision.Reject<?> reject) {
+      throw new IllegalStateException(reject.reason().message());
+    }
+  }
+
+  private <T> Decision<T> save(Function<OrderRows, Decision<T>> onSaved) {
+    return writer.save(settle(), onSaved);
+  }
+
+  private LedgerRows.Change settle() {
+    ledgerRows.encode(); // so that an event's rows precede the refunds that it makes owed
+    new Settlement(order, isTracked()).settle();
+    return ledgerRows.save();
+  }
+}

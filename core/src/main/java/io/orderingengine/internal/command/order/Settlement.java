@@ -1,0 +1,58 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.internal.command.ledger.PaymentLedger;
+import io.orderingengine.internal.command.ledger.RefundQueue;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.RepaymentReason;
+
+/**
+ * Compares an order's money with what the shop may keep, after any operation: an order whose
+ * payments cover it becomes paid, and an excess goes back.
+ *
+ * @param isTracked whether the engine sends the refunds that become owed
+ */
+record Settlement(OrderAggregate aggregate, boolean isTracked) {
+  void settle() {
+    markPaidIfCovered(aggregate.facts(), aggregate.ledger());
+    giveBackExcess(aggregate.facts(), aggregate.ledger());
+  }
+
+  private void markPaidIfCovered(OrderFacts order, PaymentLedger ledger) {
+    long part = order.providerPart();
+    if (order.status == OrderStatus.PLACED && (part == 0 || ledger.held() >= part)) {
+      order.status = OrderStatus.PAID;
+      order.paidAt = ledger.now();
+      order.paymentId = part == 0 ? null : payingPayment(ledger);
+    }
+  }
+
+  private String payingPayment(PaymentLedger ledger) {
+    String reported = aggregate.reportedPayment();
+    return reported == null || ledger.payment(reported).isRefused()
+        ? ledger.largestPayment().id()
+        : reported;
+  }
+
+  /** What the balance has settled goes back first, and then provider money. */
+  private void giveBackExcess(OrderFacts order, PaymentLedger ledger) {
+    long held = ledger.held();
+    long excess =
+        Math.max(0, Math.addExact(Math.subtractExact(held, order.entitled()), order.settled));
+    long owed = Math.max(0, excess - order.settled);
+    order.settled -= excess - owed;
+    order.held = held - owed;
+    // No result tells an application to send back a partial payment, so it is always tracked.
+    boolean isPartial = order.paymentId == null && aggregate.factsBefore().held > 0;
+    String preferred = ledger.hasReceivedMore() ? aggregate.reportedPayment() : null;
+    new RefundQueue(ledger, isTracked || isPartial).settle(owed, preferred, reason(order, ledger));
+  }
+
+  private RepaymentReason reason(OrderFacts order, PaymentLedger ledger) {
+    if (aggregate.change().isRefund()) {
+      return RepaymentReason.REFUND;
+    }
+    return order.status == OrderStatus.CANCELLED && !ledger.hasReceivedMore()
+        ? RepaymentReason.CANCELLATION
+        : RepaymentReason.UNUSABLE_PAYMENT;
+  }
+}
