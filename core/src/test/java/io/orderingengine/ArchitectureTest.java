@@ -1,8 +1,11 @@
 package io.orderingengine;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -14,6 +17,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /** The dependencies between packages, as drawn in ARCHITECTURE.md. */
 @AnalyzeClasses(
@@ -21,6 +25,11 @@ import java.util.List;
     importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
   private static final String ROOT = "io.orderingengine";
+
+  private static final String UNPREDICTABLE_TYPES =
+      "java\\.(time\\.(Clock|InstantSource)|util\\.(Date|\\w*Calendar|Timer|(concurrent|random)\\..*))";
+  private static final String UNPREDICTABLE_METHODS =
+      "java\\..*\\.(now|dateNow|nanoTime|currentTimeMillis|random|randomUUID|shuffle)\\(.*";
 
   /** Each package with the packages it can depend on. */
   private static ArchRule knowsOnly(String name, String... known) {
@@ -104,17 +113,23 @@ class ArchitectureTest {
           .that()
           .resideInAPackage(ROOT + ".internal.command..")
           .should()
-          .dependOnClassesThat()
-          .haveNameMatching("java\\.(time\\.Clock|util\\.Random|util\\.concurrent\\..*)");
+          .dependOnClassesThat(nameMatching(UNPREDICTABLE_TYPES))
+          .orShould()
+          .dependOnClassesThat(assignableTo(RandomGenerator.class))
+          .orShould()
+          .accessTargetWhere(
+              describe(
+                  "it reads a clock or a random number",
+                  access -> access.getTarget().getFullName().matches(UNPREDICTABLE_METHODS)));
 
   @ArchTest
   static final ArchRule onlyTheEngineKnowsTheDeprecatedAdapters =
       noClasses()
-          .that(not(resideInAPackage(ROOT + ".internal.legacy")))
+          .that(not(resideInAPackage(ROOT + ".internal.legacy..")))
           .and()
           .doNotHaveFullyQualifiedName(ROOT + ".ShopEngine")
           .should()
-          .dependOnClassesThat(resideInAPackage(ROOT + ".internal.legacy"));
+          .dependOnClassesThat(resideInAPackage(ROOT + ".internal.legacy.."));
 
   @ArchTest
   static final ArchRule whatIsNotForExtensionIsFinal =

@@ -18,7 +18,7 @@ class ContractArchitectureTest {
   static final ArchRule theContractUsesNothingInternal =
       noClasses()
           .that()
-          .resideInAPackage("io.orderingengine.contract")
+          .resideInAPackage("io.orderingengine.contract..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("io.orderingengine.internal..", "io.orderingengine.check..");

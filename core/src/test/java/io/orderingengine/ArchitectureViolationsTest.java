@@ -1,0 +1,150 @@
+package io.orderingengine;
+
+import static java.util.stream.Collectors.toMap;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.spi.ToolProvider;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Each architecture rule fails on a planted violation. The classes are compiled here, because as
+ * test sources they would be published with the contract and break its rule.
+ */
+class ArchitectureViolationsTest {
+  /**
+   * Each line has a rule, a package, and an expression that a class of the package evaluates.
+   * {@code ~} stands for the root package. No class is final.
+   */
+  private static final String VIOLATIONS =
+      """
+      exception exception ~.value.Money.class
+      check check ~.value.Money.class
+      value value ~.user.User.class
+      value value java.util.List.of(org.junit.jupiter.api.Test.class)
+      user user ~.catalog.Catalog.class
+      catalog catalog ~.user.User.class
+      coupon coupon ~.order.Order.class
+      balance balance ~.payment.Payments.class
+      audit audit ~.order.Order.class
+      monitoring monitoring ~.spi.OrderingStore.class
+      order order ~.payment.Payments.class
+      payment payment ~.spi.OrderingStore.class
+      event event ~.spi.OrderingStore.class
+      spi spi ~.internal.second.Target.class
+      internal internal.command ~.OrderingEngine.class
+      noCycle internal.first ~.internal.second.Target.class
+      aCommandKnowsNoStore internal.command.order ~.spi.OrderingStore.class
+      aCommandReadsNoClock internal.command.order java.time.Instant.now()
+      aCommandReadsNoClock internal.command java.time.LocalDate.now()
+      aCommandReadsNoClock internal.command java.time.ZonedDateTime.now(java.time.ZoneOffset.UTC)
+      aCommandReadsNoClock internal.command java.time.chrono.IsoChronology.INSTANCE.dateNow()
+      aCommandReadsNoClock internal.command (java.util.function.Supplier<?>) java.time.Instant::now
+      aCommandReadsNoClock internal.command (Runnable) () -> java.time.Year.now()
+      aCommandReadsNoClock internal.command java.time.Clock.systemUTC()
+      aCommandReadsNoClock internal.command java.time.InstantSource.system()
+      aCommandReadsNoClock internal.command System.nanoTime()
+      aCommandReadsNoClock internal.command System.currentTimeMillis()
+      aCommandReadsNoClock internal.command new java.util.Date()
+      aCommandReadsNoClock internal.command java.util.Calendar.getInstance()
+      aCommandReadsNoClock internal.command new java.util.GregorianCalendar()
+      aCommandReadsNoClock internal.command Math.random()
+      aCommandReadsNoClock internal.command StrictMath.random()
+      aCommandReadsNoClock internal.command java.util.UUID.randomUUID()
+      aCommandReadsNoClock internal.command new java.util.Random()
+      aCommandReadsNoClock internal.command new java.util.SplittableRandom()
+      aCommandReadsNoClock internal.command new java.security.SecureRandom()
+      aCommandReadsNoClock internal.command java.util.random.RandomGeneratorFactory.getDefault()
+      aCommandReadsNoClock internal.command java.util.concurrent.ThreadLocalRandom.current()
+      aCommandReadsNoClock internal.command (Runnable) () -> java.util.Collections.shuffle(null)
+      onlyTheEngineKnowsTheDeprecatedAdapters internal.command ~.internal.legacy.Target.class
+      onlyTheEngineKnowsTheDeprecatedAdapters internal ~.internal.legacy.nested.Target.class
+      whatIsNotForExtensionIsFinal order null
+      theInsideIsReachedThroughOneDoor order ~.internal.second.Target.class
+      theContractUsesNothingInternal contract ~.internal.second.Target.class
+      theContractUsesNothingInternal contract ~.check.Require.class
+      theContractUsesNothingInternal contract.model ~.internal.second.Target.class
+      """;
+
+  private static final String ROOT = "io.orderingengine";
+  private static final Map<String, ArchRule> RULES =
+      Stream.of(ArchitectureTest.class, ContractArchitectureTest.class)
+          .flatMap(type -> Stream.of(type.getDeclaredFields()))
+          .filter(field -> field.getType() == ArchRule.class)
+          .collect(toMap(Field::getName, ArchitectureViolationsTest::rule));
+
+  @TempDir static Path folder;
+  private static JavaClasses planted;
+
+  record Violation(String rule, String inPackage, String className, String expression) {}
+
+  static List<Violation> violations() {
+    List<String[]> lines = VIOLATIONS.lines().map(line -> line.split(" ", 3)).toList();
+    return IntStream.range(0, lines.size())
+        .mapToObj(
+            i ->
+                new Violation(
+                    lines.get(i)[0], lines.get(i)[1], "Planted" + i + "x", lines.get(i)[2]))
+        .toList();
+  }
+
+  @BeforeAll
+  static void compile() throws IOException {
+    List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", folder.toString()));
+    arguments.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    for (Violation each : violations()) {
+      arguments.add(write(each.inPackage(), each.className(), each.expression()));
+    }
+    arguments.add(write("internal.first", "Target", "null"));
+    arguments.add(write("internal.second", "Target", "~.internal.first.Target.class"));
+    arguments.add(write("internal.legacy", "Target", "null"));
+    arguments.add(write("internal.legacy.nested", "Target", "null"));
+    ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
+    assertThat(javac.run(System.out, System.err, arguments.toArray(String[]::new))).isZero();
+    planted = new ClassFileImporter().importPath(folder);
+  }
+
+  private static String write(String inPackage, String name, String expression) throws IOException {
+    String source =
+        "package ~.%s; public class %s { Object value() { return %s; } }"
+            .formatted(inPackage, name, expression);
+    Path file = Files.createDirectories(folder.resolve(inPackage)).resolve(name + ".java");
+    return Files.writeString(file, source.replace("~", ROOT)).toString();
+  }
+
+  private static ArchRule rule(Field field) {
+    try {
+      return (ArchRule) field.get(null);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("violations")
+  void ruleReportsItsViolation(Violation violation) {
+    assertThat(RULES.get(violation.rule()).evaluate(planted).getFailureReport().getDetails())
+        .as("%s", violation)
+        .anyMatch(detail -> detail.contains(violation.className()));
+  }
+
+  @Test
+  void everyRuleHasAViolation() {
+    assertThat(violations()).map(Violation::rule).hasSameElementsAs(RULES.keySet());
+  }
+}
