@@ -59,7 +59,8 @@ final class PublicApiTest {
         Files.writeString(FOLDER.resolve(file.getKey()), file.getValue());
       }
     }
-    assertThat(FOLDER.toFile().list()).containsExactlyInAnyOrderElementsOf(files.keySet());
+    assertThat(FOLDER.toFile().list((folder, name) -> !name.equals("integrations")))
+        .containsExactlyInAnyOrderElementsOf(files.keySet());
     for (Map.Entry<String, String> file : files.entrySet()) {
       assertThat(file.getValue())
           .as("docs/api/%s: see the Javadoc of this test", file.getKey())

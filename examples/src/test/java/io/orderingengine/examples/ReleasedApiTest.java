@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -29,13 +31,17 @@ final class ReleasedApiTest {
           "io.orderingengine.event.OrderingEventHandler",
           "io.orderingengine.jdbi.HostConnection",
           "io.orderingengine.monitoring.EngineListener",
+          "io.orderingengine.payment.RefundHandler",
           "io.orderingengine.spi.OrderingStore",
           "io.orderingengine.spi.Rows",
           "io.orderingengine.spi.StoreQueries",
+          "io.orderingengine.spring.RepaymentHandler",
           "io.orderingengine.value.Rejection");
 
   static List<Path> released() throws IOException {
-    return files(RELEASED);
+    try (Stream<Path> versions = Files.list(RELEASED)) {
+      return versions.toList();
+    }
   }
 
   private static List<Path> files(Path folder) throws IOException {
@@ -47,19 +53,57 @@ final class ReleasedApiTest {
   @ParameterizedTest
   @MethodSource("released")
   void everythingIsStillThere(Path then) throws IOException {
+    assertThat(breaks(types(files(then)), types(files(NOW)))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "io.orderingengine.payment.Payments, record(",
+    "io.orderingengine.jdbi.imports.ShopImport, (",
+    "io.orderingengine.spring.RepaymentHandler, (",
+    "io.orderingengine.stripe.StripePayments$Builder, build("
+  })
+  void removalIsFound(String type, String member) throws IOException {
+    Map<String, Set<String>> then = types(files(RELEASED));
     Map<String, Set<String>> now = types(files(NOW));
-    types(List.of(then))
-        .forEach(
-            (type, members) -> {
-              assertThat(now).as("public types").containsKey(type);
-              assertThat(names(now.get(type))).as("%s", type).containsAll(names(members));
-              if (IMPLEMENTED_BY_HOSTS.contains(type)) {
-                assertThat(now.get(type))
-                    .as("%s, which hosts implement: what is new has a default", type)
-                    .filteredOn(member -> !names(members).contains(name(member)))
-                    .allMatch(member -> member.matches("(default|static) .*"));
-              }
-            });
+    now.get(type).removeIf(each -> each.contains(member));
+    assertThat(breaks(then, now)).anyMatch(each -> each.startsWith(type + " has lost "));
+    now.remove(type);
+    assertThat(breaks(then, now)).contains(type + " is gone");
+  }
+
+  @Test
+  void newMethodWithoutDefaultIsFound() throws IOException {
+    Map<String, Set<String>> now = types(files(NOW));
+    IMPLEMENTED_BY_HOSTS.forEach(type -> now.get(type).add("void planted();"));
+    assertThat(breaks(types(files(RELEASED)), now))
+        .containsAll(
+            IMPLEMENTED_BY_HOSTS.stream()
+                .map(type -> type + " needs a default for void planted();")
+                .toList());
+  }
+
+  /** Returns the changes that would break a program. */
+  private static List<String> breaks(Map<String, Set<String>> then, Map<String, Set<String>> now) {
+    return then.keySet().stream()
+        .flatMap(
+            type ->
+                now.containsKey(type)
+                    ? breaks(type, then.get(type), now.get(type))
+                    : Stream.of(type + " is gone"))
+        .toList();
+  }
+
+  private static Stream<String> breaks(String type, Set<String> then, Set<String> now) {
+    Set<String> kept = names(now);
+    Stream<String> lost = then.stream().filter(member -> !kept.contains(name(member)));
+    Stream<String> unimplemented =
+        now.stream()
+            .filter(member -> IMPLEMENTED_BY_HOSTS.contains(type) && !then.contains(member))
+            .filter(member -> !member.matches("(default|static) .*"));
+    return Stream.concat(
+        lost.map(member -> type + " has lost " + member),
+        unimplemented.map(member -> type + " needs a default for " + member));
   }
 
   /** The members of each type, and its supertypes. */
