@@ -2,6 +2,7 @@ package io.orderingengine.jdbi;
 
 import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.database.Prefix;
+import io.orderingengine.jdbi.database.StoreTables;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -18,14 +19,6 @@ import java.util.stream.Stream;
  * @param name the file name
  */
 record Script(int version, String name, String text) {
-  private static final List<String> NAMES =
-      List.of(
-          "V1__create_tables.sql",
-          "V2__coupon_terms_and_limits.sql",
-          "V3__fees_and_repayments.sql",
-          "V4__limits_and_ends_that_change.sql",
-          "V5__one_form.sql",
-          "V6__payment_ledger.sql");
   private static final Pattern FOREIGN_KEY =
       Pattern.compile(",\\s+CONSTRAINT \\S+ FOREIGN KEY .* REFERENCES .*\\(id\\)");
   private static final Pattern CREATE_TABLE =
@@ -40,7 +33,7 @@ record Script(int version, String name, String text) {
 
   /** Returns all scripts for a database, oldest first. */
   static List<Script> of(Database database) {
-    return NAMES.stream()
+    return StoreTables.SCRIPTS.stream()
         .map(name -> new Script(version(name), name, resource(database.folder() + "/" + name)))
         .toList();
   }

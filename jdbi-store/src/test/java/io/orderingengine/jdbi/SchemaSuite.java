@@ -265,6 +265,31 @@ abstract class SchemaSuite {
   }
 
   @Test
+  void stoppingThePreviousVersionLeavesThisVersionRunning() {
+    schema.createIfMissing();
+    try (OrderingEngine running = openEngine()) {
+      running.users().register(NewUser.named("Bo")).orElseThrow();
+      withNextScript(STOP_OLDER.formatted(NEWEST - 1, -(NEWEST + 1))).createIfMissing();
+      running.users().register(NewUser.named("Cy")).orElseThrow();
+    }
+    assertThat(query(dataSource, "SELECT DISTINCT version FROM ordering_commit_marker"))
+        .containsExactly(String.valueOf(NEWEST));
+  }
+
+  /** The first release of version 6 writes 5, and must survive the rolling upgrade to version 7. */
+  @Test
+  void markersOfVersionFiveAreKeptAndAcceptedUpToVersionSeven() {
+    String insert =
+        "INSERT INTO ordering_commit_marker (id, transaction_number, used_at, version)"
+            + " VALUES (%s, 0, CURRENT_TIMESTAMP, 5)";
+    OlderShop.create(schema, 5);
+    execute(dataSource, insert.formatted(1));
+    OlderShop.create(schema, Math.min(NEWEST, 7));
+    execute(dataSource, insert.formatted(2));
+    assertThat(query(dataSource, "SELECT id FROM ordering_commit_marker")).hasSize(2);
+  }
+
+  @Test
   void anEmptySchemaGetsAllVersions() {
     withNextVersion().createIfMissing();
     assertThat(versions(dataSource)).isEqualTo(upTo(NEWEST + 1));

@@ -1,9 +1,21 @@
 package io.orderingengine.jdbi.database;
 
+import java.util.List;
+
 /** The tables of one store: the database that has them, and the prefix of their names. */
 public record StoreTables(Database database, Prefix prefix) {
+  /** The file names of the migration scripts, one for each version, oldest first. */
+  public static final List<String> SCRIPTS =
+      List.of(
+          "V1__create_tables.sql",
+          "V2__coupon_terms_and_limits.sql",
+          "V3__fees_and_repayments.sql",
+          "V4__limits_and_ends_that_change.sql",
+          "V5__one_form.sql",
+          "V6__payment_ledger.sql");
+
   /** The version of the tables that this library reads and writes. */
-  public static final int VERSION = 5;
+  public static final int VERSION = SCRIPTS.size();
 
   /** Returns the name of a table in the database. */
   public String name(String table) {

@@ -35,6 +35,7 @@ import java.util.stream.LongStream;
  *
  * <p>A marker also tells which version of the tables its process knows. An upgrade that a version
  * must not survive deletes its markers, and refuses new ones: then its commits fail at their guard.
+ * The first release of version 6 writes 5, so a script can only stop versions 5 and 6 together.
  */
 final class CommitMarkers {
   /**
