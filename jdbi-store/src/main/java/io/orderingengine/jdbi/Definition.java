@@ -17,29 +17,34 @@ import java.util.regex.Pattern;
  */
 final class Definition {
   private static final String WORD = "\"[^\"]*+\"|`[^`]*+`|[\\p{L}\\p{N}_$]++";
-  private static final Pattern PART = Pattern.compile(WORD + "|[()]");
+  private static final Pattern PART = Pattern.compile(WORD + "|[()*,;]");
   private static final Pattern TOKEN =
       Pattern.compile(
-          "'(?:[^'\\\\]++|\\\\.)*+'|--[^\\n]*+|/\\*.*?\\*/|([()]|(?:%s)(?:\\.(?:%1$s))*+)"
+          "'(?:[^'\\\\]++|\\\\.)*+'|--[^\\n]*+|/\\*.*?\\*/|([()*,;]|(?:%s)(?:\\.(?:%1$s|\\*))*+)"
               .formatted(WORD),
           Pattern.DOTALL);
 
   private static final List<String> AS = List.of("as");
+  private static final Set<String> PUNCTUATION = Set.of("*", ",", ";");
 
   private final SchemaObject object;
 
   /** Parentheses, keywords and names. A qualified name has several parts. */
   private final List<List<String>> tokens;
 
+  private final List<List<String>> punctuatedTokens;
+
   Definition(SchemaObject object) {
     this.object = object;
-    tokens =
+    punctuatedTokens =
         TOKEN
             .matcher(object.definition())
             .results()
             .filter(token -> token.group(1) != null)
             .map(token -> parts(token.group(1)))
             .toList();
+    tokens =
+        punctuatedTokens.stream().filter(token -> !PUNCTUATION.contains(token.get(0))).toList();
   }
 
   private static List<String> parts(String name) {
@@ -52,6 +57,11 @@ final class Definition {
 
   SchemaObject object() {
     return object;
+  }
+
+  /** Returns the statements of the text, including their asterisks and commas. */
+  List<Phrase> statements() {
+    return Phrase.parse(punctuatedTokens.iterator()).split(";");
   }
 
   /** Returns whether the object is a part of a table, such as an index or a trigger. */
@@ -68,7 +78,7 @@ final class Definition {
     return tokens.stream().anyMatch(token -> isTable(token, schema, table));
   }
 
-  private boolean isTable(List<String> token, String schema, String table) {
+  boolean isTable(List<String> token, String schema, String table) {
     return token.equals(List.of(plain(schema), plain(table)))
         || (token.equals(List.of(plain(table))) && isIn(schema));
   }

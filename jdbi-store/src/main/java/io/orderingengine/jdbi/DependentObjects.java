@@ -26,7 +26,8 @@ import org.jdbi.v3.core.Handle;
  *
  * <p>An object is harmed if it uses a column that a pending script drops, or a harmed view. H2 also
  * fails to replace a table that a synonym or another table's check refers to, and to add a column
- * that makes a name in a view ambiguous.
+ * that makes a name in a view ambiguous. {@link CopyingTriggers} finds the triggers that a new
+ * column harms.
  */
 final class DependentObjects {
   private final StoreTables tables;
@@ -78,7 +79,7 @@ final class DependentObjects {
 
   private Map<SchemaObject, String> harmed(Handle handle) throws SQLException {
     Map<SchemaObject, String> harmed = new LinkedHashMap<>();
-    if (dropped.isEmpty() && !replacesTables) {
+    if (dropped.isEmpty() && added.isEmpty()) {
       return harmed;
     }
     List<Definition> definitions =
@@ -86,8 +87,11 @@ final class DependentObjects {
             .filter(object -> !isOurs(object))
             .map(Definition::new)
             .toList();
+    var triggers = new CopyingTriggers(handle, tables, schema, added, dropped);
     for (Definition each : definitions) {
-      harm(each).ifPresent(reason -> harmed.put(each.object(), reason));
+      harm(each)
+          .or(() -> triggers.harm(each, definitions))
+          .ifPresent(reason -> harmed.put(each.object(), reason));
     }
     addUsersOfViews(harmed, definitions);
     return harmed;

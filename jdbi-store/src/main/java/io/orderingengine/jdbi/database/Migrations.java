@@ -24,7 +24,13 @@ public abstract sealed class Migrations
     if (database instanceof InnoDb) {
       return new InnoDbMigrations(database instanceof MariaDb);
     }
-    return database instanceof H2 ? new H2Migrations() : new PostgreSqlMigrations();
+    if (database instanceof PostgreSql) {
+      return new PostgreSqlMigrations();
+    }
+    if (database instanceof H2) {
+      return new H2Migrations();
+    }
+    throw new IllegalArgumentException("no migrations for " + database.getClass().getName());
   }
 
   /** Lifts the session's limits on how long a statement or a transaction may run. */
@@ -47,6 +53,14 @@ public abstract sealed class Migrations
    * views again.
    */
   public boolean replacesTables() {
+    return false;
+  }
+
+  /**
+   * Returns whether an INSERT without a column list may have fewer values than its table has
+   * columns, and a SELECT INTO more values than variables.
+   */
+  public boolean acceptsShortLists() {
     return false;
   }
 

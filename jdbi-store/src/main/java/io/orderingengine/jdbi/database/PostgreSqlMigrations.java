@@ -38,14 +38,19 @@ final class PostgreSqlMigrations extends Migrations {
       HAVING COUNT(DISTINCT a.attname) <> 1 OR NOT bool_or(d.deptype = 'a' AND a.attname IS NOT NULL)
       """;
 
-  /** The server does not track what the body of a routine uses. */
+  /**
+   * The server does not track what the body of a routine uses. A trigger's text begins with the
+   * names of its transition tables.
+   */
   private static final String BODIES =
       """
       SELECT 'routine', n.nspname, p.proname, '', p.prosrc
       FROM pg_proc AS p JOIN pg_namespace AS n ON n.oid = p.pronamespace
       WHERE n.nspname NOT IN ('pg_catalog', 'information_schema')
       UNION ALL
-      SELECT 'trigger', n.nspname, g.tgname, t.relname, p.prosrc
+      SELECT 'trigger', n.nspname, g.tgname, t.relname,
+        CONCAT('REFERENCING TABLE AS ' || quote_ident(g.tgoldtable) || '; ',
+          'REFERENCING TABLE AS ' || quote_ident(g.tgnewtable) || '; ', p.prosrc)
       FROM pg_trigger AS g JOIN pg_proc AS p ON p.oid = g.tgfoid
         JOIN pg_class AS t ON t.oid = g.tgrelid JOIN pg_namespace AS n ON n.oid = t.relnamespace
       WHERE NOT g.tgisinternal
@@ -80,6 +85,11 @@ final class PostgreSqlMigrations extends Migrations {
   @Override
   public void prepare(Handle handle, Prefix prefix, String part, Undo undo) {
     handle.execute(BULK_PLANS);
+  }
+
+  @Override
+  public boolean acceptsShortLists() {
+    return true;
   }
 
   @Override

@@ -19,6 +19,7 @@ public record SchemaObject(
   public static final String CHECK = "check constraint";
   public static final String COLUMN = "generated column";
   public static final String TRIGGER = "trigger";
+  public static final String ROUTINE = "routine";
   public static final String SYNONYM = "synonym";
 
   static SchemaObject of(ResultSet row) throws SQLException {

@@ -1,0 +1,163 @@
+package io.orderingengine.jdbi;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds the statements of a trigger or routine that match all columns of one table by position, and
+ * therefore fail when the number of columns changes.
+ *
+ * <p>An asterisk counts only as a whole item of the list that is inserted. So {@code count(*)},
+ * {@code to_jsonb(NEW.*)} and {@code EXISTS (SELECT * ...)} are harmless.
+ */
+final class PositionalColumns {
+  private static final String[] INSERT_MODIFIERS = {
+    "low_priority", "high_priority", "delayed", "ignore", "into"
+  };
+  private static final String[] SET_OPERATORS = {"union", "intersect", "except"};
+  private static final String[] AFTER_FROM = {"where", "group", "order", "returning", "into"};
+
+  private final Definition definition;
+  private final String schema;
+  private final String table;
+  private final List<Phrase> statements;
+
+  /** The transition tables and common table expressions that have all columns of the table. */
+  private final Set<List<String>> copies = new HashSet<>();
+
+  /** The variables that hold a row of the table. */
+  private final Set<List<String>> rows = new HashSet<>();
+
+  PositionalColumns(Definition definition, String schema, String table) {
+    this.definition = definition;
+    this.schema = schema;
+    this.table = table;
+    statements = definition.statements();
+    if (definition.belongsTo(schema, table)) {
+      rows.addAll(List.of(List.of("new"), List.of("old")));
+      after("referencing").forEach(rest -> copies.add(rest.skip("table", "as").get(0).name()));
+    }
+    statements.forEach(this::addNames);
+  }
+
+  /**
+   * Adds the names in {@code x AS (SELECT * ...)}, {@code x table%ROWTYPE} and {@code x := NEW}.
+   */
+  private void addNames(Phrase statement) {
+    for (int i = 0; i < statement.elements().size(); i++) {
+      List<String> name = statement.get(i).name();
+      Phrase next = statement.get(i + 1);
+      if (next.is("as") && selectsAll(statement.get(i + 2))) {
+        copies.add(name);
+      } else if (isTable(next) || (rows.contains(next.name()) && isRecord(name))) {
+        rows.add(name);
+      }
+    }
+    rows.remove(List.<String>of());
+    copies.remove(List.<String>of());
+  }
+
+  /** Returns whether a variable is declared as a record, which takes the type of its value. */
+  private boolean isRecord(List<String> name) {
+    return statements.stream()
+        .map(statement -> statement.skip("begin", "declare"))
+        .anyMatch(each -> each.get(0).name().equals(name) && each.get(1).is("record"));
+  }
+
+  /**
+   * Returns whether a statement inserts all columns of the table into another table.
+   *
+   * @param hasRoom whether the table with a given name can take the new columns too
+   */
+  boolean areInserted(Predicate<List<String>> hasRoom) {
+    return inserts()
+        .filter(insert -> selectsAll(insert.skip(hasColumnList(insert) ? 2 : 1)))
+        .filter(insert -> hasColumnList(insert) || !isTable(insert.get(0)))
+        .anyMatch(insert -> hasColumnList(insert) || !hasRoom.test(insert.get(0).name()));
+  }
+
+  /** Returns whether a statement inserts single values into the table without a column list. */
+  boolean areFilled() {
+    return inserts()
+        .filter(insert -> isTable(insert.get(0)) && !hasColumnList(insert))
+        .anyMatch(insert -> !insert.get(1).is("set") && !selectsAll(insert.skip(1)));
+  }
+
+  /** Returns whether a statement selects all columns of the table into variables. */
+  boolean areAssigned() {
+    return after("select")
+        .anyMatch(select -> select.after("into").findAny().isPresent() && listsAll(select));
+  }
+
+  /** Returns each INSERT and REPLACE, beginning at the name of its table. */
+  private Stream<Phrase> inserts() {
+    return after("insert", "replace")
+        .map(rest -> rest.skip(INSERT_MODIFIERS))
+        .filter(insert -> !insert.get(0).name().isEmpty());
+  }
+
+  private Stream<Phrase> after(String... keywords) {
+    return statements.stream().flatMap(Phrase::sequences).flatMap(each -> each.after(keywords));
+  }
+
+  private static boolean hasColumnList(Phrase insert) {
+    return insert.get(1).isSequence() && !insert.get(1).get(0).is("select", "with", "table");
+  }
+
+  /** Returns whether the result of a query includes all columns of the table. */
+  private boolean selectsAll(Phrase query) {
+    return query.after("select").anyMatch(this::listsAll)
+        || query.after("table").anyMatch(rest -> hasAll(rest.get(0)))
+        || query.after("values").anyMatch(rest -> listsAll(rest.get(0)))
+        || (query.get(0).isSequence() && selectsAll(query.get(0)));
+  }
+
+  /** Returns whether a list of values, which a FROM clause may follow, expands the table. */
+  private boolean listsAll(Phrase list) {
+    Phrase select = list.before(SET_OPERATORS).skip("all", "distinct");
+    List<Phrase> sources =
+        select
+            .after("from")
+            .flatMap(from -> from.before(AFTER_FROM).split(",", "join").stream())
+            .filter(source -> hasAll(source.get(0)))
+            .toList();
+    return select.before("from", "into", "where").split(",").stream()
+        .anyMatch(item -> expands(item, sources));
+  }
+
+  /** Recognizes {@code *}, {@code x.*} and {@code (x).*}. */
+  private boolean expands(Phrase item, List<Phrase> sources) {
+    List<String> name = item.get(0).name();
+    if (item.get(0).is("*")) {
+      return item.elements().size() == 1 && !sources.isEmpty();
+    }
+    if (name.size() > 1 && name.get(name.size() - 1).equals("*")) {
+      return item.elements().size() == 1 && isRow(name.subList(0, name.size() - 1), sources);
+    }
+    return item.elements().size() == 2
+        && item.get(1).is("*")
+        && item.get(0).elements().size() == 1
+        && isRow(item.get(0).get(0).name(), sources);
+  }
+
+  private boolean isRow(List<String> name, List<Phrase> sources) {
+    return rows.contains(name)
+        || definition.isTable(name, schema, table)
+        || sources.stream()
+            .flatMap(source -> Stream.of(source.get(0), source.skip(1).skip("as").get(0)))
+            .anyMatch(alias -> alias.name().equals(name));
+  }
+
+  private boolean hasAll(Phrase source) {
+    return isTable(source)
+        || copies.contains(source.name())
+        || (source.isSequence() && selectsAll(source));
+  }
+
+  private boolean isTable(Phrase token) {
+    return definition.isTable(token.name(), schema, table);
+  }
+}
