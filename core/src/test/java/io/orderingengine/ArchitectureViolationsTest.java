@@ -79,6 +79,7 @@ class ArchitectureViolationsTest {
       theContractUsesNothingInternal contract ~.internal.second.Target.class
       theContractUsesNothingInternal contract ~.check.Require.class
       theContractUsesNothingInternal contract.model ~.internal.second.Target.class
+      deprecatedPaymentCallsStayInTheirSuite contract ((~.OrderingEngine) null).repayments()
       """;
 
   private static final String ROOT = "io.orderingengine";
