@@ -50,8 +50,15 @@ public final class ProviderPayment {
   }
 
   public long netReversal() {
-    long reversed = sum(entries(Reversal.class).filter(reversal -> reversal.undoneAt() == null));
-    return Math.max(0, reversed - sum(entries(Reinstatement.class)));
+    long net = 0;
+    for (LedgerEntry entry : entries(LedgerEntry.class).toList()) {
+      if (entry instanceof Reversal reversal && reversal.undoneAt() == null) {
+        net = Math.addExact(net, entry.amount());
+      } else if (entry instanceof Reinstatement) {
+        net = Math.subtractExact(net, entry.amount());
+      }
+    }
+    return Math.max(0, net);
   }
 
   public long held() {
