@@ -22,6 +22,8 @@ public final class MaintenanceSettings {
   volatile @Nullable Delivery delivery;
   volatile @Nullable Duration keyAge;
 
+  private volatile Runnable onRefundHandler = () -> {};
+
   MaintenanceSettings() {}
 
   /**
@@ -36,9 +38,13 @@ public final class MaintenanceSettings {
         "maintenance", maintenance, "must be the result of engine.maintenance()");
   }
 
-  /** Sets the {@linkplain OrderingEngineBuilder#refundHandler refund handler}. */
+  /**
+   * Sets the {@linkplain OrderingEngineBuilder#refundHandler refund handler}. Do so before the
+   * engine's first command.
+   */
   public MaintenanceSettings refundHandler(RefundHandler handler) {
     refundHandler = Require.present("handler", handler);
+    onRefundHandler.run();
     return this;
   }
 
@@ -58,6 +64,14 @@ public final class MaintenanceSettings {
   public MaintenanceSettings forgetKeysAfter(Duration age) {
     keyAge = Require.positive("forgetKeysAfter", age);
     return this;
+  }
+
+  /** Runs an action whenever a refund handler is set, and now if there is one. */
+  void whenRefundHandlerIsSet(Runnable action) {
+    onRefundHandler = action;
+    if (refundHandler != null) {
+      action.run();
+    }
   }
 
   /** Returns a copy, because one builder can build several engines. */

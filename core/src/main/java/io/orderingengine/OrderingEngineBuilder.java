@@ -107,10 +107,13 @@ public final class OrderingEngineBuilder {
 
   /**
    * Sets the handler that {@link Maintenance} uses to send pending refunds to the payment provider.
-   * At most one refund attempt per order runs at a time, across all processes.
+   * At most one refund attempt per order runs at a time, across all processes. Unless {@link
+   * #repayments} is set, a handler turns on refund tracking for the whole shop, so remove any code
+   * that sends provider refunds itself.
    *
-   * <p>If the handler throws an exception, the engine stores the error with the refund and retries
-   * later. The delay doubles after each attempt. After ten attempts, the refund {@linkplain
+   * <p>If the handler throws an exception, the engine stores the error with the refund, and retries
+   * later if {@linkplain RefundHandler that is safe}. The delay doubles after each attempt. After
+   * at most ten attempts, the refund {@linkplain
    * io.orderingengine.payment.PendingRefund.Status#NEEDS_OPERATOR needs an operator}.
    */
   public OrderingEngineBuilder refundHandler(RefundHandler handler) {
@@ -133,12 +136,11 @@ public final class OrderingEngineBuilder {
    * refund as a pending refund until the refund is sent.
    *
    * <ul>
-   *   <li>By default, the engine follows the shop's stored setting. If the shop has no provider
-   *       payments yet, recording the first event with {@link OrderingEngine#payments} enables
-   *       tracking.
-   *   <li>With {@code true}, building the engine enables tracking for the whole shop. If the shop
-   *       recorded provider payments through an older API without tracking, do this once before
-   *       using {@code payments()}. The shop's earlier refunds then count as sent.
+   *   <li>By default, the engine tracks refunds if it has a {@link #refundHandler}, and otherwise
+   *       follows the shop's stored setting. If the shop has no provider payments yet, recording
+   *       the first event with {@link OrderingEngine#payments} enables tracking.
+   *   <li>With {@code true}, building the engine enables tracking for the whole shop, as a handler
+   *       does. Earlier refunds that the shop did not track count as sent.
    *   <li>With {@code false}, the application must send each provider refund itself. This engine
    *       immediately counts each refund as sent.
    * </ul>

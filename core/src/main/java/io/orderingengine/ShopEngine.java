@@ -19,6 +19,7 @@ import io.orderingengine.internal.IdempotencyKeys;
 import io.orderingengine.internal.OrderCalls;
 import io.orderingengine.internal.ShopSettings;
 import io.orderingengine.internal.ShopTracking;
+import io.orderingengine.internal.UnsentRefunds;
 import io.orderingengine.internal.audit.Audit;
 import io.orderingengine.internal.command.order.RefundTracking;
 import io.orderingengine.internal.delivery.Outbox;
@@ -62,7 +63,8 @@ final class ShopEngine implements OrderingEngine {
   private final Balances balances;
   private final EngineOrders orders;
   private final EnginePayments payments;
-  private final @Nullable LegacyRepayments repayments;
+  private final ShopTracking tracking;
+  private final LegacyRepayments repayments;
   private final EngineEvents events;
   private final boolean hasEvents;
   private final IdempotencyKeys keys;
@@ -89,33 +91,43 @@ final class ShopEngine implements OrderingEngine {
     catalog = new EngineCatalog(gateway, bestSellers);
     coupons = new EngineCoupons(gateway);
     balances = new EngineBalances(gateway);
-    RefundTracking tracking = tracking(settings.repayments);
+    Runnable startTracking =
+        () -> ShopSettings.turnOn(RefundTracking.setting(clock.instant()), store);
+    tracking = new ShopTracking(gateway, settings.repayments, startTracking);
     var calls = new OrderCalls(gateway, tracking);
     orders =
         new EngineOrders(
             calls, LegacyConfirmations::new, settings.unpaidFor, settings.sharesRefunds);
-    Runnable startTracking =
-        () -> ShopSettings.turnOn(RefundTracking.setting(clock.instant()), store);
-    payments = new EnginePayments(calls, new ShopTracking(gateway, tracking, startTracking));
-    repayments = tracking == RefundTracking.ON ? new LegacyRepayments(calls) : null;
+    payments = new EnginePayments(calls);
+    repayments = new LegacyRepayments(calls);
     events = new EngineEvents(gateway, new Outbox(store, clock, ids, retry));
     hasEvents = settings.events;
     keys = new IdempotencyKeys(gateway, store, retry);
+    MaintenanceSettings tasks = settings.maintenance.copy();
+    var unsent = new UnsentRefunds(gateway);
+    Runnable checkRefunds =
+        () -> {
+          if (tasks.refundHandler == null) {
+            unsent.check();
+          }
+        };
     maintenance =
         new MaintenanceRunner(
             new ShopMaintenanceWork(
-                gateway, orders, payments, this::enabledEvents, hasEvents, keys, bestSellers),
-            settings.maintenance.copy());
+                gateway,
+                orders,
+                payments,
+                checkRefunds,
+                this::enabledEvents,
+                hasEvents,
+                keys,
+                bestSellers),
+            tasks);
     payments.afterRetry(() -> maintenance.wake(MaintenanceTask.REFUNDS));
-    if (tracking == RefundTracking.ON) {
+    if (tracking.mode() == RefundTracking.ON) {
       startTracking.run();
     }
-  }
-
-  private static RefundTracking tracking(@Nullable Boolean setting) {
-    return setting == null
-        ? RefundTracking.AS_STORED
-        : setting ? RefundTracking.ON : RefundTracking.OFF;
+    tasks.whenRefundHandlerIsSet(tracking::onRefundHandler);
   }
 
   private static CommandGateway gateway(
@@ -172,7 +184,7 @@ final class ShopEngine implements OrderingEngine {
   @Deprecated
   @Override
   public Repayments repayments() {
-    return on(repayments, "repayments");
+    return on(tracking.mode().isAlwaysOn() ? repayments : null, "repayments");
   }
 
   @Override

@@ -21,12 +21,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The maintenance work of a {@link ShopEngine}.
  *
+ * @param checkUnsentRefunds runs with the expiry, the only task that every engine has
  * @param events throws if events are off
  */
 record ShopMaintenanceWork(
     CommandGateway gateway,
     EngineOrders orders,
     EnginePayments payments,
+    Runnable checkUnsentRefunds,
     Supplier<EngineEvents> events,
     boolean writesEvents,
     IdempotencyKeys keys,
@@ -39,6 +41,7 @@ record ShopMaintenanceWork(
     if (!broken.isEmpty()) {
       run.failed(new IllegalStateException("these unpaid orders cannot expire: " + broken));
     }
+    checkUnsentRefunds.run();
     return expired == ORDERS;
   }
 

@@ -65,8 +65,10 @@ public enum EventType {
   /** A coupon was stopped and can no longer be issued or used. */
   COUPON_STOPPED,
   /**
-   * Money was received or returned for an order, but the order's status did not change; the amount
-   * is the order's new amount due.
+   * An order's money changed, but its status did not: its balance payment or the provider money
+   * that it keeps changed, or a provider refund, reversal or reinstatement was recorded. A payment
+   * that only becomes a pending refund, such as an overpayment, has no event until that refund is
+   * sent. The amount is the order's new amount due.
    */
   ORDER_MONEY_CHANGED,
   /** An order was accepted without payment and can be shipped; the amount is its payment amount. */

@@ -291,7 +291,7 @@ public final class EngineOrders extends OrderAccess implements Orders {
   @Override
   public Page<Order> page(OrderQuery query, PageRequest request) {
     var search = new OrderSearch(Require.present("query", query));
-    return calls.page(request, search::rows);
+    return calls.pageOfFacts(request, search::orders);
   }
 
   @Override

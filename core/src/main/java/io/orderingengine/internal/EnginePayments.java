@@ -2,6 +2,7 @@ package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.ledger.LedgerViews;
+import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.internal.command.order.ChangeOptions;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.order.Order;
@@ -29,16 +30,21 @@ public final class EnginePayments implements Payments {
   private final ShopTracking tracking;
   private volatile Runnable afterRetry = () -> {};
 
-  public EnginePayments(OrderCalls calls, ShopTracking tracking) {
+  public EnginePayments(OrderCalls calls) {
     this.calls = calls;
-    this.tracking = tracking;
+    tracking = calls.shopTracking();
     gateway = calls.gateway();
+  }
+
+  @Override
+  public boolean tracksRefunds() {
+    return tracking.isOn();
   }
 
   @Override
   public Outcome<Order> record(OrderId orderId, PaymentEvent event) {
     Require.present("event", event);
-    tracking.require();
+    tracking.requireOn();
     return calls.run(orderId, OrderOperation.record(event));
   }
 
@@ -48,23 +54,21 @@ public final class EnginePayments implements Payments {
     return gateway.read(
         queries -> {
           OrderRows order = queries.order(id);
-          return order == null
-              ? List.of()
-              : LedgerViews.history(order, queries.outsidePayments(id), queries.repayments(id));
+          return order == null ? List.of() : LedgerViews.history(StoredLedger.read(order, queries));
         });
   }
 
   @Override
   public List<PendingRefund> pendingRefunds(OrderId orderId) {
     long id = Require.present("orderId", orderId).value();
-    tracking.require();
+    tracking.requireOn();
     return LedgerViews.pendingRefunds(
         gateway.read(queries -> queries.repayments(id)), gateway.now());
   }
 
   @Override
   public Page<PendingRefund> pendingRefunds(PageRequest request) {
-    tracking.require();
+    tracking.requireOn();
     return gateway.page(
         request,
         StoreQueries::dueRepayments,
@@ -132,14 +136,14 @@ public final class EnginePayments implements Payments {
   }
 
   private EnginePayments with(ChangeOptions options) {
-    var view = new EnginePayments(calls.with(options), tracking);
+    var view = new EnginePayments(calls.with(options));
     view.afterRetry = afterRetry;
     return view;
   }
 
   private Outcome<Order> onRefund(long refundId, OrderOperation<Order> operation) {
     Require.positive("refundId", refundId);
-    tracking.require();
+    tracking.requireOn();
     return calls.runOnOwner(
         OrderCalls.ownerOfRefund(refundId), new RefundNotPending(refundId), operation);
   }

@@ -20,7 +20,7 @@ final class EngineUserOrders extends OrderAccess implements UserOrders {
   private final UserId userId;
 
   EngineUserOrders(OrderCalls shop, UserId userId) {
-    super(new OrderCalls(shop.gateway(), shop.tracking(), userId, shop.options()));
+    super(new OrderCalls(shop.gateway(), shop.shopTracking(), userId, shop.options()));
     this.userId = userId;
   }
 

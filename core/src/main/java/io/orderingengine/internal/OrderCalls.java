@@ -7,6 +7,7 @@ import io.orderingengine.internal.command.NotFound;
 import io.orderingengine.internal.command.order.ChangeOptions;
 import io.orderingengine.internal.command.order.KnownOrder;
 import io.orderingengine.internal.command.order.OrderCommand;
+import io.orderingengine.internal.command.order.OrderFacts;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.OrderViews;
 import io.orderingengine.internal.command.order.RefundTracking;
@@ -34,16 +35,20 @@ import org.jspecify.annotations.Nullable;
  */
 public record OrderCalls(
     CommandGateway gateway,
-    RefundTracking tracking,
+    ShopTracking shopTracking,
     @Nullable UserId caller,
     ChangeOptions options) {
   /** Creates the calls of the shop. */
-  public OrderCalls(CommandGateway gateway, RefundTracking tracking) {
-    this(gateway, tracking, null, ChangeOptions.NONE);
+  public OrderCalls(CommandGateway gateway, ShopTracking shopTracking) {
+    this(gateway, shopTracking, null, ChangeOptions.NONE);
+  }
+
+  public RefundTracking tracking() {
+    return shopTracking.mode();
   }
 
   OrderCalls with(ChangeOptions others) {
-    return new OrderCalls(gateway, tracking, caller, others);
+    return new OrderCalls(gateway, shopTracking, caller, others);
   }
 
   public <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation) {
@@ -88,7 +93,7 @@ public record OrderCalls(
             new OrderNotFound(orderId),
             key == null ? null : Table.COMMAND_KEYS.key(scope(), operation.kind(), key));
       }
-      var command = new OrderCommand<>(known, operation, scope(), tracking, options);
+      var command = new OrderCommand<>(known, operation, scope(), tracking(), options);
       return key == null ? command : new KeyedCommand<>(command, key);
     };
   }
@@ -99,13 +104,22 @@ public record OrderCalls(
         queries ->
             id.apply(queries)
                 .map(found -> visible(found, queries))
-                .map(rows -> OrderViews.order(rows, tracking, queries)));
+                .map(rows -> OrderViews.order(rows, tracking(), queries)));
   }
 
   Page<Order> page(PageRequest request, CommandGateway.PageQuery<OrderRows> query) {
+    return pageOfFacts(
+        request,
+        (queries, keyset) ->
+            query.rows(queries, keyset).stream()
+                .map(rows -> OrderFacts.read(rows, queries))
+                .toList());
+  }
+
+  Page<Order> pageOfFacts(PageRequest request, CommandGateway.PageQuery<OrderFacts> query) {
     return gateway.page(
         request,
-        (queries, keyset) -> OrderViews.orders(query.rows(queries, keyset), tracking, queries),
+        (queries, keyset) -> OrderViews.orders(query.rows(queries, keyset), tracking(), queries),
         order -> new Position(order.createdAt(), order.id().value()),
         Function.identity());
   }

@@ -1,5 +1,6 @@
 package io.orderingengine.internal;
 
+import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.internal.command.order.KnownOrder;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
@@ -73,8 +74,9 @@ final class OrderLookups {
       return findAlone(id, needsLedger, queries);
     }
     List<OutsidePaymentRow> payments = request.payments;
-    return KnownOrder.of(
-        request.rows, payments != null, payments == null ? List.of() : payments, queries);
+    return payments == null
+        ? new KnownOrder(request.rows, false, StoredLedger.EMPTY)
+        : new KnownOrder(request.rows, true, StoredLedger.read(request.rows, payments, queries));
   }
 
   private void await(Request request, StoreQueries queries) {

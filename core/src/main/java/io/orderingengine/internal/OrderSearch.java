@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
  * merges their results, derives each order's state, and reads on until the page is full.
  */
 record OrderSearch(OrderQuery query) {
-  List<OrderRows> rows(StoreQueries queries, Keyset wanted) {
+  List<OrderFacts> orders(StoreQueries queries, Keyset wanted) {
     List<OrderFilter> filters = filters();
-    List<OrderRows> found = new ArrayList<>();
+    List<OrderFacts> found = new ArrayList<>();
     Keyset next = wanted;
     while (true) {
       List<OrderRows> candidates = candidates(filters, queries, next);
@@ -60,12 +60,21 @@ record OrderSearch(OrderQuery query) {
     return keyset.page(byId.values().stream(), OrderRows::order);
   }
 
-  private Stream<OrderRows> matching(List<OrderRows> candidates, StoreQueries queries) {
+  private Stream<OrderFacts> matching(List<OrderRows> candidates, StoreQueries queries) {
     Map<Long, Long> coupons = query.couponId() == null ? Map.of() : coupons(candidates, queries);
     OrderFilter inAnyState = filter(null);
     return candidates.stream()
         .filter(rows -> inAnyState.matches(rows, issued -> coupons.getOrDefault(issued, 0L)))
-        .filter(rows -> query.states().contains(new OrderFacts(rows).state()));
+        .filter(this::mayHaveState)
+        .map(rows -> OrderFacts.read(rows, queries))
+        .filter(order -> query.states().contains(order.state()));
+  }
+
+  /** Avoids reading the ledger of an order that matches neither with nor without an amount due. */
+  private boolean mayHaveState(OrderRows rows) {
+    var order = new OrderFacts(rows);
+    return query.states().contains(order.state())
+        || query.states().contains(order.stateIfNothingIsDue());
   }
 
   /** Returns the coupons of the issued coupons, for the orders whose rows do not name them. */
@@ -108,7 +117,9 @@ record OrderSearch(OrderQuery query) {
       case SHIPPED_UNPAID -> Stream.of(filter(PLACED, Condition.SHIPPED));
       case SHIPPED -> Stream.of(filter(PAID, Condition.SHIPPED));
       case PAYMENT_REVERSED -> Stream.of(filter(PAID, Condition.HAS_OUTSIDE_AMOUNT));
-      case REFUNDED -> Stream.of(filter(PAID, Condition.HAS_REFUNDS));
+      case REFUNDED ->
+          Stream.of(
+              filter(PAID, Condition.HAS_REFUNDS), filter(PAID, Condition.HAS_OUTSIDE_AMOUNT));
       case EXPIRED -> Stream.of(filter(CANCELLED, Condition.EXPIRED));
       case CANCELLED -> Stream.of(filter(CANCELLED, Condition.NOT_EXPIRED));
     };

@@ -1,6 +1,7 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
+import io.orderingengine.internal.command.ledger.AttemptResults;
 import io.orderingengine.internal.command.ledger.EntryEncoding;
 import io.orderingengine.internal.command.ledger.RefundAttempts;
 import io.orderingengine.internal.command.ledger.RefundAttempts.Attempt;
@@ -10,18 +11,24 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRefusedException;
 import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.payment.UnknownPaymentException;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.RejectedException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -77,10 +84,20 @@ final class RefundSender {
         && open.hasNext()) {
       RepaymentRow row = open.next();
       if (RefundAttempts.isReady(EntryEncoding.refund(row), gateway.now())) {
-        attempts += sendNext(OrderId.of(row.orderId())) ? 1 : 0;
+        attempts += tryOrder(OrderId.of(row.orderId())) ? 1 : 0;
       }
     }
     return attempts;
+  }
+
+  /** A ledger that cannot be changed must not hold up the refunds of later orders. */
+  private boolean tryOrder(OrderId order) {
+    try {
+      return sendNext(order);
+    } catch (RejectedException | NoSuchElementException damaged) {
+      report("the refunds of order " + order + " cannot be sent", damaged);
+      return false;
+    }
   }
 
   /** Returns false if another sender has the order, or nothing of it is ready. */
@@ -89,60 +106,97 @@ final class RefundSender {
     if (lease == null) {
       return false;
     }
-    boolean isListed;
+    Set<String> listed;
     try {
-      isListed = recordEvents(order, lease);
+      listed = recordEvents(order, lease);
     } catch (Throwable e) {
-      fail(order, lease, e, (attempts, error) -> attempts.listingFailed(lease, error));
+      fail(order, lease, e, (results, error) -> results.listingFailed(lease, error));
       return true;
     }
-    step(order, "begin refund", attempts -> attempts.begin(lease, isListed, keyLifetime, leaseTime))
+    step(order, "begin refund", attempts -> attempts.begin(lease, listed, keyLifetime, leaseTime))
         .ifPresent(attempt -> send(order, attempt));
     return true;
   }
 
-  /** Returns whether the provider has listed the events of all payments. */
-  private boolean recordEvents(OrderId order, Lease lease) throws Exception {
-    boolean isListed = true;
+  /** Returns the payments whose events the provider has listed. */
+  private Set<String> recordEvents(OrderId order, Lease lease) throws Exception {
+    Set<String> listed = new HashSet<>();
     for (String paymentId : lease.paymentIds()) {
-      Optional<List<PaymentEvent>> events = handler.events(paymentId);
-      isListed &= events.isPresent();
-      events.orElse(List.of()).forEach(event -> payments.record(order, event).orElseThrow());
+      Optional<List<PaymentEvent>> events = events(paymentId);
+      events.ifPresent(any -> listed.add(paymentId));
+      for (PaymentEvent event : events.orElse(List.of())) {
+        if (!lease.paymentIds().contains(event.paymentId())) {
+          throw new IllegalStateException(
+              "the handler listed an event of the payment %s for the payment %s"
+                  .formatted(event.paymentId(), paymentId));
+        }
+        payments.record(order, event).orElseThrow();
+      }
     }
-    return isListed;
+    return listed;
+  }
+
+  private Optional<List<PaymentEvent>> events(String paymentId) throws Exception {
+    try {
+      return Objects.requireNonNull(
+          handler.events(paymentId), "the handler's events returned null");
+    } catch (UnknownPaymentException notListed) {
+      return Optional.empty();
+    }
   }
 
   private void send(OrderId order, Attempt attempt) {
-    RefundRequest request = attempt.request();
+    Lease lease = attempt.lease();
     try {
-      PaymentEvent refunded =
-          PaymentEvent.refunded(request.paymentId(), handler.refund(request), request.amount());
-      payments.record(order, refunded.withRefundKey(request.key())).orElseThrow();
-      onSent.run();
+      complete(order, attempt, handler.refund(attempt.request()));
+    } catch (UnknownPaymentException e) {
+      fail(order, lease, e, (results, error) -> results.paymentUnknown(attempt, error));
+    } catch (RefundRefusedException e) {
+      fail(order, lease, e, (results, error) -> results.refused(attempt, error));
     } catch (Throwable e) {
-      Lease lease = attempt.lease();
-      fail(order, lease, e, (attempts, error) -> attempts.requestFailed(lease, error));
+      fail(order, lease, e, (results, error) -> results.failed(attempt, error));
+    }
+  }
+
+  private void complete(OrderId order, Attempt attempt, String refundId) {
+    RefundRequest request = attempt.request();
+    Require.text("the refund id that the handler returned", refundId, Require.TEXT);
+    PaymentEvent refunded =
+        PaymentEvent.refunded(request.paymentId(), refundId, request.amount())
+            .withRefundKey(request.key());
+    String error =
+        "look up the request with the key %s at the provider: the handler returned the id of another refund, %s"
+            .formatted(request.key(), refundId);
+    if (calls.run(order, OrderOperation.completeRefund(attempt, refunded, error)).orElseThrow()) {
+      onSent.run();
+    } else {
+      report(stillPending(order, attempt.lease()), new IllegalStateException(error));
     }
   }
 
   private void fail(
-      OrderId order, Lease lease, Throwable failure, BiConsumer<RefundAttempts, String> record) {
-    onFailure.accept(failure);
-    if (failure instanceof InterruptedException) {
-      Thread.currentThread().interrupt();
-    }
-    LOGGER.log(
-        Level.WARNING,
-        "refund " + lease.refundId() + " of order " + order + " is still pending",
-        failure);
+      OrderId order, Lease lease, Throwable failure, BiConsumer<AttemptResults, String> record) {
+    report(stillPending(order, lease), failure);
     String error = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     step(
         order,
         "refund attempt failed",
         attempts -> {
-          record.accept(attempts, error);
+          record.accept(new AttemptResults(attempts.ledger()), error);
           return lease;
         });
+  }
+
+  private static String stillPending(OrderId order, Lease lease) {
+    return "refund " + lease.refundId() + " of order " + order + " is still pending";
+  }
+
+  private void report(String message, Throwable failure) {
+    onFailure.accept(failure);
+    if (failure instanceof InterruptedException) {
+      Thread.currentThread().interrupt();
+    }
+    LOGGER.log(Level.WARNING, message, failure);
   }
 
   private <T> T step(OrderId order, String kind, Function<RefundAttempts, T> change) {

@@ -3,53 +3,85 @@ package io.orderingengine.internal;
 import io.orderingengine.internal.command.order.RefundTracking;
 import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.Table;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether an engine may use the payment ledger, which needs refund tracking. Thread-safe.
+ * Whether an engine tracks provider refunds: by its own setting, because it has a refund handler,
+ * or because the shop does. Thread-safe.
  */
 public final class ShopTracking {
   private final CommandGateway gateway;
-  private final RefundTracking mode;
-  private final Runnable turnOn;
+  private final Runnable turnOnForShop;
+  private volatile RefundTracking mode;
 
-  /** Whether the shop is known to track refunds. */
-  private volatile boolean isTracked;
+  /** Whether the shop is known to have the setting. */
+  private volatile boolean isStored;
 
-  public ShopTracking(CommandGateway gateway, RefundTracking mode, Runnable turnOn) {
+  /**
+   * Creates the tracking of an engine.
+   *
+   * @param setting the builder's {@code repayments} setting, or null
+   */
+  public ShopTracking(CommandGateway gateway, @Nullable Boolean setting, Runnable turnOnForShop) {
     this.gateway = gateway;
-    this.mode = mode;
-    this.turnOn = turnOn;
-    isTracked = mode == RefundTracking.ON;
+    this.turnOnForShop = turnOnForShop;
+    mode =
+        setting == null
+            ? RefundTracking.AS_STORED
+            : setting ? RefundTracking.ON : RefundTracking.OFF;
   }
 
-  /** Throws unless refunds are tracked, or tracking can start because there are no payments yet. */
-  void require() {
-    if (mode == RefundTracking.OFF) {
-      throw new IllegalStateException(
-          "this engine was built with repayments(false), so it tracks no refunds: remove that setting");
+  public RefundTracking mode() {
+    return mode;
+  }
+
+  /** Tracks refunds from now on, unless the engine has an explicit setting. */
+  public void onRefundHandler() {
+    if (mode == RefundTracking.AS_STORED) {
+      mode = RefundTracking.FOR_HANDLER;
+      turnOnForShop.run();
     }
-    if (isTracked) {
-      return;
+  }
+
+  /** Returns whether refunds are tracked, or will be from the shop's first payment on. */
+  boolean isOn() {
+    if (mode != RefundTracking.AS_STORED || isStored) {
+      return mode != RefundTracking.OFF;
     }
     // The first payment commits together with the setting, so the setting is read second.
     boolean hasPayments =
         !gateway.read(queries -> queries.chunk(Table.OUTSIDE_PAYMENTS, 0, 1)).isEmpty();
-    isTracked =
-        gateway
-            .find(queries -> queries.find(Table.SETTINGS, SettingRow.REFUND_TRACKING), row -> row)
-            .isPresent();
-    if (hasPayments && !isTracked) {
+    return isStored() || !hasPayments;
+  }
+
+  private boolean isStored() {
+    isStored =
+        isStored
+            || gateway
+                .find(
+                    queries -> queries.find(Table.SETTINGS, SettingRow.REFUND_TRACKING), row -> row)
+                .isPresent();
+    return isStored;
+  }
+
+  void requireOn() {
+    if (mode == RefundTracking.OFF) {
+      throw new IllegalStateException(
+          "this engine was built with repayments(false), so it tracks no refunds: remove that setting");
+    }
+    if (!isOn()) {
       throw new IllegalStateException(
           "this shop has provider payments whose refunds the engine has not tracked. Stop sending"
-              + " toReturn() amounts yourself, then build an engine with repayments(true) once:"
-              + " earlier refunds count as sent from then on");
+              + " toReturn() amounts yourself, if you do. Then register a refund handler, or build an"
+              + " engine with repayments(true) once: earlier refunds count as sent from then on");
     }
   }
 
+  /** Stores the setting for the shop, also if an earlier attempt to do so has failed. */
   void start() {
-    require();
-    if (!isTracked) {
-      turnOn.run();
+    requireOn();
+    if (!isStored()) {
+      turnOnForShop.run();
     }
   }
 }

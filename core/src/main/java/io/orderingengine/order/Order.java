@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param externalId the application's own id for this order, or null
  * @param expiresAt the payment deadline; null if the order was paid at checkout or {@linkplain
  *     Orders#acceptUnpaid accepted unpaid}
- * @param version 1 for a new order, incremented on each change to the order or its payment ledger
+ * @param version 1 for a new order, incremented on each change to the order or its payment ledger,
+ *     including each attempt to send a refund
  * @param createdAt when the order was placed
  * @param modifiedAt when the order last changed
  * @param items the items, in the same sequence as in the checkout
@@ -33,8 +34,9 @@ import org.jspecify.annotations.Nullable;
  * @param balanceAmount the amount paid from the user's balance
  * @param otherRefunds the total refunded with {@link Orders#refund}, minus the total {@linkplain
  *     ReturnedItem#keep withheld} from item refunds
- * @param toPay the amount due, which the customer still has to pay. After a chargeback, even a paid
- *     order can have an amount due
+ * @param toPay the amount due, which the customer still has to pay. After a chargeback or another
+ *     reversal, even a paid order can have an amount due; a refund in the provider's dashboard
+ *     creates none
  * @param toReturn deprecated: the provider refund for a cancelled order. It can be nonzero even if
  *     the engine sends that refund, as with {@code repayments(true)}. Use {@code engine.payments()}
  *     instead
@@ -356,9 +358,9 @@ public record Order(
    * payment. Who sends the refund depends on the engine's settings:
    *
    * <ul>
-   *   <li>By default, once the shop tracks refunds, the engine tracks this refund and this method
-   *       returns zero. An order that was cancelled before tracking began can still return its
-   *       amount.
+   *   <li>By default, if the engine has a refund handler or the shop tracks refunds, the engine
+   *       tracks this refund and this method returns zero. Without a handler, an order that was
+   *       cancelled before tracking began can still return its amount.
    *   <li>With {@code repayments(true)}, this method returns the amount, but the engine also tracks
    *       the refund. Do not send this amount yourself.
    *   <li>Without tracking, the application must send the refund. A retried cancellation returns

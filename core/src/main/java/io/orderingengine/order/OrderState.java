@@ -20,14 +20,15 @@ public enum OrderState {
   /** The order is shipped and paid. It may be partly refunded. */
   SHIPPED,
   /**
-   * The order was paid, but an {@linkplain Order#toPay amount is due} again, for example after a
-   * chargeback. The order may have been shipped.
+   * The order was paid, but an {@linkplain Order#toPay amount is due} again, because of a
+   * chargeback or another reversal. The order may have been shipped.
    */
   PAYMENT_REVERSED,
   /**
-   * The order was paid, and either all units or the whole payment amount were refunded. The order
-   * may have been shipped. If only money was {@linkplain Orders#refund refunded}, an unshipped
-   * order keeps its units reserved and can still be shipped or cancelled.
+   * The order was paid, and either all units or the whole payment amount were refunded, in the
+   * engine or in the provider's dashboard. The order may have been shipped. If only money was
+   * {@linkplain Orders#refund refunded}, an unshipped order keeps its units reserved and can still
+   * be shipped or cancelled.
    */
   REFUNDED,
   /** The engine cancelled the order because it was not paid in time. */

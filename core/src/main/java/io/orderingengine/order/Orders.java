@@ -81,8 +81,9 @@ public interface Orders {
   /**
    * Pays a placed order in full from the user's balance, unless the order has expired. The full
    * payment amount is paid from the balance even if the order was partly paid through a provider.
-   * That provider payment then becomes a pending refund. To debit only the {@linkplain Order#toPay
-   * amount due}, use {@link #payFromBalance}.
+   * That provider payment then becomes a pending refund. To debit only the amount due, call {@link
+   * #payFromBalance} with {@code order.balanceAmount().plus(order.toPay())}: its amount replaces
+   * what the balance has paid so far.
    *
    * <p>If a paid order has an amount due again, for example after a chargeback, this method debits
    * only the amount due. If the provider later returns the charged-back funds to the shop, the
@@ -177,9 +178,10 @@ public interface Orders {
    * call {@link #returnCoupon}.
    *
    * <p>A refund to the balance is credited immediately. A refund through the provider becomes a
-   * pending refund in {@code engine.payments()}. If the order was {@linkplain #acceptUnpaid
-   * accepted unpaid} and is not paid yet, the refund reduces the {@linkplain Order#toPay amount
-   * due} instead. The order becomes paid when nothing is due.
+   * pending refund in {@code engine.payments()}, less what the customer {@linkplain
+   * Refund#alreadyReturned already has}. If the order was {@linkplain #acceptUnpaid accepted
+   * unpaid} and is not paid yet, the refund reduces the {@linkplain Order#toPay amount due}
+   * instead. The order becomes paid when nothing is due.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotRefundable}, {@link TooManyReturned}, {@link AmountOutOfRange}.
@@ -353,6 +355,9 @@ public interface Orders {
    * to an operator. Otherwise the command is rejected with {@link OrderChanged}, which is checked
    * after {@link OrderNotFound} and the idempotency key. Placing an order through the view throws
    * an {@link IllegalStateException}.
+   *
+   * <p>Each attempt to send a provider refund also changes the version, even if it fails. If a
+   * command is rejected, show the order again.
    *
    * <pre>{@code
    * engine.orders().ifVersion(shown.version()).withReason("ticket 4711").cancel(shown.id());

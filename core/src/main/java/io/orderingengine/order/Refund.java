@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param toReturn deprecated: the part of the amount that is refunded through the provider. It can
  *     be nonzero even if the engine sends that refund, as with {@code repayments(true)}. Use {@code
  *     engine.payments()} instead
+ * @param alreadyReturned the part of the amount that is not sent, because the customer already has
+ *     it: through a refund that was made outside the engine, such as in the provider's dashboard,
+ *     or through a chargeback. If such a refund was goodwill, grant its amount with {@link
+ *     Orders#refund}
  */
 public record Refund(
     long id,
@@ -30,7 +34,8 @@ public record Refund(
     Instant createdAt,
     Money toBalance,
     Money deducted,
-    Money toReturn) {
+    Money toReturn,
+    Money alreadyReturned) {
   /**
    * Creates a refund. Amounts that are null, as in JSON written by an earlier version, are derived
    * from the other arguments. If {@code toBalance} is null, the refund is assumed to go entirely to
@@ -40,6 +45,25 @@ public record Refund(
     toBalance = Objects.requireNonNullElse(toBalance, reference == null ? amount : Money.ZERO);
     deducted = Objects.requireNonNullElse(deducted, Money.ZERO);
     toReturn = Objects.requireNonNullElse(toReturn, amount.minus(toBalance).minus(deducted));
+    alreadyReturned = Objects.requireNonNullElse(alreadyReturned, Money.ZERO);
+  }
+
+  /**
+   * Creates a refund of which the customer had no part yet.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code alreadyReturned}.
+   */
+  @Deprecated
+  public Refund(
+      long id,
+      OrderId orderId,
+      Money amount,
+      @Nullable String reference,
+      Instant createdAt,
+      Money toBalance,
+      Money deducted,
+      Money toReturn) {
+    this(id, orderId, amount, reference, createdAt, toBalance, deducted, toReturn, Money.ZERO);
   }
 
   /**

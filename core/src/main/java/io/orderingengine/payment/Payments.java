@@ -21,22 +21,37 @@ import java.util.List;
  *
  * <p>A payment's net amount is the amount received, minus refunds and chargebacks. The engine
  * compares the total net amount of an order's payments with the amount that the customer must pay
- * through a provider. A shortfall is the {@linkplain Order#toPay amount due}. An excess becomes a
- * {@link PendingRefund}, which {@code engine.maintenance()} sends through the {@link
- * RefundHandler}. The result depends only on which events were recorded, so webhooks may arrive
- * more than once and in any order. Thread-safe.
+ * through a provider. A shortfall is the {@linkplain Order#toPay amount due}, but once the order is
+ * paid, only a reversal makes money due again: a refund in the provider's dashboard is no debt. An
+ * excess becomes a {@link PendingRefund}, which {@code engine.maintenance()} sends through the
+ * {@link RefundHandler}.
  *
- * <p>This API needs refund tracking, which stores the refunds owed as pending refunds. If the shop
- * has no provider payments yet, recording the first event enables tracking for all its engines. All
- * methods except {@link #history} throw an {@link IllegalStateException} in these cases:
+ * <p>Webhooks may arrive more than once and in any order. A payment's refunds and reversals take
+ * effect once the payment is received, so the events of one payment with one total always lead to
+ * the same state. With several payments or totals, the arrival order can decide whether the order
+ * was ever paid: an order whose first payment is reversed before its second arrives stays unpaid.
+ * The amounts follow from that.
  *
- * <ul>
- *   <li>The engine was built with {@code repayments(false)}.
- *   <li>The shop recorded provider payments through an older API, and tracking is still disabled.
- *       To enable tracking, build an engine with {@code repayments(true)} once.
- * </ul>
+ * <p>All methods except {@link #history} throw an {@link IllegalStateException} unless the engine
+ * {@linkplain #tracksRefunds tracks refunds}. Thread-safe.
  */
 public interface Payments {
+  /**
+   * Returns whether the engine stores the provider refunds that become owed as pending refunds.
+   * This is false only if the engine was built with {@code repayments(false)}, or if all of the
+   * following apply: the shop's provider payments come from deprecated calls or from an import, no
+   * engine has had a {@link RefundHandler}, and none was built with {@code repayments(true)}. The
+   * application must then send each refund itself.
+   */
+  default boolean tracksRefunds() {
+    try {
+      var unused = pendingRefunds(PageRequest.oldestFirst(1));
+      return true;
+    } catch (IllegalStateException untracked) {
+      return false;
+    }
+  }
+
   /**
    * Records a payment event. A placed order becomes paid when its payments cover the amount due. An
    * overpayment, or a payment for a cancelled order, is accepted and becomes a pending refund.
@@ -92,8 +107,9 @@ public interface Payments {
 
   /**
    * Records that an operator paid a pending refund without using the payment provider, such as by
-   * bank transfer. Repeating the call changes nothing. Do not use this method for a refund made in
-   * the provider's dashboard, because the provider's webhook reports that refund.
+   * bank transfer. The {@link #history} {@linkplain RecordedPaymentEvent#isManual marks} such a
+   * refund. Repeating the call changes nothing. Do not use this method for a refund made in the
+   * provider's dashboard, because the provider's webhook reports that refund.
    *
    * <p>Rejections: {@link RefundNotPending}, {@link RefundInProgress}.
    */

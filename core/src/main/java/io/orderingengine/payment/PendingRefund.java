@@ -7,8 +7,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A provider refund that the shop owes and has not yet completed. If the amount owed changes, a new
- * pending refund may replace this one. Immutable.
+ * A provider refund that the shop owes and has not yet completed. If the amount owed changes, or
+ * the next attempt needs a new idempotency key, a new pending refund replaces this one. Immutable.
  *
  * @param id the id, unique among all pending refunds
  * @param orderId the order

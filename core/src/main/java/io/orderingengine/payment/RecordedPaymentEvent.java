@@ -7,5 +7,18 @@ import java.time.Instant;
  *
  * @param event the event
  * @param recordedAt when the engine recorded the event
+ * @param isManual whether an operator paid this refund without the provider; see {@link
+ *     Payments#recordManualRefund}. The event's id is then {@code manual-} followed by the
+ *     {@linkplain PendingRefund#id refund's id}
  */
-public record RecordedPaymentEvent(PaymentEvent event, Instant recordedAt) {}
+public record RecordedPaymentEvent(PaymentEvent event, Instant recordedAt, boolean isManual) {
+  /**
+   * Creates an event that is no manual refund.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code isManual}.
+   */
+  @Deprecated
+  public RecordedPaymentEvent(PaymentEvent event, Instant recordedAt) {
+    this(event, recordedAt, false);
+  }
+}

@@ -13,7 +13,11 @@ import java.util.Optional;
  * #events} so that the engine can look up the result. Without that method, the engine retries with
  * the same idempotency key, but only within the {@link #keyLifetime}, counted from the first
  * attempt. If the result is still unknown by then, the refund {@linkplain
- * PendingRefund.Status#NEEDS_OPERATOR needs an operator}.
+ * PendingRefund.Status#NEEDS_OPERATOR needs an operator}. <b>A lambda implements neither method, so
+ * its first exception already needs an operator.</b>
+ *
+ * <p>Every attempt that does not complete its refund counts, including one in which {@link #events}
+ * fails. After ten attempts, the refund needs an operator.
  */
 @FunctionalInterface
 public interface RefundHandler {
@@ -21,8 +25,11 @@ public interface RefundHandler {
    * Sends a refund to the provider. Pass {@link RefundRequest#key} as the provider's idempotency
    * key.
    *
-   * @return the provider's id of the refund, as its webhooks report it
-   * @throws Exception if the refund was refused or its outcome is unknown
+   * @return the provider's id of the refund, as its webhooks report it. If it is the id of another
+   *     refund, this refund needs an operator at once
+   * @throws UnknownPaymentException if the payment was not made through this handler's provider
+   * @throws RefundRefusedException if the provider has definitely refused the request
+   * @throws Exception if the outcome is unknown
    */
   String refund(RefundRequest request) throws Exception;
 
@@ -31,6 +38,8 @@ public interface RefundHandler {
    * as pending. The engine records these events before each refund attempt. The default
    * implementation returns an empty optional, which means that the provider cannot list events.
    *
+   * @throws UnknownPaymentException if the payment was not made through this handler's provider;
+   *     the order's other payments are still refunded
    * @throws Exception if the provider is unavailable; the engine then skips sending the refund
    */
   default Optional<List<PaymentEvent>> events(String paymentId) throws Exception {
@@ -47,9 +56,9 @@ public interface RefundHandler {
 
   /**
    * Returns the duration of a refund attempt's lease. No other attempt for the same order starts
-   * until the attempt succeeds or the lease expires. The default is five minutes. The lease must
-   * exceed the sum of the provider's maximum processing time, the engine's command timeout, and the
-   * clock skew between your servers.
+   * until the attempt has a definite result, an operator has paid its refund, or the lease expires.
+   * The default is five minutes. The lease must exceed the sum of the provider's maximum processing
+   * time, the engine's command timeout, and the clock skew between your servers.
    */
   default Duration lease() {
     return Duration.ofMinutes(5);

@@ -10,7 +10,16 @@
  * <pre>{@code
  * // "provider" is the application's client for the payment provider.
  * RefundHandler refunds =
- *     request -> provider.refund(request.paymentId(), request.amount(), request.key());
+ *     new RefundHandler() {
+ *       public String refund(RefundRequest request) {
+ *         return provider.refund(request.paymentId(), request.amount(), request.key());
+ *       }
+ *
+ *       // The engine retries a failed request only while the provider keeps its key.
+ *       public Duration keyLifetime() {
+ *         return Duration.ofDays(1);
+ *       }
+ *     };
  * OrderingEngine engine = OrderingEngine.builder().store(store).refundHandler(refunds).build();
  * engine.maintenance().start(); // sends pending refunds
  *

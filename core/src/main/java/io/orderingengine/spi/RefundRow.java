@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  *     or null
  * @param releasedAmount the amount credited back to the user's balance, which was debited earlier
  *     to settle a chargeback; or null. Not included in {@code balanceAmount}
+ * @param returnedAmount the part of the provider's share that was not sent, because the customer
+ *     already had it through a refund outside the engine or a chargeback; or null
  */
 public record RefundRow(
     long id,
@@ -20,8 +22,26 @@ public record RefundRow(
     Instant createdAt,
     @Nullable Long balanceAmount,
     @Nullable Long deductedAmount,
-    @Nullable Long releasedAmount)
+    @Nullable Long releasedAmount,
+    @Nullable Long returnedAmount)
     implements Row {
+  /**
+   * Creates a refund of which the customer had no part yet.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code returnedAmount}.
+   */
+  @Deprecated
+  public RefundRow(
+      long id,
+      long orderId,
+      long amount,
+      Instant createdAt,
+      @Nullable Long balanceAmount,
+      @Nullable Long deductedAmount,
+      @Nullable Long releasedAmount) {
+    this(id, orderId, amount, createdAt, balanceAmount, deductedAmount, releasedAmount, null);
+  }
+
   /**
    * Creates a refund of a paid order without a chargeback.
    *

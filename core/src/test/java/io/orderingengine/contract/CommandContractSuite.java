@@ -166,6 +166,22 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class FailingHandlers extends FailingHandlersContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class DashboardRefunds extends DashboardRefundsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class RefundSending extends RefundSendingContract {
     @Override
     protected StoreFixture newFixture() {

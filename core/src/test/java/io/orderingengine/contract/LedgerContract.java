@@ -28,7 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -130,7 +130,7 @@ public abstract class LedgerContract extends LedgerShopContract {
     record(PaymentEvent.refunded("c", "one", huge));
     List<Row> before = rows();
     for (PaymentEvent event :
-        List.of(PaymentEvent.refunded("c", "two", huge), PaymentEvent.reversed("d", "two", huge))) {
+        List.of(PaymentEvent.refunded("c", "two", huge), PaymentEvent.reversed("c", "two", huge))) {
       assertThat(engine.payments().record(order, event).rejection())
           .containsInstanceOf(AmountOutOfRange.class);
     }
@@ -197,6 +197,7 @@ public abstract class LedgerContract extends LedgerShopContract {
 
   /**
    * The expected amounts come from the formulas of the ledger, computed here on the set of events.
+   * With two payments, the order of events decides whether the order was ever paid.
    */
   @Test
   void anyOrderAndDuplicationOfEventsGivesTheSameAmounts() {
@@ -208,7 +209,7 @@ public abstract class LedgerContract extends LedgerShopContract {
         order = place(0);
         engine.orders().acceptUnpaid(order).orElseThrow();
         List<PaymentEvent> events = events(new Random(eventSeed), order + "-");
-        long held = held(events);
+        long held = sum(events, LedgerContract::held);
         List<Runnable> steps = new ArrayList<>();
         events.forEach(
             event -> steps.addAll(Collections.nCopies(1 + random.nextInt(2), () -> record(event))));
@@ -216,10 +217,14 @@ public abstract class LedgerContract extends LedgerShopContract {
         Collections.shuffle(steps, random);
         steps.forEach(Runnable::run);
         long entitled = 1_000 - granted;
+        long shortfall = Math.max(0, entitled - held);
+        boolean wasPaid = current().payment().paidAt() != null;
+        long expectedDue =
+            wasPaid ? Math.min(shortfall, sum(events, LedgerContract::netReversal)) : shortfall;
         long owed = pending().stream().mapToLong(refund -> refund.amount().amount()).sum();
         assertThat(List.of(due(), owed))
             .as("due and owed for seed %s: %s", seed, events)
-            .containsExactly(Math.max(0, entitled - held), Math.max(0, held - entitled));
+            .containsExactly(expectedDue, Math.max(0, held - entitled));
       }
     }
   }
@@ -249,8 +254,10 @@ public abstract class LedgerContract extends LedgerShopContract {
     return events;
   }
 
-  private static long held(List<PaymentEvent> events) {
-    long held = 0;
+  /** Adds up an amount of each payment that was received, from the payment's sums by event type. */
+  private static long sum(
+      List<PaymentEvent> events, ToLongFunction<Map<PaymentEvent.Type, Long>> amount) {
+    long total = 0;
     for (List<PaymentEvent> payment :
         events.stream().collect(Collectors.groupingBy(PaymentEvent::paymentId)).values()) {
       Map<PaymentEvent.Type, Long> sums = new HashMap<>();
@@ -260,16 +267,23 @@ public abstract class LedgerContract extends LedgerShopContract {
             event.amount().amount(),
             event.type() == PaymentEvent.Type.RECEIVED ? Math::max : Long::sum);
       }
-      Function<PaymentEvent.Type, Long> sum = type -> sums.getOrDefault(type, 0L);
-      held +=
-          sum.apply(PaymentEvent.Type.RECEIVED)
-              - sum.apply(PaymentEvent.Type.REFUNDED)
-              + sum.apply(PaymentEvent.Type.REFUND_FAILED)
-              - Math.max(
-                  0,
-                  sum.apply(PaymentEvent.Type.REVERSED) - sum.apply(PaymentEvent.Type.REINSTATED));
+      total += sums.containsKey(PaymentEvent.Type.RECEIVED) ? amount.applyAsLong(sums) : 0;
     }
-    return held;
+    return total;
+  }
+
+  private static long held(Map<PaymentEvent.Type, Long> sums) {
+    return sums.getOrDefault(PaymentEvent.Type.RECEIVED, 0L)
+        - sums.getOrDefault(PaymentEvent.Type.REFUNDED, 0L)
+        + sums.getOrDefault(PaymentEvent.Type.REFUND_FAILED, 0L)
+        - netReversal(sums);
+  }
+
+  private static long netReversal(Map<PaymentEvent.Type, Long> sums) {
+    return Math.max(
+        0,
+        sums.getOrDefault(PaymentEvent.Type.REVERSED, 0L)
+            - sums.getOrDefault(PaymentEvent.Type.REINSTATED, 0L));
   }
 
   @Test
@@ -286,7 +300,7 @@ public abstract class LedgerContract extends LedgerShopContract {
   @Test
   void auditRecomputesTheRefundOwed() {
     received("a", 1_000);
-    received("b", 1_000);
+    received("c", 1_000);
     reversed("dp", 100);
     long id = store.reserveIds(1);
     OrderRow row = store.queries().find(Table.ORDERS, order.value());

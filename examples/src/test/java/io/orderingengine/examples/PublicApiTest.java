@@ -36,7 +36,7 @@ final class PublicApiTest {
   private static final ToolProvider JAVAP = ToolProvider.findFirst("javap").orElseThrow();
 
   /** How many current methods the engine's interfaces may have together. */
-  private static final int MAX_METHODS = 125;
+  private static final int MAX_METHODS = 150;
 
   /** A member in the output of {@code javap -s}. */
   private static final Pattern MEMBER =

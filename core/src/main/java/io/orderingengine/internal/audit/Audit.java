@@ -2,6 +2,7 @@ package io.orderingengine.internal.audit;
 
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.audit.Drift;
+import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OrderingStore;
@@ -82,9 +83,9 @@ public final class Audit {
     whole.forEach(rules::order);
     for (OrderRows order : whole) {
       // For any other order, the sums of its rows prove the same.
-      long id = order.order().id();
+
       if (order.order().outsideAmount() != null) {
-        rules.ledger(order, queries.outsidePayments(id), queries.repayments(id));
+        rules.ledger(order, StoredLedger.read(order, queries));
       }
     }
     rows += whole.stream().mapToLong(order -> order.items().size() + 1).sum();

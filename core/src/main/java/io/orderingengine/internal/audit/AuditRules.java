@@ -6,6 +6,7 @@ import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.internal.command.ledger.LedgerRows;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.internal.command.ledger.ProviderPayment;
+import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.internal.command.order.OrderFacts;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
@@ -163,9 +164,9 @@ final class AuditRules {
   }
 
   /** Recomputes a ledger: what its events add up to, and the refund that is owed. */
-  void ledger(OrderRows rows, List<OutsidePaymentRow> payments, List<RepaymentRow> repayments) {
+  void ledger(OrderRows rows, StoredLedger source) {
     long id = rows.order().id();
-    var stored = LedgerRows.readOnly(rows, payments, repayments);
+    var stored = new LedgerRows(rows, source, null);
     PaymentLedger ledger = stored.ledger();
     long refused = 0;
     for (ProviderPayment each : ledger.payments()) {

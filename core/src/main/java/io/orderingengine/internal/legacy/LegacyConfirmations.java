@@ -9,7 +9,6 @@ import io.orderingengine.internal.command.order.OrderAggregate;
 import io.orderingengine.internal.command.order.OrderFacts;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.OrderUpdate;
-import io.orderingengine.internal.command.order.RefundTracking;
 import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -29,7 +28,7 @@ public record LegacyConfirmations(OrderCalls calls) implements PaymentConfirmati
   public Outcome<Order> report(OrderId orderId, String reference, Money amount) {
     Require.text("reference", reference, Require.TEXT);
     Require.notNegative("amount", Require.present("amount", amount).amount());
-    if (calls.tracking() != RefundTracking.ON) {
+    if (!calls.tracking().isAlwaysOn()) {
       throw new IllegalStateException(
           "reportPayment needs an engine with repayments(true); payments().record works without it");
     }

@@ -12,7 +12,8 @@ public record StoreTables(Database database, Prefix prefix) {
           "V3__fees_and_repayments.sql",
           "V4__limits_and_ends_that_change.sql",
           "V5__one_form.sql",
-          "V6__payment_ledger.sql");
+          "V6__payment_ledger.sql",
+          "V7__after_checkout.sql");
 
   /** The version of the tables that this library reads and writes. */
   public static final int VERSION = SCRIPTS.size();

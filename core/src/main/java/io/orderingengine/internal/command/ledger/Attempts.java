@@ -60,6 +60,15 @@ public final class Attempts {
     return leasedUntil != null && now.isBefore(leasedUntil);
   }
 
+  boolean isUnder(RefundAttempts.Lease lease) {
+    return lease.until().equals(leasedUntil);
+  }
+
+  /** Returns whether no sender has tried or claimed the refund. */
+  public boolean areUntouched() {
+    return count == 0 && leasedUntil == null && lastError == null;
+  }
+
   boolean isBackingOff(Instant now) {
     return retryAt != null && now.isBefore(retryAt);
   }
@@ -80,10 +89,11 @@ public final class Attempts {
     leasedUntil = null;
   }
 
-  /** Counts a request, whose outcome is unknown until {@link #resolve} is called. */
-  void begin(Instant now) {
+  /** Counts a request, and returns since when the outcome is unknown. */
+  Instant begin(Instant now) {
     count++;
     unresolvedSince = Objects.requireNonNullElse(unresolvedSince, now);
+    return unresolvedSince;
   }
 
   void resolve() {
@@ -100,19 +110,30 @@ public final class Attempts {
     count = Math.max(count, earlier);
   }
 
-  /** Counts an attempt that sent no request. Such an attempt is never the last one. */
+  /** Counts an attempt that sent no request. */
   void countUnsent() {
-    count = Math.min(count + 1, MAX - 1);
+    count++;
   }
 
   /** Schedules a retry. The delay starts at one minute, doubles, and outlasts the lease. */
   void backOff(String error, Instant now) {
     Instant next = now.plus(Duration.ofMinutes(1L << (Math.min(count, MAX) - 1)));
     retryAt = leasedUntil != null && leasedUntil.isAfter(next) ? leasedUntil : next;
+    setError(error);
+  }
+
+  private void setError(String error) {
     lastError =
         error
             .substring(0, Math.min(error.length(), MAX_ERROR))
             .replaceAll("[\\p{Cntrl}\\p{Cs}]", " ");
+  }
+
+  /** Continues the attempts of a refund that this one renews. */
+  void continueFrom(Attempts earlier) {
+    count = earlier.count;
+    retryAt = earlier.retryAt;
+    lastError = earlier.lastError;
   }
 
   /** Waits for the next retry of another refund. */
@@ -123,7 +144,7 @@ public final class Attempts {
   /** Leaves the refund to an operator. */
   void giveUp(String error) {
     count = MAX;
-    lastError = error;
+    setError(error);
   }
 
   /** Starts counting again. The next attempt waits only for the lease. */

@@ -27,11 +27,9 @@ public final class LedgerRows {
   /** Stays below the number of rows that a store's query returns. */
   private static final int MAX_ROWS = 5_000;
 
-  /** The length to which an id is cut before it gets a suffix. */
-  private static final int SHORTENED = 230;
-
   private final @Nullable DecisionContext context;
   private final OrderRows order;
+  private final StoredLedger source;
   private final PaymentLedger ledger;
   private final Map<String, OutsidePaymentRow> storedPayments = new HashMap<>();
   private final Map<Long, RepaymentRow> storedEntries = new HashMap<>();
@@ -39,44 +37,31 @@ public final class LedgerRows {
   private @Nullable String assumedPayment;
   private @Nullable EntryId newest;
 
-  /** Loads a ledger that cannot be changed. */
-  public static LedgerRows readOnly(
-      OrderRows order, List<OutsidePaymentRow> payments, List<RepaymentRow> entries) {
-    return new LedgerRows(null, order, payments, entries);
-  }
-
-  public LedgerRows(
-      @Nullable DecisionContext context,
-      OrderRows order,
-      List<OutsidePaymentRow> payments,
-      List<RepaymentRow> entries) {
+  /**
+   * Loads a ledger.
+   *
+   * @param context null if the ledger is only read
+   */
+  public LedgerRows(OrderRows order, StoredLedger source, @Nullable DecisionContext context) {
+    this.source = source;
     this.context = context;
     this.order = order;
     ledger = new PaymentLedger(this::newId, context == null ? Instant.EPOCH : context.now());
-    for (OutsidePaymentRow row : payments) {
-      String id = paymentId(row.reference(), order);
+    for (OutsidePaymentRow row : source.payments()) {
+      String id = source.paymentId(row.reference());
       storedPayments.putIfAbsent(id, row);
       ledger.open(id, row.received(), row.isRefused());
     }
-    entries.stream().sorted(Comparator.comparing(RepaymentRowBuilder::idOf)).forEach(this::load);
+    source.entries().stream()
+        .sorted(Comparator.comparing(RepaymentRowBuilder::idOf))
+        .forEach(this::load);
   }
 
   private void load(RepaymentRow row) {
     storedEntries.put(row.id(), row);
     rows.put(row.id(), new RepaymentRowBuilder(row));
-    ledger.entries().addAll(EntryEncoding.decode(row, paymentId(row.reference(), order)));
+    ledger.entries().addAll(EntryEncoding.decode(row, source.paymentId(row.reference())));
     newest = RepaymentRowBuilder.idOf(row);
-  }
-
-  /** Removes the suffix that upgrades and imports add to an id that several orders have used. */
-  static String paymentId(String stored, OrderRows order) {
-    String suffix = " #" + order.order().id();
-    String paidWith = Objects.requireNonNullElse(order.payment().reference(), "");
-    if (!stored.endsWith(suffix) || stored.equals(paidWith)) {
-      return stored;
-    }
-    String start = stored.substring(0, stored.length() - suffix.length());
-    return start.length() == SHORTENED && paidWith.startsWith(start) ? paidWith : start;
   }
 
   public PaymentLedger ledger() {
@@ -139,7 +124,7 @@ public final class LedgerRows {
   private Stream<RepaymentRowBuilder> countedReversals(ProviderPayment payment) {
     return rows.values().stream()
         .filter(EntryEncoding::countsAsReversal)
-        .filter(row -> paymentId(row.reference, order).equals(payment.id()));
+        .filter(row -> source.paymentId(row.reference).equals(payment.id()));
   }
 
   /** Returns the current row of an entry. */

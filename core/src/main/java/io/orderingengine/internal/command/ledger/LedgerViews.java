@@ -5,7 +5,6 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RecordedPaymentEvent;
-import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.value.Money;
@@ -20,23 +19,26 @@ public final class LedgerViews {
   private LedgerViews() {}
 
   /** Returns the events, oldest first. */
-  public static List<RecordedPaymentEvent> history(
-      OrderRows order, List<OutsidePaymentRow> payments, List<RepaymentRow> entries) {
+  public static List<RecordedPaymentEvent> history(StoredLedger ledger) {
     Stream<RecordedPaymentEvent> received =
-        payments.stream().filter(row -> row.received() > 0).map(row -> received(row, order));
+        ledger.payments().stream()
+            .filter(row -> row.received() > 0)
+            .map(row -> received(row, ledger));
     Stream<RecordedPaymentEvent> others =
-        entries.stream()
-            .flatMap(row -> EntryEncoding.decode(row, row.reference()).stream())
+        ledger.entries().stream()
+            .flatMap(row -> EntryEncoding.decode(row, ledger.paymentId(row.reference())).stream())
             .flatMap(LedgerViews::events);
     return Stream.concat(received, others)
         .sorted(Comparator.comparing(RecordedPaymentEvent::recordedAt))
         .toList();
   }
 
-  private static RecordedPaymentEvent received(OutsidePaymentRow row, OrderRows order) {
-    String id = LedgerRows.paymentId(row.reference(), order);
+  private static RecordedPaymentEvent received(OutsidePaymentRow row, StoredLedger ledger) {
+    String id = ledger.paymentId(row.reference());
     return new RecordedPaymentEvent(
-        PaymentEvent.received(id, Money.of(row.received())), row.modifiedAt());
+        PaymentEvent.received(id, Money.of(row.received())),
+        row.modifiedAt(),
+        /* isManual= */ false);
   }
 
   private static Stream<RecordedPaymentEvent> events(LedgerEntry entry) {
@@ -61,7 +63,8 @@ public final class LedgerViews {
   private static Stream<RecordedPaymentEvent> event(
       LedgerEntry entry, PaymentEvent.Type type, String id, @Nullable Instant at) {
     var event = new PaymentEvent(type, entry.paymentId(), id, Money.of(entry.amount()), null);
-    return at == null ? Stream.empty() : Stream.of(new RecordedPaymentEvent(event, at));
+    boolean isManual = entry instanceof ProviderRefund refund && refund.isManual();
+    return at == null ? Stream.empty() : Stream.of(new RecordedPaymentEvent(event, at, isManual));
   }
 
   /** Returns the pending refunds among an order's rows, oldest first. */

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +39,34 @@ public final class PaymentLedger {
    * Returns what the order holds. A refused payment counts only if it has lost more than it got.
    */
   public long held() {
+    return held(ProviderPayment::held);
+  }
+
+  /** Returns what the order held when the current command's payment arrived. */
+  public long heldOnReceipt() {
+    return held(ProviderPayment::heldOnReceipt);
+  }
+
+  private long held(ToLongFunction<ProviderPayment> amount) {
+    return sum(
+        payment -> payment.isRefused() ? Math.min(0, payment.held()) : amount.applyAsLong(payment));
+  }
+
+  /** Returns what the payments that count towards the order have received. */
+  public long received() {
     return payments().stream()
-        .mapToLong(payment -> payment.isRefused() ? Math.min(0, payment.held()) : payment.held())
-        .reduce(0, Math::addExact);
+        .filter(payment -> !payment.isRefused())
+        .mapToLong(ProviderPayment::received)
+        .reduce(0, (sum, more) -> sum + Math.min(more, Long.MAX_VALUE - sum));
+  }
+
+  /** Returns what chargebacks and other reversals have taken back. */
+  public long takenBack() {
+    return sum(ProviderPayment::takenBack);
+  }
+
+  private long sum(ToLongFunction<ProviderPayment> amount) {
+    return payments().stream().mapToLong(amount).reduce(0, Math::addExact);
   }
 
   public Collection<ProviderPayment> payments() {
@@ -126,6 +152,14 @@ public final class PaymentLedger {
   void withdraw(ProviderRefund refund) {
     refund.end(State.WITHDRAWN, now);
     predecessor = refund;
+  }
+
+  /** Replaces a pending refund by an equal one with a new key, and returns that. */
+  ProviderRefund renew(ProviderRefund refund) {
+    refund.end(State.WITHDRAWN, now);
+    ProviderRefund renewed = addRefund(refund.paymentId(), refund.amount(), refund.reason());
+    renewed.attempts().continueFrom(refund.attempts());
+    return renewed;
   }
 
   /**

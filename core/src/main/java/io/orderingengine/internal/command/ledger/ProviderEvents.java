@@ -33,12 +33,7 @@ public record ProviderEvents(PaymentLedger ledger) {
     if (known != null && conflict(known, event) != null) {
       return conflict(known, event);
     }
-    ProviderRefund request =
-        payment
-            .refunds()
-            .filter(each -> each.key().equals(event.refundKey()))
-            .findAny()
-            .orElse(null);
+    ProviderRefund request = request(payment, event, known);
     Instant requestedAt = request == null ? null : request.attempts().unresolvedSince();
     ProviderRefund refund = known == null ? markSent(payment, event, request) : known;
     refund.match().setUntyped(false);
@@ -50,6 +45,17 @@ public record ProviderEvents(PaymentLedger ledger) {
       ledger.fail(refund);
     }
     return null;
+  }
+
+  /** Returns the request that an event names. One refund never answers two requests. */
+  private static @Nullable ProviderRefund request(
+      ProviderPayment payment, PaymentEvent event, @Nullable ProviderRefund known) {
+    return payment
+        .refunds()
+        .filter(request -> request.key().equals(event.refundKey()))
+        .filter(request -> known == null || !known.answersARequest() || !request.isPending())
+        .findAny()
+        .orElse(null);
   }
 
   /** Completes the engine's own request, or adds a refund that somebody else has made. */

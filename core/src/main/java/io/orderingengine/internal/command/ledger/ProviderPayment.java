@@ -1,9 +1,12 @@
 package io.orderingengine.internal.command.ledger;
 
 import io.orderingengine.internal.command.ledger.ProviderRefund.State;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One payment at a provider, and its amounts. Sums throw an {@link ArithmeticException} if they
@@ -14,6 +17,9 @@ import java.util.stream.Stream;
  * held         = received - sent refunds - net reversal
  * available    = held - pending refunds
  * </pre>
+ *
+ * <p>A payment holds nothing until it is received. So refunds and reversals take effect after the
+ * receipt, whichever was recorded first.
  */
 public final class ProviderPayment {
   private final String id;
@@ -62,8 +68,23 @@ public final class ProviderPayment {
   }
 
   public long held() {
+    if (received == 0) {
+      return 0;
+    }
     long sent = sum(refunds().filter(refund -> refund.is(State.SENT)));
     return Math.subtractExact(received - unrecordedRefunds, Math.addExact(sent, netReversal()));
+  }
+
+  /** Returns what the payment held right after its receipt, if this command has recorded that. */
+  long heldOnReceipt() {
+    return receivedBefore == 0 ? received : held();
+  }
+
+  /** Returns what the payer has taken back. Untyped money may be a chargeback, so it counts. */
+  long takenBack() {
+    long untyped =
+        sum(refunds().filter(refund -> refund.is(State.SENT) && refund.match().isUntyped()));
+    return received == 0 ? 0 : Math.addExact(netReversal(), untyped);
   }
 
   public long pending() {
@@ -98,6 +119,14 @@ public final class ProviderPayment {
     return refunds()
         .filter(refund -> refund.isReported() && providerId.equals(refund.providerId()))
         .findFirst();
+  }
+
+  /** Returns the report without a key that may answer the request that began at this time. */
+  Optional<ProviderRefund> possibleAnswer(@Nullable Instant requestedAt) {
+    return refunds()
+        .filter(refund -> refund.isReported() && requestedAt != null)
+        .filter(refund -> Objects.equals(requestedAt, refund.attempts().unresolvedSince()))
+        .findAny();
   }
 
   public Optional<Reversal> reversal(String eventId) {

@@ -138,6 +138,20 @@ public final class ProviderRefund implements LedgerEntry {
     return providerId() != null && (is(State.SENT) || is(State.FAILED));
   }
 
+  /** Returns whether an operator has paid the refund without the provider. */
+  boolean isManual() {
+    return manualId().equals(providerId());
+  }
+
+  String manualId() {
+    return "manual-" + id();
+  }
+
+  /** Returns whether this reported refund is known to be the result of one of the engine's keys. */
+  boolean answersARequest() {
+    return attempts.count() > 0 && attempts.unresolvedSince() == null;
+  }
+
   /** Returns whether the refund can still get a provider's id. */
   boolean canBeReported() {
     return providerId() == null && !is(State.REPLACED) && !is(State.RECLASSIFIED);

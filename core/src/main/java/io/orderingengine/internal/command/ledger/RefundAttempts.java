@@ -13,20 +13,34 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for sending an order's pending refunds. A sender takes the order's lease, records the
- * events that the provider lists, begins an attempt, and records its result. An attempt's outcome
- * stays unknown until its refund is recorded under its key, a later listing succeeds, or an
- * operator decides. Until then no other refund of the order is sent.
+ * events that the provider lists, begins an attempt, and records its {@linkplain AttemptResults
+ * result}. Every attempt that does not complete its refund counts towards a limit, so each refund
+ * is sent or reaches an operator.
+ *
+ * <p>A request's outcome stays unknown until its refund is recorded under its key, a later listing
+ * of its payment succeeds, or an operator has checked. Until then no other refund of that payment
+ * is sent, and none of the whole order if the request's amount is no longer owed.
  */
 public record RefundAttempts(OrderId orderId, PaymentLedger ledger) {
+  private static final String UNKNOWN_OUTCOME = "the outcome of the request with the key ";
+
   /** The right to send an order's refunds until a time. It is stored with one refund. */
   public record Lease(long refundId, Instant until, List<String> paymentIds) {}
 
-  /** A request that may be sent under a lease. */
-  public record Attempt(Lease lease, RefundRequest request) {}
+  /**
+   * A request that may be sent under a lease.
+   *
+   * @param unresolvedSince when the first request with this key began whose outcome is unknown
+   * @param isRepeat whether that is an earlier request than this one
+   */
+  public record Attempt(
+      Lease lease, RefundRequest request, Instant unresolvedSince, boolean isRepeat) {}
 
   /** Returns whether a refund may be tried, unless another refund of its order is leased. */
   public static boolean isReady(ProviderRefund refund, Instant now) {
@@ -65,50 +79,73 @@ public record RefundAttempts(OrderId orderId, PaymentLedger ledger) {
     return new Lease(refund.id(), until, paymentIds);
   }
 
-  /** Returns the attempts that a lease is stored with, unless another lease has followed it. */
-  private Optional<Attempts> heldUnder(Lease lease) {
-    return Optional.of(ledger.refund(lease.refundId()).attempts())
-        .filter(attempts -> lease.until().equals(attempts.leasedUntil()));
-  }
-
   /**
    * Begins the next attempt, or ends the lease if there is none.
    *
-   * @param isListed whether all of the provider's events were recorded under this lease
+   * @param listed the payments whose events were all recorded under this lease
    */
   public Optional<Attempt> begin(
-      Lease lease, boolean isListed, Duration keyLifetime, Duration time) {
-    Attempts leased = heldUnder(lease).orElse(null);
-    if (leased == null || !leased.isLeased(ledger.now())) {
+      Lease lease, Set<String> listed, Duration keyLifetime, Duration time) {
+    Attempts leased = ledger.refund(lease.refundId()).attempts();
+    if (!ledger.now().isBefore(lease.until())) {
+      new AttemptResults(ledger).listingFailed(lease, "listing the events outlasted the lease");
+      return Optional.empty();
+    }
+    if (!leased.isUnder(lease)) {
       return Optional.empty();
     }
     leased.endLease();
+    if (!isLeased()) {
+      markChecked(refund -> listed.contains(refund.paymentId()));
+    }
     ProviderRefund next = next().orElse(null);
-    if (isListed && !isLeased()) {
-      ledger.refunds().forEach(refund -> refund.attempts().resolve());
-    }
-    if (next == null || isHeldBack(next, keyLifetime.minus(time))) {
-      return Optional.empty();
-    }
-    next.attempts().begin(ledger.now());
+    return next == null || isHeldBack(next, keyLifetime.minus(time))
+        ? Optional.empty()
+        : Optional.of(begin(next, time));
+  }
+
+  private Attempt begin(ProviderRefund refund, Duration time) {
+    boolean isRepeat = refund.hasUnknownOutcome();
+    Instant unresolvedSince = refund.attempts().begin(ledger.now());
     var request =
         new RefundRequest(
-            orderId, next.paymentId(), Money.of(next.amount()), next.reason(), next.key());
-    return Optional.of(new Attempt(lease(next, time), request));
+            orderId, refund.paymentId(), Money.of(refund.amount()), refund.reason(), refund.key());
+    return new Attempt(lease(refund, time), request, unresolvedSince, isRepeat);
+  }
+
+  /**
+   * Records that the ledger has all results of these refunds' requests. If a reported refund may be
+   * such a result, the provider would only replay it, so what is still owed gets a new key.
+   */
+  private void markChecked(Predicate<ProviderRefund> isChecked) {
+    List<ProviderRefund> checked = ledger.refunds().filter(isChecked).toList();
+    List<ProviderRefund> answered =
+        checked.stream().filter(refund -> refund.isPending() && mayBeAnswered(refund)).toList();
+    checked.forEach(refund -> refund.attempts().resolve());
+    answered.forEach(ledger::renew);
+  }
+
+  private boolean mayBeAnswered(ProviderRefund request) {
+    return ledger
+        .payment(request.paymentId())
+        .possibleAnswer(request.attempts().unresolvedSince())
+        .isPresent();
   }
 
   /** Returns true, and stores why, if an unknown outcome could make this refund one too many. */
   private boolean isHeldBack(ProviderRefund next, Duration keyLifetime) {
     ProviderRefund unknown =
-        ledger.refunds().filter(ProviderRefund::hasUnknownOutcome).findFirst().orElse(null);
+        ledger
+            .refunds()
+            .filter(ProviderRefund::hasUnknownOutcome)
+            .filter(refund -> !refund.isPending() || refund.paymentId().equals(next.paymentId()))
+            .min(Comparator.comparing(ProviderRefund::isPending))
+            .orElse(null);
     if (unknown == null) {
       return false;
     }
     if (!isRepeatable(unknown, keyLifetime)) {
-      next.attempts()
-          .giveUp(
-              "the outcome of the request with the key %s is unknown: look it up at the provider"
-                  .formatted(unknown.key()));
+      next.attempts().giveUp(describeUnknownOutcome(unknown));
       return true;
     }
     next.attempts().waitFor(unknown.attempts());
@@ -122,20 +159,13 @@ public record RefundAttempts(OrderId orderId, PaymentLedger ledger) {
         && age.compareTo(keyLifetime) < 0;
   }
 
-  /** Records a failed request. Its lease stays, because the provider may still be working on it. */
-  public void requestFailed(Lease lease, String error) {
-    heldUnder(lease).ifPresent(attempts -> attempts.backOff(error, ledger.now()));
-  }
-
-  /** Records that the provider's events could not be listed, so that no request was sent. */
-  public void listingFailed(Lease lease, String error) {
-    heldUnder(lease)
-        .ifPresent(
-            attempts -> {
-              attempts.countUnsent();
-              attempts.endLease();
-              attempts.backOff(error, ledger.now());
-            });
+  private static String describeUnknownOutcome(ProviderRefund refund) {
+    String error = refund.attempts().lastError();
+    if (error != null && error.startsWith(UNKNOWN_OUTCOME + refund.key())) {
+      return error;
+    }
+    String advice = UNKNOWN_OUTCOME + refund.key() + " is unknown: look it up at the provider";
+    return error == null ? advice : advice + ". Its last error: " + error;
   }
 
   /**
@@ -148,16 +178,19 @@ public record RefundAttempts(OrderId orderId, PaymentLedger ledger) {
     if (rejection != null) {
       return rejection;
     }
-    boolean isChecked = chosen.attempts().areExhausted() && !isLeased();
-    for (ProviderRefund refund : ledger.refunds().toList()) {
-      if (refund.isPending() || refund.hasUnknownOutcome()) {
-        refund.attempts().restart();
-        if (isChecked) {
-          refund.attempts().resolve();
-        }
-      }
+    if (chosen.attempts().areExhausted() && !isLeased()) {
+      markChecked(refund -> refund.hasUnknownOutcome() && isCheckedWith(chosen, refund));
     }
+    ledger
+        .refunds()
+        .filter(refund -> refund.isPending() || refund.hasUnknownOutcome())
+        .forEach(refund -> refund.attempts().restart());
     return null;
+  }
+
+  /** The error of a refund names only the requests that hold it back. */
+  private static boolean isCheckedWith(ProviderRefund chosen, ProviderRefund unknown) {
+    return !unknown.isPending() || unknown.paymentId().equals(chosen.paymentId());
   }
 
   /**
@@ -165,14 +198,13 @@ public record RefundAttempts(OrderId orderId, PaymentLedger ledger) {
    * matched with a refund that the provider reports.
    */
   public @Nullable Rejection payManually(long refundId) {
-    String id = "manual-" + refundId;
     ProviderRefund refund = ledger.refund(refundId);
-    if (id.equals(refund.providerId())) {
+    if (refund.isManual()) {
       return null;
     }
     Rejection rejection = checkOperatorAction(refund);
     if (rejection == null) {
-      refund.markSent(id, ledger.now());
+      refund.markSent(refund.manualId(), ledger.now());
       refund.attempts().countAtLeast(1);
     }
     return rejection;

@@ -73,17 +73,9 @@ public record UnidentifiedRefunds(PaymentLedger ledger, ProviderPayment payment)
     return withAmount(amount)
         .filter(ProviderRefund::hasUnknownOutcome)
         .map(request -> request.attempts().unresolvedSince())
-        .filter(requestedAt -> possibleAnswer(requestedAt).isEmpty())
+        .filter(requestedAt -> payment.possibleAnswer(requestedAt).isEmpty())
         .findAny()
         .orElse(null);
-  }
-
-  private Optional<ProviderRefund> possibleAnswer(@Nullable Instant requestedAt) {
-    return payment
-        .refunds()
-        .filter(refund -> refund.isReported() && requestedAt != null)
-        .filter(refund -> Objects.equals(requestedAt, refund.attempts().unresolvedSince()))
-        .findAny();
   }
 
   /**
@@ -92,7 +84,8 @@ public record UnidentifiedRefunds(PaymentLedger ledger, ProviderPayment payment)
    */
   void exclude(ProviderRefund result, @Nullable Instant requestedAt) {
     giveBack(result);
-    possibleAnswer(requestedAt)
+    payment
+        .possibleAnswer(requestedAt)
         .ifPresent(
             report -> {
               report.attempts().resolve();

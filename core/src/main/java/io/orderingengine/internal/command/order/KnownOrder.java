@@ -2,6 +2,7 @@ package io.orderingengine.internal.command.order;
 
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.ledger.LedgerRows;
+import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
@@ -15,39 +16,23 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An order as it was looked up, so that a command can name its rows.
  *
  * @param hasLedger whether its payments and repayments were read
  */
-public record KnownOrder(
-    OrderRows rows,
-    boolean hasLedger,
-    List<OutsidePaymentRow> payments,
-    List<RepaymentRow> repayments) {
+public record KnownOrder(OrderRows rows, boolean hasLedger, StoredLedger ledger) {
   /**
    * Reads the ledger of an order that may hold provider money.
    *
    * @param needsLedger whether to read it in any case
    */
   public static KnownOrder of(OrderRows rows, boolean needsLedger, StoreQueries queries) {
-    boolean hasLedger = needsLedger || holdsProviderMoney(rows);
-    return of(
-        rows,
-        hasLedger,
-        hasLedger ? queries.outsidePayments(rows.order().id()) : List.of(),
-        queries);
-  }
-
-  /** Completes the ledger of an order whose payments were read after its rows. */
-  public static KnownOrder of(
-      OrderRows rows, boolean hasLedger, List<OutsidePaymentRow> payments, StoreQueries queries) {
-    return new KnownOrder(
-        rows,
-        hasLedger,
-        payments,
-        payments.isEmpty() ? List.of() : queries.repayments(rows.order().id()));
+    return needsLedger || holdsProviderMoney(rows)
+        ? new KnownOrder(rows, true, StoredLedger.read(rows, queries))
+        : new KnownOrder(rows, false, StoredLedger.EMPTY);
   }
 
   public static boolean holdsProviderMoney(OrderRows rows) {
@@ -68,8 +53,8 @@ public record KnownOrder(
     keys.rows(Table.ORDER_ITEMS, RowIds.of(rows.items(), OrderItemRow::id));
     if (hasLedger) {
       keys.row(Table.SETTINGS, SettingRow.REFUND_TRACKING);
-      keys.rows(Table.OUTSIDE_PAYMENTS, RowIds.of(payments, OutsidePaymentRow::id));
-      keys.rows(Table.REPAYMENTS, RowIds.of(repayments, RepaymentRow::id));
+      keys.rows(Table.OUTSIDE_PAYMENTS, RowIds.of(ledger.payments(), OutsidePaymentRow::id));
+      keys.rows(Table.REPAYMENTS, RowIds.of(ledger.entries(), RepaymentRow::id));
     }
     return rows.order().settledAmount() == null
         ? keys
@@ -85,15 +70,35 @@ public record KnownOrder(
     OrderRow order = context.get(Table.ORDERS, rows.order().id());
     return hasLedger
         ? order.version() == rows.order().version()
-            && payments.stream()
+            && ledger.payments().stream()
                 .allMatch(row -> row.equals(context.find(Table.OUTSIDE_PAYMENTS, row.id())))
         : !holdsProviderMoney(order, context.get(Table.PAYMENTS, rows.payment().id()));
   }
 
-  LedgerRows ledger(OrderRows current, DecisionContext context) {
+  /** Loads the ledger as a decision sees it. */
+  LedgerRows loadLedger(OrderRows current, DecisionContext context) {
     List<RepaymentRow> entries =
-        repayments.stream().map(row -> context.get(Table.REPAYMENTS, row.id())).toList();
-    return new LedgerRows(context, current, payments, entries);
+        ledger.entries().stream().map(row -> context.get(Table.REPAYMENTS, row.id())).toList();
+    return load(
+        current, new StoredLedger(ledger.payments(), entries, ledger.paymentIds()), context);
+  }
+
+  /** Returns the facts as they were read. */
+  public OrderFacts facts() {
+    return new OrderFacts(rows, load(rows, ledger, null).ledger());
+  }
+
+  private static LedgerRows load(
+      OrderRows rows, StoredLedger stored, @Nullable DecisionContext context) {
+    var loaded = new LedgerRows(rows, stored, context);
+    String paymentId = rows.payment().reference();
+    int payments = stored.payments().size();
+    if (paymentId != null
+        && (payments == 0 || (payments == 1 && rows.order().outsideAmount() == null))) {
+      var facts = new OrderFacts(rows);
+      loaded.assumePaid(paymentId, facts.providerPart(), facts.held);
+    }
+    return loaded;
   }
 
   OrderRows current(DecisionContext context) {

@@ -48,8 +48,8 @@ public final class OrderAggregate {
     this.ledger = ledger;
     this.options = options;
     this.context = context;
-    before = new OrderFacts(rows);
-    order = new OrderFacts(rows);
+    before = new OrderFacts(rows, ledger);
+    order = new OrderFacts(rows, ledger);
   }
 
   public OrderId id() {

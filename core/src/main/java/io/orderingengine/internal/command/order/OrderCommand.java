@@ -73,7 +73,7 @@ public record OrderCommand<T>(
             key ->
                 context.find(key) instanceof OutsidePaymentRow payment
                     && payment.orderId() == known.rows().order().id()
-                    && !known.payments().contains(payment));
+                    && !known.ledger().payments().contains(payment));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command.order;
 
+import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
@@ -7,6 +8,7 @@ import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.PaymentRow;
+import io.orderingengine.spi.StoreQueries;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * price - deducted = balance part + provider part
  * refunded - deducted = balance refunds + provider refunds
- * amount due = provider part - provider refunds - held - settled
+ * shortfall = provider part - provider refunds - held - settled
+ * amount due = shortfall, but once the order was paid at most claim - settled
  * </pre>
  *
  * <p>Refunds go to the provider first and then to the balance, or to both in proportion. They are
@@ -55,6 +58,26 @@ public final class OrderFacts {
   /** The provider money that stays with the order once its open refunds are sent. */
   long held;
 
+  /**
+   * The most that a paid order can ask for again: what was reversed, or what an imported order has
+   * never received. The rest of a shortfall was refunded outside the engine, and is no debt.
+   */
+  long claim = Long.MAX_VALUE;
+
+  /** Returns the facts of a stored order. Reads the ledger only if the amount due depends on it. */
+  public static OrderFacts read(OrderRows rows, StoreQueries queries) {
+    var facts = new OrderFacts(rows);
+    return facts.wasPaid() && facts.shortfall() > 0
+        ? KnownOrder.of(rows, true, queries).facts()
+        : facts;
+  }
+
+  OrderFacts(OrderRows rows, PaymentLedger ledger) {
+    this(rows);
+    limitClaim(ledger);
+  }
+
+  /** Creates the facts without the ledger. The whole shortfall then counts as due. */
   public OrderFacts(OrderRows rows) {
     OrderRow row = rows.order();
     this.rows = rows;
@@ -72,6 +95,22 @@ public final class OrderFacts {
     settled = zeroIfNull(row.settledAmount());
     balancePart = isPaidFromBalance() ? payable() : chosenBalancePart();
     held = row.outsideAmount() == null ? impliedHeld() : row.outsideAmount();
+  }
+
+  void limitClaim(PaymentLedger ledger) {
+    if (wasPaid()) {
+      long neverReceived =
+          status == OrderStatus.PAID ? Math.max(0, providerPart() - ledger.received()) : 0;
+      claim = Math.addExact(ledger.takenBack(), neverReceived);
+    }
+  }
+
+  private boolean wasPaid() {
+    return status == OrderStatus.PAID || paidAt != null;
+  }
+
+  public OrderRows rows() {
+    return rows;
   }
 
   static long zeroIfNull(@Nullable Long amount) {
@@ -178,8 +217,13 @@ public final class OrderFacts {
     return status == OrderStatus.CANCELLED ? 0 : providerPart() - providerRefunds();
   }
 
-  public long amountDue() {
+  /** Returns how much less the order holds than the shop may keep. */
+  long shortfall() {
     return Math.max(0, Math.subtractExact(entitled() - settled, held));
+  }
+
+  public long amountDue() {
+    return Math.max(0, Math.min(shortfall(), claim - settled));
   }
 
   /** Returns the money from the user's balance that the order holds. */
@@ -193,6 +237,11 @@ public final class OrderFacts {
   }
 
   public OrderState state() {
+    return isDueAgain() ? OrderState.PAYMENT_REVERSED : stateIfNothingIsDue();
+  }
+
+  /** Returns the state without regard to reversals. */
+  public OrderState stateIfNothingIsDue() {
     return switch (status) {
       case PLACED -> unpaidState();
       case PAID -> paidState();
@@ -210,18 +259,17 @@ public final class OrderFacts {
   }
 
   private OrderState paidState() {
-    if (isDueAgain()) {
-      return OrderState.PAYMENT_REVERSED;
-    }
+
     if (isRefundedInFull()) {
       return OrderState.REFUNDED;
     }
     return shippedAt == null ? OrderState.AWAITING_SHIPMENT : OrderState.SHIPPED;
   }
 
-  /** Returns whether all units or all money were refunded. */
+  /** Returns whether all units or all money were refunded, in the engine or outside it. */
   private boolean isRefundedInFull() {
-    return unreturnedUnits() == 0 || (price() > 0 && refunded() == price());
+    boolean holdsNothing = status == OrderStatus.PAID && held <= -takenFromBalance();
+    return unreturnedUnits() == 0 || (price() > 0 && (refunded() == price() || holdsNothing));
   }
 
   public PaymentStatus paymentStatus() {

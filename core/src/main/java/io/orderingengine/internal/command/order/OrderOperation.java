@@ -2,6 +2,8 @@ package io.orderingengine.internal.command.order;
 
 import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.ledger.AttemptResults;
+import io.orderingengine.internal.command.ledger.RefundAttempts;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
@@ -113,6 +115,26 @@ public record OrderOperation<T>(
         update -> {
           update.startTracking();
           return update.decide(update.order().record(event));
+        });
+  }
+
+  /**
+   * Records the refund id that a handler has returned. The result is false, and the refund needs an
+   * operator, if the id belongs to another refund.
+   */
+  public static OrderOperation<Boolean> completeRefund(
+      RefundAttempts.Attempt attempt, PaymentEvent refunded, String error) {
+    return onLedger(
+        "record payment event",
+        refunded.paymentId(),
+        update -> {
+          var results = new AttemptResults(update.order().ledger());
+          if (results.belongsToAnotherRefund(attempt, refunded.id())) {
+            results.misidentified(attempt, error);
+            return update.accept(false);
+          }
+          Rejection rejection = update.order().record(refunded);
+          return rejection == null ? update.accept(true) : Decision.reject(rejection);
         });
   }
 

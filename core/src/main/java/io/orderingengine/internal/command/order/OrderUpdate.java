@@ -30,17 +30,11 @@ public final class OrderUpdate {
     this.context = context;
     this.tracking = tracking;
     OrderRows rows = known.current(context);
-    ledgerRows = known.ledger(rows, context);
+    ledgerRows = known.loadLedger(rows, context);
     order = new OrderAggregate(rows, ledgerRows.ledger(), options, context);
     writer = new OrderWriter(context, order, options.reason());
     isShopTracked =
         known.hasLedger() && context.find(Table.SETTINGS, SettingRow.REFUND_TRACKING) != null;
-    OrderFacts facts = order.facts();
-    if (facts.paymentId != null
-        && rows.order().outsideAmount() == null
-        && known.payments().size() < 2) {
-      ledgerRows.assumePaid(facts.paymentId, facts.providerPart(), facts.held);
-    }
   }
 
   public OrderAggregate order() {
@@ -52,12 +46,13 @@ public final class OrderUpdate {
   }
 
   public boolean isTracked() {
-    return tracking == RefundTracking.ON || hidesToReturn();
+    return tracking.isAlwaysOn() || hidesToReturn();
   }
 
   /** Returns whether the engine sends refunds that this application may expect to send itself. */
   public boolean hidesToReturn() {
-    return tracking == RefundTracking.AS_STORED && isShopTracked;
+    return tracking == RefundTracking.FOR_HANDLER
+        || (tracking == RefundTracking.AS_STORED && isShopTracked);
   }
 
   /** Turns on refund tracking for the shop. */
@@ -75,7 +70,8 @@ public final class OrderUpdate {
         : save(
             rows ->
                 context.accept(
-                    OrderViews.order(new OrderFacts(rows), hidesToReturn()), rows.order().id()));
+                    OrderViews.order(new OrderFacts(rows, order.ledger()), hidesToReturn()),
+                    rows.order().id()));
   }
 
   /** Rejects the command, or saves the order and returns its new refund. */

@@ -27,19 +27,18 @@ public final class OrderViews {
 
   /** Converts stored orders, and reads the shop's refund tracking only if one of them needs it. */
   public static List<Order> orders(
-      List<OrderRows> stored, RefundTracking tracking, StoreQueries queries) {
-    List<OrderFacts> states = stored.stream().map(OrderFacts::new).toList();
+      List<OrderFacts> stored, RefundTracking tracking, StoreQueries queries) {
     Instant since =
-        states.stream().anyMatch(order -> toReturn(order) > 0)
+        stored.stream().anyMatch(order -> toReturn(order) > 0)
             ? tracking.hiddenSince(queries)
             : Instant.MAX;
-    return states.stream()
+    return stored.stream()
         .map(order -> order(order, !order.rows.payment().modifiedAt().isBefore(since)))
         .toList();
   }
 
   public static Order order(OrderRows stored, RefundTracking tracking, StoreQueries queries) {
-    return orders(List.of(stored), tracking, queries).get(0);
+    return orders(List.of(OrderFacts.read(stored, queries)), tracking, queries).get(0);
   }
 
   static Order order(OrderFacts order, boolean hidesToReturn) {
@@ -111,7 +110,8 @@ public final class OrderViews {
         row.createdAt(),
         toBalance,
         deducted,
-        hidesToReturn ? Money.ZERO : paidBack.minus(toBalance));
+        hidesToReturn ? Money.ZERO : paidBack.minus(toBalance),
+        money(row.returnedAmount()));
   }
 
   private static Money money(@Nullable Long amount) {

@@ -154,6 +154,8 @@ final class OrderWriter {
 
   /** Writes the refund that the operation has granted. */
   RefundRow insertRefund(long id) {
+    long alreadyReturned =
+        before.status == OrderStatus.PAID ? Math.max(0, before.shortfall() - order.shortfall()) : 0;
     long toBalance = order.paymentId == null ? 0 : order.balanceRefunds() - before.balanceRefunds();
     var row =
         new RefundRow(
@@ -163,7 +165,8 @@ final class OrderWriter {
             context.now(),
             /* balanceAmount= */ OrderFacts.nullIfZero(toBalance),
             /* deductedAmount= */ OrderFacts.nullIfZero(order.deducted - before.deducted),
-            /* releasedAmount= */ OrderFacts.nullIfZero(before.settled - order.settled));
+            /* releasedAmount= */ OrderFacts.nullIfZero(before.settled - order.settled),
+            /* returnedAmount= */ OrderFacts.nullIfZero(alreadyReturned));
     context.insert(Table.REFUNDS, row);
     return row;
   }

@@ -14,12 +14,13 @@ import io.orderingengine.order.RepaymentReason;
 record Settlement(OrderAggregate aggregate, boolean isTracked) {
   void settle() {
     markPaidIfCovered(aggregate.facts(), aggregate.ledger());
+    aggregate.facts().limitClaim(aggregate.ledger());
     giveBackExcess(aggregate.facts(), aggregate.ledger());
   }
 
   private void markPaidIfCovered(OrderFacts order, PaymentLedger ledger) {
     long part = order.providerPart();
-    if (order.status == OrderStatus.PLACED && (part == 0 || ledger.held() >= part)) {
+    if (order.status == OrderStatus.PLACED && (part == 0 || ledger.heldOnReceipt() >= part)) {
       order.status = OrderStatus.PAID;
       order.paidAt = ledger.now();
       order.paymentId = part == 0 ? null : payingPayment(ledger);
@@ -35,6 +36,7 @@ record Settlement(OrderAggregate aggregate, boolean isTracked) {
 
   /** What the balance has settled goes back first, and then provider money. */
   private void giveBackExcess(OrderFacts order, PaymentLedger ledger) {
+    order.settled = Math.min(order.settled, order.claim);
     long held = ledger.held();
     long excess =
         Math.max(0, Math.addExact(Math.subtractExact(held, order.entitled()), order.settled));

@@ -1,0 +1,24 @@
+package io.orderingengine.payment;
+
+/**
+ * Thrown by a {@link RefundHandler} for a payment that its provider does not have, such as a bank
+ * transfer in a shop whose handler refunds cards. The refund {@linkplain
+ * PendingRefund.Status#NEEDS_OPERATOR needs an operator} at once, and the order's other refunds are
+ * still sent.
+ */
+public final class UnknownPaymentException extends IllegalArgumentException {
+  private static final long serialVersionUID = 1;
+
+  private final String paymentId;
+
+  /** Creates an exception for the payment with this id. */
+  public UnknownPaymentException(String paymentId) {
+    super("the refund handler does not know the payment " + paymentId);
+    this.paymentId = paymentId;
+  }
+
+  /** Returns the id of the payment. */
+  public String paymentId() {
+    return paymentId;
+  }
+}
