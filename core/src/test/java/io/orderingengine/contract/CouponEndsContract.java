@@ -60,6 +60,15 @@ public abstract class CouponEndsContract extends StoreContract {
         .toList();
   }
 
+  /** The row pads a validity that equals the campaign's length by a microsecond. */
+  @Test
+  void validityOfTheCampaignsLengthIsExactOnASlowClock() {
+    clock.set(day(1));
+    CouponId sale = created(SALE.validFor(Duration.ofDays(9)).usableUntil(day(10)));
+    clock.set(day(0));
+    assertExpires(issue(sale), 9);
+  }
+
   @Test
   void aCampaignIsExtended() {
     CouponId sale = created(SALE.usableUntil(day(10)));

@@ -10,7 +10,6 @@ import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 
@@ -73,7 +72,7 @@ public record ChangeExpiry(CouponRow coupon, List<IssuedCouponRow> issued, boole
    */
   private static Instant expiry(IssuedCouponRow issued, CouponRow coupon) {
     Instant present = issued.expiredAt();
-    Instant whole = issued.createdAt().plus(coupon.validityMicros(), ChronoUnit.MICROS);
+    Instant whole = issued.createdAt().plus(coupon.validity());
     boolean wasCut = FromRows.isOver(coupon.earlierEnd(), present) && whole.isAfter(present);
     return FromRows.end(wasCut ? whole : present, coupon);
   }

@@ -22,7 +22,6 @@ import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.user.UserId;
 import io.orderingengine.user.UserNotFound;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 
 /** Issues a coupon to a user, who can have only one of each. */
 public record IssueCoupon(CouponId couponId, UserId userId)
@@ -94,7 +93,7 @@ public record IssueCoupon(CouponId couponId, UserId userId)
             coupon.id(),
             IssuedCouponStatus.ISSUED,
             null,
-            FromRows.end(now.plus(coupon.validityMicros(), ChronoUnit.MICROS), coupon),
+            FromRows.end(now.plus(coupon.validity()), coupon),
             now);
     context.update(Table.COUPONS, coupon, coupon.plus(-1, now));
     context.insert(Table.ISSUED_COUPONS, issued);
