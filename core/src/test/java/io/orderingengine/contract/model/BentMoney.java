@@ -28,6 +28,8 @@ record BentMoney(String name, String sign, BentRules.Bent bent) {
               "counts more as reinstated than was reversed", "MONEY_CHANGED", Uncapped::new),
           new BentMoney("counts a sent refund again when it is reported", "owed", CountsAgain::new),
           new BentMoney("keeps the points that covered a chargeback", "refund", KeepsPoints::new),
+          new BentMoney("treats a dashboard refund as a debt", "money", DashboardDebt::new),
+          new BentMoney("counts events before their payment", "MONEY_CHANGED", EarlyEffect::new),
           new BentMoney("keeps more of a line than it is worth", "refund", KeepsTooMuch::new),
           new BentMoney(
               "ignores that an order was accepted", "NOT_REFUNDABLE", NeverAccepted::new));
@@ -140,6 +142,28 @@ record BentMoney(String name, String sign, BentRules.Bent bent) {
     @Override
     long released(Order order, long surplus) {
       return 0;
+    }
+  }
+
+  private static final class DashboardDebt extends Model {
+    DashboardDebt(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    long dueAgain(long shortfall, long unsettledReversals) {
+      return shortfall;
+    }
+  }
+
+  private static final class EarlyEffect extends Model {
+    EarlyEffect(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    boolean hasEffect(Ledger payment) {
+      return true;
     }
   }
 

@@ -11,6 +11,7 @@ final class BentSending {
           new BentMoney("retries under a new key", "request", NewKey::new),
           new BentMoney(
               "repeats a request after its key has expired", "NEEDS_OPERATOR", EternalKey::new),
+          new BentMoney("retries a refusal under its key", "request", ReplaysRefusal::new),
           new BentMoney("does not double the backoff", "sent", ConstantBackoff::new),
           new BentMoney("makes an eleventh attempt", "NEEDS_OPERATOR", ElevenAttempts::new));
 
@@ -23,6 +24,17 @@ final class BentSending {
 
     @Override
     boolean keepsKey() {
+      return false;
+    }
+  }
+
+  private static final class ReplaysRefusal extends Model {
+    ReplaysRefusal(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    boolean endsKey(boolean hasUnknownOutcome) {
       return false;
     }
   }

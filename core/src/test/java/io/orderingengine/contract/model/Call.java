@@ -155,7 +155,11 @@ sealed interface Call {
     /** Makes the refund and then throws. */
     TIMES_OUT,
     /** Like {@code FAILS}, but also throws when it lists events. */
-    IS_DOWN
+    IS_DOWN,
+    /** Refuses each request definitely. */
+    REFUSES,
+    /** Does not know the payment, also when it lists events. */
+    DOES_NOT_KNOW
   }
 
   /** The engine has a refund handler and no setting for refund tracking, from the first call on. */

@@ -251,7 +251,8 @@ final class EngineSide {
         refund.reference(),
         refund.toBalance(),
         refund.deducted(),
-        refund.toReturn());
+        refund.toReturn(),
+        refund.alreadyReturned());
   }
 
   // calls

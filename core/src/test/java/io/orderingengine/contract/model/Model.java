@@ -368,6 +368,16 @@ class Model {
     return payment.received;
   }
 
+  /** Returns whether a payment's refunds and reversals count. */
+  boolean hasEffect(Ledger payment) {
+    return payment.received > 0;
+  }
+
+  /** Returns the amount due of an order that was paid. */
+  long dueAgain(long shortfall, long unsettledReversals) {
+    return Math.min(shortfall, unsettledReversals);
+  }
+
   long refunded(Ledger payment) {
     return payment.refunded();
   }
@@ -413,6 +423,11 @@ class Model {
   boolean isKeyKept(Instant firstAttempt) {
     return now.plus(ScriptedProvider.LEASE)
         .isBefore(firstAttempt.plus(ScriptedProvider.KEY_LIFETIME));
+  }
+
+  /** Returns whether a definite refusal ends its key. */
+  boolean endsKey(boolean hasUnknownOutcome) {
+    return !hasUnknownOutcome;
   }
 
   /** Returns whether the key of an earlier attempt is used again. */

@@ -4,6 +4,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.contract.model.Numbers.Kind;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Repayment;
 import io.orderingengine.order.RepaymentStatus;
 import io.orderingengine.payment.PaymentEvent;
@@ -84,17 +85,23 @@ final class PaymentCalls {
     return engine
         .orders()
         .find(id(c.order()))
-        .map(o -> Text.line("money", o.toPay(), o.toReturn(), o.refundedAmount(), owed(o.id())))
+        .map(
+            o ->
+                Text.line(
+                    "money",
+                    o.toPay(),
+                    o.toReturn(),
+                    o.refundedAmount(),
+                    owed(o.id()),
+                    o.state() == OrderState.REFUNDED))
         .orElseGet(() -> Text.no("ORDER_NOT_FOUND", c.order()));
   }
 
   /** Returns the sum of the pending refunds, or null if the shop does not track them. */
   private BigInteger owed(OrderId order) {
-    try {
-      return sum(engine.payments().pendingRefunds(order).stream().map(PendingRefund::amount));
-    } catch (IllegalStateException untracked) {
-      return null;
-    }
+    return engine.payments().tracksRefunds()
+        ? sum(engine.payments().pendingRefunds(order).stream().map(PendingRefund::amount))
+        : null;
   }
 
   private static BigInteger sum(Stream<Money> amounts) {

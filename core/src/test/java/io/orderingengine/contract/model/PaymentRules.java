@@ -26,7 +26,13 @@ final class PaymentRules {
   }
 
   private long held(Ledger payment) {
-    return payment.received - payment.unnamed - model.refunded(payment) - model.reversed(payment);
+    return model.hasEffect(payment)
+        ? payment.received - payment.unnamed - model.refunded(payment) - model.reversed(payment)
+        : 0;
+  }
+
+  private long netReversals(Order order) {
+    return order.payments.stream().filter(model::hasEffect).mapToLong(model::reversed).sum();
   }
 
   /** A refused payment counts only with what it has lost beyond what it brought. */
@@ -63,10 +69,28 @@ final class PaymentRules {
   }
 
   long due(Order order) {
-    return Math.max(0, entitled(order) - held(order));
+    long shortfall = Math.max(0, entitled(order) - held(order));
+    return order.paidAt == null
+        ? shortfall
+        : model.dueAgain(shortfall, Math.max(0, netReversals(order) - order.settled));
   }
 
-  private long surplus(Order order) {
+  /** Returns the provider money that stays with the order once its refunds are sent. */
+  private long kept(Order order) {
+    return Math.min(held(order), entitled(order));
+  }
+
+  /** Returns whether all units or all money were refunded, in the engine or in a dashboard. */
+  private boolean isRefunded(Order order) {
+    long returned = model.returned(order);
+    long points = order.amount() - order.outside() - (returned - model.outside(order, returned));
+    boolean holdsNothing = kept(order) + order.settled + points <= 0;
+    return order.is("PAID")
+        && due(order) == 0
+        && (order.isReturned() || (order.amount() > 0 && holdsNothing));
+  }
+
+  long surplus(Order order) {
     return Math.max(0, held(order) - entitled(order));
   }
 
@@ -78,9 +102,10 @@ final class PaymentRules {
         .reduce(BigInteger.valueOf(model.owed(order, surplus(order))), BigInteger::add);
   }
 
-  /** Returns the surplus that goes to the balance, because the balance has covered a chargeback. */
+  /** Returns what the balance gets back of a chargeback that it has covered. */
   long releasable(Order order) {
-    return model.released(order, surplus(order));
+    long beyondReversals = order.settled - Math.max(0, netReversals(order));
+    return model.released(order, Math.max(surplus(order), beyondReversals));
   }
 
   /** Returns what a cancellation releases: all, unless more was taken back than was paid. */
@@ -184,11 +209,11 @@ final class PaymentRules {
       return receive(order, c.reference(), amount);
     }
     if ((model.tracks || !isPlaced) && amount > before) {
-      long lacked = due(order);
+      long kept = kept(order);
       Ledger payment = payment(order, c.reference(), true);
       payment.received = amount;
       payment.modified = model.modified(payment.modified);
-      changed(order, payment, due(order) != lacked || releasable(order) > 0, false);
+      changed(order, payment, kept(order) != kept || releasable(order) > 0, false);
     }
     return isPlaced
         ? Text.no("WRONG_PAYMENT_AMOUNT", order.id, due, known == null ? amount : before)
@@ -200,6 +225,7 @@ final class PaymentRules {
     if (total <= (known == null ? 0 : known.received)) {
       return Text.line("order", order.id);
     }
+    long kept = kept(order);
     long due = due(order);
     Ledger payment = payment(order, reference, false);
     long before = payment.received;
@@ -209,7 +235,11 @@ final class PaymentRules {
       return outOfRange(payment);
     }
     payment.modified = model.modified(payment.modified);
-    return changed(order, payment, due(order) != due || releasable(order) > 0, true);
+    if (order.is("PLACED") && before == 0 && !payment.isRefused && total >= due) {
+      sendUntracked(order);
+      return paid(order, payment); // its earlier events take effect afterwards
+    }
+    return changed(order, payment, kept(order) != kept || releasable(order) > 0, true);
   }
 
   private Ledger payment(Order order, String reference, boolean isRefused) {
@@ -256,7 +286,7 @@ final class PaymentRules {
     order.status = "PAID";
     order.change(model, order.hasRefunds ? model.refundStatus(order) : "PAID");
     order.paidAt = model.now;
-    if (entitled(order) > 0) {
+    if (order.outside() > order.deducted) {
       Ledger largest = Collections.max(accepted(order), Comparator.comparingLong(this::held));
       order.reference = (last == null || last.isRefused ? largest : last).reference;
     }
@@ -297,6 +327,11 @@ final class PaymentRules {
     boolean isOwed = order.is("CANCELLED") && order.reference != null;
     long toReturn = isOwed ? order.outside() - model.outside(order, returned) : 0;
     return Text.line(
-        "money", due(order), model.toReturn(toReturn), returned, hasLedger() ? owed(order) : null);
+        "money",
+        due(order),
+        model.toReturn(toReturn),
+        returned,
+        hasLedger() ? owed(order) : null,
+        isRefunded(order));
   }
 }

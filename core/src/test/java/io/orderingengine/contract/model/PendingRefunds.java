@@ -64,6 +64,15 @@ final class PendingRefunds {
     return rest;
   }
 
+  /** Replaces a refund by one without a key, which continues its attempts. */
+  Pending renew(Pending refund) {
+    var renewed = new Pending(refund.amount);
+    renewed.attempts = refund.attempts;
+    all.remove(refund);
+    all.add(renewed);
+    return renewed;
+  }
+
   private long sum() {
     return all.stream().mapToLong(refund -> refund.amount).sum();
   }

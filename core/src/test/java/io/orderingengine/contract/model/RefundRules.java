@@ -53,6 +53,7 @@ final class RefundRules {
       }
     }
     long before = model.returned(order);
+    long owed = payments.surplus(order);
     long deductible = deductible(order);
     Map<Long, Back> known = Map.copyOf(order.back);
     long keeps = 0;
@@ -75,7 +76,7 @@ final class RefundRules {
     }
     units.forEach(
         (option, back) -> model.putBack(order, model.rows.options.get(option), back.restocked()));
-    return grant(order, before, deducted);
+    return grant(order, before, owed, deducted);
   }
 
   private boolean isRefundable(Order order) {
@@ -115,6 +116,7 @@ final class RefundRules {
     if (amount > left) {
       return Text.no("TOO_MUCH_REFUNDED", order.id, amount, left);
     }
+    long owed = payments.surplus(order);
     long deductible = deductible(order);
     Long goodwill = order.goodwill;
     long ofKept = Math.min(order.kept, amount);
@@ -131,7 +133,7 @@ final class RefundRules {
       order.goodwill = goodwill;
       return Text.no("AMOUNT_OUT_OF_RANGE", "balance", toBalance);
     }
-    return grant(order, before, deducted);
+    return grant(order, before, owed, deducted);
   }
 
   /** Returns what the balance gets now that the refunds have grown from {@code before}. */
@@ -157,12 +159,13 @@ final class RefundRules {
     return order.user.balance > Long.MAX_VALUE - toBalance;
   }
 
-  /** Derives what follows from a refund, given the refunds before it. */
-  private String grant(Order order, long before, long deducted) {
+  /** Derives what follows from a refund, given the refunds and the amount owed before it. */
+  private String grant(Order order, long before, long owed, long deducted) {
     long amount = model.returned(order) - before;
     long toBalance = toBalance(order, before);
     long released = payments.releasable(order);
     order.settled -= released;
+    long alreadyReturned = amount - toBalance - deducted - (payments.surplus(order) - owed);
     order.hasRefunds = true;
     giveBack(order, toBalance);
     payments.sendUntracked(order);
@@ -175,7 +178,8 @@ final class RefundRules {
     long points = order.reference == null ? 0 : toBalance - released;
     model.write("refund", order.id, amount, points, released, deducted, model.now);
     long toReturn = model.toReturn(amount - toBalance - deducted);
-    return Text.line("refund", order.id, amount, reference, toBalance, deducted, toReturn);
+    return Text.line(
+        "refund", order.id, amount, reference, toBalance, deducted, toReturn, alreadyReturned);
   }
 
   /** An order that only the balance has paid gets its entry even if nothing goes back. */

@@ -4,7 +4,9 @@ import io.orderingengine.contract.model.Call.Response;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRefusedException;
 import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.payment.UnknownPaymentException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +47,10 @@ final class ScriptedProvider implements RefundHandler {
   @Override
   public String refund(RefundRequest request) throws IOException {
     requests.add(request);
+    requireKnown(request.paymentId());
+    if (response == Response.REFUSES) {
+      throw withoutStackTrace(new RefundRefusedException("insufficient funds"));
+    }
     if (response == Response.ACCEPTS || response == Response.TIMES_OUT) {
       String id = "re" + (refunds(request.orderId()).size() + 1);
       var refund = PaymentEvent.refunded(request.paymentId(), id, request.amount());
@@ -54,6 +60,17 @@ final class ScriptedProvider implements RefundHandler {
       throw new Unavailable();
     }
     return refunds.get(request).id();
+  }
+
+  private void requireKnown(String paymentId) {
+    if (response == Response.DOES_NOT_KNOW) {
+      throw withoutStackTrace(new UnknownPaymentException(paymentId));
+    }
+  }
+
+  private static RuntimeException withoutStackTrace(RuntimeException failure) {
+    failure.setStackTrace(new StackTraceElement[0]);
+    return failure;
   }
 
   /** Returns the refunds that were made for an order, oldest first. */
@@ -69,6 +86,7 @@ final class ScriptedProvider implements RefundHandler {
     if (!listsEvents) {
       return Optional.empty();
     }
+    requireKnown(paymentId);
     if (response == Response.IS_DOWN) {
       throw new Unavailable();
     }

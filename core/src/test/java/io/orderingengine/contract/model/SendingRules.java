@@ -34,6 +34,7 @@ final class SendingRules {
     if (call instanceof Call.HandleRefunds c) {
       model.rows.hasHandler = true;
       model.followsShop = true;
+      model.tracks = true;
       listsEvents = c.listsEvents();
       return Text.NOTHING;
     } else if (!model.rows.hasHandler) {
@@ -60,7 +61,6 @@ final class SendingRules {
   }
 
   private String run(Response response) {
-    model.tracks = true;
     requests.clear();
     sent = 0;
     failures = 0;
@@ -77,11 +77,12 @@ final class SendingRules {
       failListing(next(order));
       return;
     }
-    if (listsEvents) {
+    boolean isListed = listsEvents && response != Response.DOES_NOT_KNOW;
+    if (isListed) {
       order.pending.made.forEach(made -> record(order, made, PaymentEvent.Type.REFUNDED));
     }
+    order.pending.unknown = isListed ? null : order.pending.unknown;
     Pending refund = next(order);
-    order.pending.unknown = listsEvents ? null : order.pending.unknown;
     if (refund != null && maySend(order, refund)) {
       send(order, refund, response);
     }
@@ -101,9 +102,9 @@ final class SendingRules {
     return refund.attempts >= model.maxAttempts();
   }
 
-  /** A failed listing lengthens the backoff, but never leads to an operator. */
+  /** A failed listing counts as an attempt. */
   private void failListing(Pending refund) {
-    refund.attempts = Math.min(refund.attempts + 1, model.maxAttempts() - 1);
+    refund.attempts++;
     failures++;
     backOff(refund);
   }
@@ -123,10 +124,14 @@ final class SendingRules {
     if (canRepeat) {
       refund.retryAt = unknown.retryAt;
     } else {
-      refund.attempts = model.maxAttempts();
-      refund.hasError = true;
+      giveUp(refund);
     }
     return canRepeat && refund == unknown;
+  }
+
+  private void giveUp(Pending refund) {
+    refund.attempts = model.maxAttempts();
+    refund.hasError = true;
   }
 
   private void send(Order order, Pending refund, Response response) {
@@ -139,10 +144,20 @@ final class SendingRules {
       record(order, pending.make(refund), PaymentEvent.Type.REFUNDED);
       return;
     }
+    failures++;
+    if (response == Response.DOES_NOT_KNOW) {
+      giveUp(refund);
+    } else if (response == Response.REFUSES) {
+      backOff(model.endsKey(pending.unknown == refund) ? pending.renew(refund) : refund);
+    } else {
+      leaveUnknown(pending, refund, response);
+    }
+  }
+
+  private void leaveUnknown(PendingRefunds pending, Pending refund, Response response) {
     if (response == Response.TIMES_OUT) {
       pending.make(refund);
     }
-    failures++;
     pending.unknownSince = pending.unknown == refund ? pending.unknownSince : model.now;
     pending.unknown = refund;
     pending.leased = refund;
