@@ -1,0 +1,184 @@
+package io.orderingengine.handlers;
+
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRefusedException;
+import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.payment.UnknownPaymentException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/**
+ * A handler with up to three seeded faults. A slow call runs the other actors before it returns, so
+ * one thread suffices and a seed repeats exactly. Not thread-safe.
+ */
+final class MisbehavingHandler implements RefundHandler {
+  private static final Fault[] FAULTS = Fault.values();
+
+  private final RefundHistory history;
+  private final Provider provider;
+  private final SplittableRandom random;
+  private final List<Fault> faults;
+  private final Duration keyLifetime;
+  final boolean listsEvents;
+  private final boolean listsKeys;
+
+  /** The refunds that the engine had recorded when it first used a key. */
+  private final Map<String, List<PaymentEvent>> knownAtFirstUse = new HashMap<>();
+
+  /** The wrong ids that the engine could not tell from right ones. */
+  final Set<String> deceptions = new HashSet<>();
+
+  private int faultPercent;
+  private String lastId = "re";
+  private boolean hasRequestUnderway;
+
+  MisbehavingHandler(RefundHistory history, Provider provider, SplittableRandom random) {
+    this.history = history;
+    this.provider = provider;
+    this.random = random;
+    faults =
+        random
+            .ints(random.nextInt(1, 4), 1, FAULTS.length)
+            .mapToObj(i -> FAULTS[i])
+            .toList();
+    faultPercent = List.of(30, 60, 100).get(random.nextInt(3));
+    keyLifetime = random.nextInt(4) == 0 ? Duration.ZERO : Provider.KEY_LIFETIME;
+    listsEvents = random.nextBoolean();
+    listsKeys = random.nextBoolean();
+    history.log(
+        "lists events: "
+            + listsEvents
+            + ", with keys: "
+            + listsKeys
+            + ", key lifetime: "
+            + keyLifetime);
+  }
+
+  void repair() {
+    faultPercent = 0;
+  }
+
+  private Fault nextFault() {
+    Fault fault =
+        random.nextInt(100) < faultPercent ? faults.get(random.nextInt(faults.size())) : Fault.NONE;
+    // No engine can stop a request that outlasts its lease, unless its key has a result by then.
+    return hasRequestUnderway && fault == Fault.REFUSED_UNSEEN ? Fault.REFUSED : fault;
+  }
+
+  @Override
+  public String refund(RefundRequest request) throws IOException {
+    Fault fault = nextFault();
+    history.log(fault + " " + request);
+    knownAtFirstUse.computeIfAbsent(request.key(), key -> history.recordedEvents());
+    if (request.paymentId().equals(Books.TRANSFER) || fault == Fault.UNKNOWN_PAYMENT) {
+      throw new UnknownPaymentException(request.paymentId());
+    }
+    if (!provider.replays(request.key())) {
+      history.checkOwed(request.amount());
+    }
+    beforeRequest(fault);
+    Optional<String> id =
+        provider.refund(request, fault != Fault.REFUSED && fault != Fault.REFUSAL_LOST);
+    afterRequest(fault);
+    String right = id.orElseThrow(() -> new RefundRefusedException("insufficient funds"));
+    String returned = returnedId(fault, right);
+    noteDeception(request, right, returned);
+    history.log("refund " + right + " is returned as " + returned);
+    return returned;
+  }
+
+  private void beforeRequest(Fault fault) throws IOException {
+    switch (fault) {
+      case THROWS_BEFORE -> throw new IOException("no connection");
+      case ERROR_BEFORE -> throw new NoClassDefFoundError();
+      case REFUSED_UNSEEN -> throw new RefundRefusedException("wrong credentials");
+      case SLOW_REQUEST -> {
+        boolean before = hasRequestUnderway;
+        hasRequestUnderway = true;
+        history.duringCall(lease().plusSeconds(1), false);
+        hasRequestUnderway = before;
+      }
+      default -> {}
+    }
+  }
+
+  private void afterRequest(Fault fault) throws IOException {
+    switch (fault) {
+      case THROWS_AFTER, REFUSAL_LOST -> throw new IOException("no response");
+      case ERROR_AFTER -> throw new StackOverflowError();
+      case OVERTAKEN -> history.duringCall(Duration.ofSeconds(random.nextInt(2)), true);
+      case SLOW_RESPONSE -> history.duringCall(lease().plusSeconds(1), true);
+      default -> {}
+    }
+  }
+
+  private String returnedId(Fault fault, String right) {
+    return switch (fault) {
+      case NULL_ID -> null;
+      case BLANK_ID -> random.nextBoolean() ? "" : " ";
+      case REPEATED_ID -> lastId.equals("re") ? right : lastId;
+      case FOREIGN_ID ->
+          history.any(history.books.all(PaymentEvent.Type.REFUNDED)).orElseThrow().id();
+      case INVENTED_ID -> "invented" + random.nextInt();
+      default -> right;
+    };
+  }
+
+  private void noteDeception(RefundRequest request, String right, String returned) {
+    if (returned == null || returned.isBlank()) {
+      return;
+    }
+    lastId = returned;
+    boolean isRecognizable =
+        knownAtFirstUse.get(request.key()).stream()
+            .anyMatch(
+                event ->
+                    event.paymentId().equals(request.paymentId()) && event.id().equals(returned));
+    if (!returned.equals(right) && !isRecognizable) {
+      deceptions.add(returned);
+    }
+  }
+
+  @Override
+  public Optional<List<PaymentEvent>> events(String paymentId) throws IOException {
+    if (!listsEvents) {
+      return Optional.empty();
+    }
+    if (paymentId.equals(Books.TRANSFER)) {
+      throw new UnknownPaymentException(paymentId);
+    }
+    List<PaymentEvent> events =
+        history.books.events.stream()
+            .filter(event -> event.paymentId().equals(paymentId))
+            .map(event -> listsKeys ? event : event.withRefundKey(null))
+            .toList();
+    return respond(nextFault(), paymentId, events);
+  }
+
+  @SuppressWarnings("NullOptional")
+  private Optional<List<PaymentEvent>> respond(
+      Fault fault, String paymentId, List<PaymentEvent> events) throws IOException {
+    history.log(fault + " listing of " + paymentId);
+    switch (fault) {
+      case LISTING_THROWS -> throw new IOException("no listing");
+      case LISTING_ERROR -> throw new NoClassDefFoundError();
+      case UNKNOWN_PAYMENT -> throw new UnknownPaymentException(paymentId);
+      case SLOW_LISTING -> history.duringCall(lease().plusSeconds(1), true);
+      default -> {}
+    }
+    return fault == Fault.LISTING_NULL ? null : Optional.of(events);
+  }
+
+  @Override
+  public Duration keyLifetime() {
+    return keyLifetime;
+  }
+}

@@ -1,0 +1,71 @@
+package io.orderingengine.handlers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.handlers.RefundHistory.PlantedBug;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Runs seeded {@linkplain RefundHistory histories}. {@code -Dhandlers.seeds=N} runs more of them,
+ * and {@code -Dhandlers.from=N} others. Isolated, because it hides the engine's warnings.
+ */
+@Isolated
+class MisbehavingHandlersTest {
+  private static final int SEEDS = 300;
+
+  private final Logger logger = Logger.getLogger("io.orderingengine");
+  private final Level level = logger.getLevel();
+
+  @BeforeEach
+  void hideWarnings() {
+    logger.setLevel(Level.OFF);
+  }
+
+  @AfterEach
+  void showWarnings() {
+    logger.setLevel(level);
+  }
+
+  private static RefundHistory run(long seed, PlantedBug bug) {
+    try (var history = new RefundHistory(seed, bug)) {
+      history.run();
+      return history;
+    }
+  }
+
+  @Test
+  void everyRefundIsSentOnceOrReachesAnOperator() {
+    long from = Long.getLong("handlers.from", 1);
+    for (long seed = from; seed < from + Long.getLong("handlers.seeds", SEEDS); seed++) {
+      RefundHistory history = run(seed, PlantedBug.NONE);
+      assertThat(history.violations)
+          .as("-Dhandlers.from=%s%n%s%n", seed, String.join("\n", history.log))
+          .isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PROVIDER_IGNORES_KEYS, more is sent than is owed",
+    "OPERATOR_DOES_NOT_LOOK_UP, more is sent than is owed",
+    "FAILURES_ARE_NOT_REPORTED, the customer gets too little",
+    "CLOCK_STANDS_STILL, the sender does not stop"
+  })
+  void plantedBugIsFound(PlantedBug bug, String violation) {
+    boolean isFound =
+        LongStream.rangeClosed(1, SEEDS)
+            .anyMatch(
+                seed ->
+                    run(seed, bug).violations.stream()
+                        .anyMatch(found -> found.startsWith(violation)));
+    assertThat(isFound).isTrue();
+  }
+}

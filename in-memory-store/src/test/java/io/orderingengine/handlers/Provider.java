@@ -1,0 +1,46 @@
+package io.orderingengine.handlers;
+
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundRequest;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** A card provider that replays the refund or refusal of a key for a day. Not thread-safe. */
+final class Provider {
+  static final Duration KEY_LIFETIME = Duration.ofDays(1);
+
+  private final Books books;
+  private final Clock clock;
+  private final boolean honoursKeys;
+  private final Map<String, Result> results = new HashMap<>();
+
+  /** The result of a key. Its refund is null after a refusal. */
+  private record Result(PaymentEvent refund, Instant expiresAt) {}
+
+  Provider(Books books, Clock clock, boolean honoursKeys) {
+    this.books = books;
+    this.clock = clock;
+    this.honoursKeys = honoursKeys;
+  }
+
+  boolean replays(String key) {
+    Result result = results.get(key);
+    return honoursKeys && result != null && clock.instant().isBefore(result.expiresAt());
+  }
+
+  /** Returns the id of the request's refund, or nothing if the request is refused. */
+  Optional<String> refund(RefundRequest request, boolean hasFunds) {
+    if (!replays(request.key())) {
+      long amount = request.amount().amount();
+      boolean isAccepted = hasFunds && amount <= books.held(request.paymentId());
+      PaymentEvent refund =
+          isAccepted ? books.refund(request.paymentId(), amount, request.key()) : null;
+      results.put(request.key(), new Result(refund, clock.instant().plus(KEY_LIFETIME)));
+    }
+    return Optional.ofNullable(results.get(request.key()).refund()).map(PaymentEvent::id);
+  }
+}

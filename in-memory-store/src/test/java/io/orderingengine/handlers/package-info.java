@@ -1,0 +1,2 @@
+/** A seeded simulation of refund handlers that misbehave, against independent books. */
+package io.orderingengine.handlers;
