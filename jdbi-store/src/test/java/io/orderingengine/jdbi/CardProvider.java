@@ -113,6 +113,18 @@ public final class CardProvider {
     return sum;
   }
 
+  /** Returns the money of an order that chargebacks have taken, and that was not reinstated. */
+  long reversed(long order) {
+    return sum(order, Type.REVERSED) - sum(order, Type.REINSTATED);
+  }
+
+  private long sum(long order, Type type) {
+    return list(paymentOf(order)).stream()
+        .filter(each -> each.type() == type)
+        .mapToLong(Webhook::amount)
+        .sum();
+  }
+
   /** Thrown after a refund was made. */
   public static final class LostResponse extends RuntimeException {
     private static final long serialVersionUID = 1;

@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.Random;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Seeded histories of an order during a rolling upgrade: each call goes to a process of version 5
- * of the tables or of this version, at random. {@code -Dmixed.orders} sets their number.
+ * Seeded histories of an order during a rolling upgrade: each call goes to a process of an earlier
+ * release or of this version, at random. {@code -Dmixed.orders} sets their number.
  */
 @Tag("everything")
 class MixedVersionsTest {
@@ -24,16 +25,17 @@ class MixedVersionsTest {
   private final SettableClock clock = new SettableClock(StoredShop.OPENED);
   private final CardProvider provider = new CardProvider();
 
-  @Test
-  void amountsMatchTheProvidersBooks() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void amountsMatchTheProvidersBooks(Release release) throws Exception {
     DataSource database = EachDatabase.H2.newDatabase();
-    try (var classes = new OlderClasses("435f855");
-        CardShop older = classes.start(database, clock, true);
+    try (var classes = new OlderClasses(release.commit);
+        CardShop older = classes.start(release.program, database, clock, true);
         CardShop newer = new PaymentsShop(database, clock, true)) {
       for (int seed = 0; seed < Integer.getInteger("mixed.orders", 30); seed++) {
         new History(older, newer, seed).run();
       }
-      assertThat(older.drifts()).as("audit of version 5").isEmpty();
+      assertThat(older.drifts()).as("audit of %s", release).isEmpty();
       assertThat(newer.drifts()).as("audit of this version").isEmpty();
     }
   }
@@ -70,15 +72,20 @@ class MixedVersionsTest {
       report(provider.charge(order, PRICE));
       for (int i = 0; i < STEPS; i++) {
         step();
-        assertThat(older.toPay(order)).as("due after %s", calls).isEqualTo(newer.toPay(order));
+        // A refund that version 5 has recorded has no type, so it counts as a reversal.
+        long shortfall = older.toPay(order);
+        assertThat(newer.toPay(order))
+            .as("due after %s", calls)
+            .isBetween(Math.min(shortfall, provider.reversed(order)), shortfall);
       }
       for (CardShop shop : List.of(older, newer, older, newer)) {
         runJob(shop);
         provider.list(CardProvider.paymentOf(order)).forEach(shop::report);
       }
+      long shortfall = entitled - provider.held(order);
       assertThat(List.of(older.toPay(order), newer.toPay(order)))
           .as("due after %s", calls)
-          .containsOnly(entitled - provider.held(order));
+          .containsExactly(shortfall, Math.min(shortfall, provider.reversed(order)));
       assertThat(newer.owed(order)).as("owed after %s", calls).isZero();
     }
 

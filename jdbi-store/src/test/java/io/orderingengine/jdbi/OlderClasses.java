@@ -54,8 +54,15 @@ final class OlderClasses extends URLClassLoader {
   /** Starts a {@link RepaymentsShop} of this version. */
   CardShop start(DataSource database, Clock clock, boolean repayments)
       throws ReflectiveOperationException {
+    return start(RepaymentsShop.class, database, clock, repayments);
+  }
+
+  /** Starts a shop of this version. */
+  CardShop start(
+      Class<? extends CardShop> program, DataSource database, Clock clock, boolean repayments)
+      throws ReflectiveOperationException {
     return (CardShop)
-        loadClass(RepaymentsShop.class.getName())
+        loadClass(program.getName())
             .getConstructor(DataSource.class, Clock.class, boolean.class)
             .newInstance(database, clock, repayments);
   }

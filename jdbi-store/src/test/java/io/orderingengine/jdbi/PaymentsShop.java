@@ -11,8 +11,8 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 /** A shop that uses the payment ledger. */
-final class PaymentsShop extends EngineCardShop {
-  PaymentsShop(DataSource database, Clock clock, boolean repayments) {
+public final class PaymentsShop extends EngineCardShop {
+  public PaymentsShop(DataSource database, Clock clock, boolean repayments) {
     super(database, clock, repayments);
   }
 

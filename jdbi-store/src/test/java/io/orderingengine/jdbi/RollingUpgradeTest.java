@@ -20,12 +20,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
 /**
- * A process of version 5 of the tables, from its jars, shares a shop with a process of this
+ * A process of an earlier release, from its jars, shares a shop with a process of this
  * version. The provider's own books show whether the money is right.
  */
 @Tag("everything")
 class RollingUpgradeTest {
-  private static final String PREVIOUS = "435f855";
+  private static final Release PREVIOUS = Release.VERSION_6;
 
   private final SettableClock clock = new SettableClock(StoredShop.OPENED);
   private final CardProvider provider = new CardProvider();
@@ -47,12 +47,12 @@ class RollingUpgradeTest {
     }
   }
 
-  private void startOlder(EachDatabase kind) throws Exception {
+  private void startOlder(Release release, EachDatabase kind) throws Exception {
     database.setDataSource(kind.newDatabase());
     database.setMinimumIdle(1);
-    previous = new OlderClasses(PREVIOUS);
-    older = started(previous.start(database, clock, true));
-    assertThat(SchemaSuite.versions(database)).isEqualTo(SchemaSuite.upTo(5));
+    previous = new OlderClasses(release.commit);
+    older = started(previous.start(release.program, database, clock, true));
+    assertThat(SchemaSuite.versions(database)).isEqualTo(SchemaSuite.upTo(release.schemaVersion));
   }
 
   private CardShop started(CardShop shop) {
@@ -62,7 +62,7 @@ class RollingUpgradeTest {
 
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
   void olderProcessSellsDuringTheUpgradeAndAfterItsRestart(EachDatabase kind) throws Exception {
-    startOlder(kind);
+    startOlder(PREVIOUS, kind);
     for (int i = 0; i < 6; i++) { // PostgreSQL's driver prepares a statement at its fifth use
       sellAndRefund(older);
     }
@@ -76,16 +76,12 @@ class RollingUpgradeTest {
     assertThat(SchemaSuite.versions(database)).isEqualTo(SchemaSuite.upTo(SchemaSuite.NEWEST));
 
     CardShop withDefaults = started(new PaymentsShop(database, clock, false));
-    assertThatIllegalStateException()
-        .as("version 5 has not stored that it tracks refunds")
-        .isThrownBy(() -> withDefaults.sendRefunds(provider))
-        .withMessageContaining("repayments(true)");
     newer = started(new PaymentsShop(database, clock, true));
     sellAndRefund(older);
     sellAndRefund(newer);
     sellAndRefund(withDefaults);
     older.close();
-    older = started(previous.start(database, clock, true));
+    older = started(previous.start(PREVIOUS.program, database, clock, true));
     sellAndRefund(older);
     assertSettled(owedBefore, PRICE - 400, 400);
     assertAuditsAreClean();
@@ -102,19 +98,39 @@ class RollingUpgradeTest {
   /** The cases share one database, because creating it takes longer than all of them. */
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
   void eachVersionUnderstandsTheOthersRefunds(EachDatabase kind) throws Exception {
-    startOlder(kind);
+    startOlder(PREVIOUS, kind);
     newer = started(new PaymentsShop(database, clock, true));
-    inBothDirections(this::refundIsSentOnceByTheOther);
-    inBothDirections(this::lostResponseIsResolvedByTheOther);
-    inBothDirections(this::manualRefundCountsOnce);
-    inBothDirections(this::failedRefundIsSentAgainOnce);
-    inBothDirections(this::chargebackAndReinstatementCountOnce);
-    partialReinstatementLeavesTheSameAmountDue();
+    runCasesOfAnyRelease();
+    inBothDirections(this::leaseExcludesTheOtherSender);
+    inBothDirections(this::reversalBeforeItsPaymentCountsOnce);
+    assertAuditsAreClean();
+  }
+
+  @OnEachDatabase(POSTGRESQL)
+  void versionFiveStillUnderstandsTheRefunds(EachDatabase kind) throws Exception {
+    startOlder(Release.VERSION_5, kind);
+    paidOrder(older);
+    CardShop withDefaults = started(new PaymentsShop(database, clock, false));
+    assertThatIllegalStateException()
+        .as("version 5 has not stored that it tracks refunds")
+        .isThrownBy(() -> withDefaults.sendRefunds(provider))
+        .withMessageContaining("repayments(true)");
+    newer = started(new PaymentsShop(database, clock, true));
+    runCasesOfAnyRelease();
     newerCorrectsThePartialReinstatementOfTheOlder();
-    claimAndLeaseExcludeEachOther();
     jobWithoutClaimsIgnoresTheLeaseButSendsTheSameKey();
     olderProcessIgnoresTheStoredTracking();
     assertAuditsAreClean();
+  }
+
+  private void runCasesOfAnyRelease() {
+    inBothDirections(this::refundIsSentOnceByTheOther);
+    inBothDirections(this::lostResponseIsResolvedByTheOther);
+    inBothDirections(this::dashboardRefundCountsOnce);
+    inBothDirections(this::failedRefundIsSentAgainOnce);
+    inBothDirections(this::chargebackAndReinstatementCountOnce);
+    partialReinstatementLeavesTheSameAmountDue();
+    claimAndLeaseExcludeEachOther();
   }
 
   private void inBothDirections(BiConsumer<CardShop, CardShop> steps) {
@@ -146,12 +162,13 @@ class RollingUpgradeTest {
     assertSettled(order, PRICE - 600, 300, 300);
   }
 
-  private void manualRefundCountsOnce(CardShop first, CardShop second) {
+  private void dashboardRefundCountsOnce(CardShop first, CardShop second) {
     long order = paidOrder(first);
     Webhook refund = provider.refundManually(order, 250);
     first.report(refund);
     second.report(refund);
-    assertAmounts(order, 250, 0);
+    assertThat(older.toPay(order)).as("due in the older process").isEqualTo(250);
+    assertThat(newer.toPay(order)).as("due in the newer process").isZero();
     second.cancel(order);
     assertSettled(order, 0, 750);
   }
@@ -210,6 +227,30 @@ class RollingUpgradeTest {
       assertAmounts(order, 700, 0);
       assertSettled(order, PRICE);
     }
+  }
+
+  private void leaseExcludesTheOtherSender(CardShop first, CardShop second) {
+    long order = paidOrder(first);
+    first.refund(order, 300);
+    provider.duringNextRefund(
+        () -> {
+          second.sendRefunds(provider);
+          provider.forgetKeys();
+        });
+    first.sendRefunds(provider);
+    assertSettled(order, PRICE - 300, 300);
+  }
+
+  /** Version 6 counts the reversal at once, and stores a negative amount with the order. */
+  private void reversalBeforeItsPaymentCountsOnce(CardShop first, CardShop second) {
+    long order = first.place();
+    Webhook payment = provider.charge(order, PRICE);
+    first.report(provider.chargeBack(order, 400));
+    assertThat(newer.drifts()).as("audit before the payment").isEmpty();
+    second.report(payment);
+    assertAmounts(order, 400, 0);
+    first.cancel(order);
+    assertSettled(order, 0, PRICE - 400);
   }
 
   private void claimAndLeaseExcludeEachOther() {
@@ -284,7 +325,7 @@ class RollingUpgradeTest {
   }
 
   private void assertAuditsAreClean() {
-    assertThat(older.drifts()).as("audit of version 5").isEmpty();
+    assertThat(older.drifts()).as("audit of the older version").isEmpty();
     assertThat(newer.drifts()).as("audit of this version").isEmpty();
   }
 }
