@@ -268,6 +268,17 @@ public interface StoreQueries {
   }
 
   /**
+   * Returns the provider refunds and ledger entries of several orders, ordered by id within each
+   * order. The default implementation calls {@link #repayments(long)} for each order.
+   */
+  default List<RepaymentRow> repayments(RowIds orderIds) {
+    return LongStream.of(orderIds.toArray())
+        .boxed()
+        .flatMap(id -> repayments(id).stream())
+        .toList();
+  }
+
+  /**
    * Returns the refunds and ledger entries of the provider payment with this reference, ordered by
    * id. Only the deprecated {@code findByReference} lookup of provider refunds uses this query. The
    * default implementation throws {@link UnsupportedOperationException}.

@@ -158,6 +158,7 @@ public abstract class OrderQueryContract extends StoreContract {
     assertThat(queries.outsidePayments(ids))
         .hasSize(2)
         .isEqualTo(queries.outsidePayments(paidTwice.value()));
+    assertThat(queries.repayments(ids)).hasSize(1).isEqualTo(queries.repayments(paidTwice.value()));
   }
 
   @Test

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
 /**
- * A process of an earlier release, from its jars, shares a shop with a process of this
- * version. The provider's own books show whether the money is right.
+ * A process of an earlier release, from its jars, shares a shop with a process of this version. The
+ * provider's own books show whether the money is right.
  */
 @Tag("everything")
 class RollingUpgradeTest {

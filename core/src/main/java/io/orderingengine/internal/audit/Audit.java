@@ -2,11 +2,13 @@ package io.orderingengine.internal.audit;
 
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.audit.Drift;
-import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.Row;
+import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.List;
@@ -20,7 +22,7 @@ import java.util.function.DoubleConsumer;
 public final class Audit {
   private static final int CHUNK = 5_000;
 
-  /** An order may have 1,000 items. */
+  /** The size of chunks whose orders are read: an order may have 1,000 items. */
   private static final int ORDERS = 500;
 
   private static final int MAX_DRIFTS = 1_000;
@@ -31,7 +33,11 @@ public final class Audit {
   private final StoreQueries queries;
   private final long lastId;
   private final DoubleConsumer progress;
-  private final AuditRules rules = new AuditRules();
+  private final Comparisons comparisons = new Comparisons();
+  private final AuditRules rules = new AuditRules(comparisons);
+  private final SumComparison shortage = comparisons.of("shortage of option");
+  private final LedgerRules ledgers;
+  private final ReturnRules returns;
   private int walks;
   private long rows;
 
@@ -39,6 +45,8 @@ public final class Audit {
     this.queries = queries;
     this.lastId = lastId;
     this.progress = progress;
+    ledgers = new LedgerRules(comparisons, queries);
+    returns = new ReturnRules(comparisons, queries);
   }
 
   /**
@@ -54,10 +62,10 @@ public final class Audit {
   private AuditReport report() {
     walk();
     long read = rows;
-    if (rules.look()) {
+    if (comparisons.look()) {
       walk();
     }
-    List<Drift> drifts = rules.drifts().limit(MAX_DRIFTS).toList();
+    List<Drift> drifts = comparisons.drifts().limit(MAX_DRIFTS).toList();
     return new AuditReport(read, drifts);
   }
 
@@ -65,29 +73,41 @@ public final class Audit {
     eachRow(Table.USERS, row -> rules.balances.expected(row.id(), 1));
     eachRow(Table.BALANCES, rules::balance);
     eachRow(Table.BALANCE_HISTORIES, rules::history);
-    eachRow(Table.PRODUCT_OPTIONS, row -> rules.stock.actual(row.id(), row.stock()));
-    eachRow(Table.STOCK_ADJUSTMENTS, rules::adjustment);
     eachRow(Table.COUPONS, rules::coupon);
     eachRow(Table.ISSUED_COUPONS, rules::issuedCoupon);
     eachRow(Table.CUSTOMER_LIMITS, rules::limit);
-    eachRow(Table.REFUNDS, rules::refund);
-    eachRow(Table.OUTSIDE_PAYMENTS, rules::outsidePayment);
-    eachRow(Table.REPAYMENTS, rules::repayment);
-    each(Table.ORDERS, ORDERS, this::orders);
+    eachRow(Table.REFUNDS, this::refund);
+    eachRow(Table.OUTSIDE_PAYMENTS, ledgers::payment);
+    eachRow(Table.REPAYMENTS, ledgers::entry);
+    var shortages = new Shortages(shortage);
+    each(Table.STOCK_ADJUSTMENTS, ORDERS, chunk -> adjustments(chunk, shortages));
+    each(Table.ORDERS, ORDERS, chunk -> orders(chunk, shortages));
+    eachRow(Table.PRODUCT_OPTIONS, row -> option(row, shortages));
+  }
+
+  private void refund(RefundRow row) {
+    rules.refund(row);
+    returns.refund(row);
+  }
+
+  private void adjustments(List<StockAdjustmentRow> chunk, Shortages shortages) {
+    chunk.forEach(rules::adjustment);
+    chunk.forEach(shortages::adjustment);
+    returns.adjustments(chunk);
+  }
+
+  private void option(ProductOptionRow row, Shortages shortages) {
+    rules.stock.actual(row.id(), row.stock());
+    shortages.option(row);
   }
 
   /** Finds incomplete orders too: {@code orderChunk} leaves them out. */
-  private void orders(List<OrderRow> chunk) {
+  private void orders(List<OrderRow> chunk, Shortages shortages) {
     chunk.forEach(order -> rules.whole.expected(order.id(), 1));
     List<OrderRows> whole = queries.orderChunk(chunk.get(0).id() - 1, chunk.size());
     whole.forEach(rules::order);
-    for (OrderRows order : whole) {
-      // For any other order, the sums of its rows prove the same.
-
-      if (order.order().outsideAmount() != null) {
-        rules.ledger(order, StoredLedger.read(order, queries));
-      }
-    }
+    whole.forEach(shortages::order);
+    ledgers.orders(whole);
     rows += whole.stream().mapToLong(order -> order.items().size() + 1).sum();
   }
 

@@ -1,12 +1,7 @@
 package io.orderingengine.internal.audit;
 
-import io.orderingengine.audit.Drift;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.internal.command.ledger.LedgerRows;
-import io.orderingengine.internal.command.ledger.PaymentLedger;
-import io.orderingengine.internal.command.ledger.ProviderPayment;
-import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.internal.command.order.OrderFacts;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
@@ -18,53 +13,50 @@ import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
-import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.RefundRow;
-import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.StockAdjustmentRow;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** The sums that must be equal, and what each row adds to them. */
 final class AuditRules {
-  final SumComparison balances = new SumComparison("number of balances of user");
-  final SumComparison balance = new SumComparison("balance of user");
-  final SumComparison spent = new SumComparison("money spent from the balance of user");
-  final SumComparison stock = new SumComparison("stock of option");
-  final SumComparison quantity = new SumComparison("quantity of coupon");
-  final SumComparison uses = new SumComparison("number of uses of issued coupon");
-  final SumComparison usedAt = new SumComparison("number of usage times of issued coupon");
-  final SumComparison whole = new SumComparison("number of payments with items of order");
-  final SumComparison total = new SumComparison("total of order");
-  final SumComparison discount = new SumComparison("discount of order");
-  final SumComparison payable = new SumComparison("payment amount of order");
-  final SumComparison payment = new SumComparison("amount of the payment of order");
-  final SumComparison status = new SumComparison("number of correct payment statuses of order");
-  final SumComparison paidAt = new SumComparison("number of payment times of order");
-  final SumComparison refunds = new SumComparison("refunds of order");
-  final SumComparison toBalance = new SumComparison("amount refunded to the balance for order");
-  final SumComparison outside = new SumComparison("money from outside of order");
-  final SumComparison deducted = new SumComparison("refunds before the payment of order");
-  final SumComparison owed = new SumComparison("pending refunds of order");
-  final SumComparison uncovered =
-      new SumComparison("pending refunds beyond their payment of order");
-  final SumComparison reversals = new SumComparison("reversed money of order");
-  final SumComparison limits = new SumComparison("units left in customer limit");
+  final SumComparison balances;
+  private final SumComparison balance;
+  private final SumComparison spent;
+  final SumComparison stock;
+  private final SumComparison quantity;
+  private final SumComparison uses;
+  private final SumComparison usedAt;
+  final SumComparison whole;
+  private final SumComparison total;
+  private final SumComparison discount;
+  private final SumComparison payable;
+  private final SumComparison payment;
+  private final SumComparison status;
+  private final SumComparison paidAt;
+  private final SumComparison refunds;
+  private final SumComparison toBalance;
+  private final SumComparison deducted;
+  private final SumComparison limits;
 
-  private final List<SumComparison> all =
-      List.of(
-          balances, balance, spent, stock, quantity, uses, usedAt, whole, total, discount, payable,
-          payment, status, paidAt, refunds, toBalance, outside, deducted, owed, uncovered,
-          reversals, limits);
-
-  /** Prepares the second pass; false if it is not needed, because everything adds up. */
-  boolean look() {
-    return all.stream().filter(SumComparison::look).count() > 0;
-  }
-
-  Stream<Drift> drifts() {
-    return all.stream().flatMap(SumComparison::drifts);
+  AuditRules(Comparisons comparisons) {
+    balances = comparisons.of("number of balances of user");
+    balance = comparisons.of("balance of user");
+    spent = comparisons.of("money spent from the balance of user");
+    stock = comparisons.of("stock of option");
+    quantity = comparisons.of("quantity of coupon");
+    uses = comparisons.of("number of uses of issued coupon");
+    usedAt = comparisons.of("number of usage times of issued coupon");
+    whole = comparisons.of("number of payments with items of order");
+    total = comparisons.of("total of order");
+    discount = comparisons.of("discount of order");
+    payable = comparisons.of("payment amount of order");
+    payment = comparisons.of("amount of the payment of order");
+    status = comparisons.of("number of correct payment statuses of order");
+    paidAt = comparisons.of("number of payment times of order");
+    refunds = comparisons.of("refunds of order");
+    toBalance = comparisons.of("amount refunded to the balance for order");
+    deducted = comparisons.of("refunds before the payment of order");
+    limits = comparisons.of("units left in customer limit");
   }
 
   void balance(BalanceRow row) {
@@ -111,14 +103,6 @@ final class AuditRules {
     toBalance.actual(row.orderId(), row.balanceAmount() == null ? 0 : row.balanceAmount());
   }
 
-  void outsidePayment(OutsidePaymentRow row) {
-    outside.actual(row.orderId(), row.received());
-  }
-
-  void repayment(RepaymentRow row) {
-    outside.actual(row.orderId(), row.failedAt() == null ? -row.amount() : 0);
-  }
-
   void order(OrderRows rows) {
     OrderRow order = rows.order();
     long id = order.id();
@@ -143,7 +127,6 @@ final class AuditRules {
     refunds.expected(id, state.refunded());
     deducted.expected(id, state.deducted());
     toBalance.expected(id, rows.payment().reference() == null ? 0 : state.balanceRefunds());
-    outside.expected(id, state.held());
     spent.expected(order.userId(), state.takenFromBalance());
     if (order.issuedCouponId() != null && isLive) {
       uses.expected(order.issuedCouponId(), 1);
@@ -161,22 +144,5 @@ final class AuditRules {
     paidAt.actual(id, row.paidAt() == null ? 0 : 1);
     boolean isUnpaid = fitting == PaymentStatus.PENDING || fitting == PaymentStatus.CANCELLED;
     paidAt.expected(id, isUnpaid ? 0 : 1);
-  }
-
-  /** Recomputes a ledger: what its events add up to, and the refund that is owed. */
-  void ledger(OrderRows rows, StoredLedger source) {
-    long id = rows.order().id();
-    var stored = new LedgerRows(rows, source, null);
-    PaymentLedger ledger = stored.ledger();
-    long refused = 0;
-    for (ProviderPayment each : ledger.payments()) {
-      long held = Math.max(0, each.held());
-      refused += each.isRefused() ? held : 0;
-      owed.actual(id, each.pending());
-      uncovered.actual(id, Math.max(0, each.pending() - held));
-      reversals.actual(id, stored.storedNetReversal(each));
-      reversals.expected(id, each.netReversal());
-    }
-    owed.expected(id, refused + Math.max(0, ledger.held() - new OrderFacts(rows).entitled()));
   }
 }

@@ -11,6 +11,7 @@ import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.PaymentRow;
+import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.Table;
@@ -38,8 +39,10 @@ final class OrderBatches {
   private final TableMapping<PaymentRow> payments;
   private final TableMapping<OrderItemRow> items;
   private final TableMapping<OutsidePaymentRow> outsidePayments;
+  private final TableMapping<RepaymentRow> repayments;
   private final String selectOrders;
   private final String selectOutsidePayments;
+  private final String selectRepayments;
 
   OrderBatches(QueryRunner runner, StoreTables tables) {
     this.runner = runner;
@@ -48,6 +51,7 @@ final class OrderBatches {
     payments = new TableMapping<>(Table.PAYMENTS, tables);
     items = new TableMapping<>(Table.ORDER_ITEMS, tables);
     outsidePayments = new TableMapping<>(Table.OUTSIDE_PAYMENTS, tables);
+    repayments = new TableMapping<>(Table.REPAYMENTS, tables);
     String joins =
         database.join(payments.name, "p", "order_id", "t.id")
             + database.join(items.name, "i", "order_id", "t.id");
@@ -56,11 +60,15 @@ final class OrderBatches {
             + String.join(", ", orders.select("t"), payments.select("p"), items.select("i"))
             + database.from(orders.name, joins, ID)
             + database.fresh();
-    selectOutsidePayments =
-        "SELECT "
-            + outsidePayments.select("t")
-            + database.from(outsidePayments.name, "", ORDER_ID)
-            + database.fresh();
+    selectOutsidePayments = selectByOrder(outsidePayments, database);
+    selectRepayments = selectByOrder(repayments, database);
+  }
+
+  private static String selectByOrder(TableMapping<?> table, Database database) {
+    return "SELECT "
+        + table.select("t")
+        + database.from(table.name, "", ORDER_ID)
+        + database.fresh();
   }
 
   List<OrderRows> orders(RowIds ids) {
@@ -93,9 +101,16 @@ final class OrderBatches {
   }
 
   List<OutsidePaymentRow> outsidePayments(RowIds orderIds) {
-    List<OutsidePaymentRow> found = new ArrayList<>();
-    select(
-        selectOutsidePayments, ORDER_ID, orderIds, row -> found.add(outsidePayments.read(row, 1)));
+    return byOrder(selectOutsidePayments, outsidePayments, orderIds);
+  }
+
+  List<RepaymentRow> repayments(RowIds orderIds) {
+    return byOrder(selectRepayments, repayments, orderIds);
+  }
+
+  private <R extends Row> List<R> byOrder(String sql, TableMapping<R> table, RowIds orderIds) {
+    List<R> found = new ArrayList<>();
+    select(sql, ORDER_ID, orderIds, row -> found.add(table.read(row, 1)));
     return byId(found).toList();
   }
 

@@ -348,6 +348,13 @@ public final class RowQueries implements StoreQueries {
   }
 
   @Override
+  public List<RepaymentRow> repayments(RowIds orderIds) {
+    return isBatch(orderIds)
+        ? batches.repayments(orderIds)
+        : StoreQueries.super.repayments(orderIds);
+  }
+
+  @Override
   public List<RepaymentRow> repayments(String reference) {
     return rows(
         Table.REPAYMENTS,

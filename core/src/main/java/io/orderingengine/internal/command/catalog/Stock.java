@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  * always add up to the stock.
  */
 public record Stock(long optionId, DecisionContext context) {
-  private static final String SHORTAGE = "shortage";
+  /** The reason of the history entries for changes of the shortage. */
+  public static final String SHORTAGE = "shortage";
+
   private static final String NOT_RESTOCKED = "not restocked";
 
   public static StockLevel level(StockRows rows) {

@@ -7,6 +7,7 @@ import io.orderingengine.spi.RepaymentRow;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Encodes ledger entries as {@code repayment} rows. Processes of schema version 5 know only two
@@ -62,6 +63,28 @@ public final class EntryEncoding {
     return row.failedAt() == null
         ? List.of(refund)
         : List.of(refund, new Reinstatement(id, paymentId, eventId, row.amount(), row.failedAt()));
+  }
+
+  /** Returns whether a row is one of the encodings, so that it can be decoded. */
+  public static boolean isValid(RepaymentRow row) {
+    long matched = Objects.requireNonNullElse(row.matchedAmount(), 0L);
+    boolean isPending = row.kind() == null && row.movement() == null && row.failedAt() == null;
+    return (row.doneAt() != null || isPending)
+        && matched >= 0
+        && matched <= (row.movement() == null ? 0 : row.amount())
+        && fitsItsKind(row)
+        && Stream.of(RepaymentReason.values()).map(Enum::name).anyMatch(row.reason()::equals);
+  }
+
+  private static boolean fitsItsKind(RepaymentRow row) {
+    return row.kind() == null
+        || switch (row.kind()) {
+          case REFUND, REVERSAL -> row.movement() != null;
+          case OFFSET_REVERSAL, REINSTATEMENT -> row.movement() != null && row.failedAt() != null;
+          case REPLACED -> row.failedAt() != null && row.movement() == null;
+          case NET_REVERSAL -> row.movement() == null || row.failedAt() != null;
+          default -> false;
+        };
   }
 
   /** Returns the id under which an entry appears in the history. */

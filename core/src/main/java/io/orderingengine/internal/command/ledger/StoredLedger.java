@@ -36,6 +36,15 @@ public record StoredLedger(
         payments, queries.repayments(order.order().id()), paymentIds(order, payments, queries));
   }
 
+  /** Returns the ledger of rows that were read together with those of other orders. */
+  public static StoredLedger of(
+      OrderRows order,
+      List<OutsidePaymentRow> payments,
+      List<RepaymentRow> entries,
+      StoreQueries queries) {
+    return new StoredLedger(payments, entries, paymentIds(order, payments, queries));
+  }
+
   String paymentId(String reference) {
     return paymentIds.getOrDefault(reference, reference);
   }

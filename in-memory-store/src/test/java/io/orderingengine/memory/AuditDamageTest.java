@@ -1,0 +1,269 @@
+package io.orderingengine.memory;
+
+import static java.util.Map.entry;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.audit.Drift;
+import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.StockAdjustmentRow;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.TableColumn;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Damages each money and stock column of each row in turn. The columns come from {@link Table}, so
+ * a new column fails here until {@link VariedShop} fills it and the audit checks it, or until it is
+ * excused below.
+ */
+class AuditDamageTest {
+  private static final Set<Table<?>> WITHOUT_MONEY_OR_STOCK =
+      Set.of(Table.EVENTS, Table.EVENT_BUCKETS, Table.EVENT_DELAYS, Table.ORDER_REASONS);
+
+  private static final String SETTING = "a setting, which no other row repeats";
+  private static final String NO_AMOUNT = "no amount depends on it";
+
+  /** The columns that the audit does not check, with the reason. */
+  private static final Map<String, String> UNCHECKED =
+      Map.ofEntries(
+          entry("coupon.discount_price", SETTING),
+          entry("coupon.percent", SETTING),
+          entry("coupon.highest_discount", SETTING),
+          entry("coupon.minimum_order", SETTING),
+          entry("coupon.validity_micros", SETTING),
+          entry("product_details.price", SETTING),
+          entry("product_details.on_sale", SETTING),
+          entry("product_details.per_customer", SETTING),
+          entry("order.version", NO_AMOUNT),
+          entry("order.is_expired", NO_AMOUNT),
+          entry("repayment.attempts", NO_AMOUNT));
+
+  private final OrderingStore shop = VariedShop.create();
+
+  /** The damage after which the rows still agree with each other. */
+  private final List<Excuse> excuses =
+      List.of(
+          new Excuse(
+              "balance_history.transaction_type",
+              "the amount's sign counts, not the direction of its type",
+              damage -> isForAnOrder(damage.before()) == isForAnOrder(damage.after())),
+          new Excuse(
+              "issued_coupon.status",
+              "the databases refuse this status",
+              damage ->
+                  damage.before() == IssuedCouponStatus.ISSUED
+                      && damage.after() == IssuedCouponStatus.EXPIRED),
+          new Excuse(
+              "product_details.shortage",
+              "a write-off lowers a shortage without a history entry",
+              damage -> hasCancelledOrder(damage.row().id())),
+          new Excuse(
+              "stock_adjustment.units",
+              "returns before schema version 5 have no entry, so fewer units are possible",
+              damage -> ((StockAdjustmentRow) damage.row()).orderId() != null && isLower(damage)),
+          new Excuse(
+              "order.balance_amount",
+              "unused if the part was chosen again, or if the balance has paid everything",
+              damage -> order(damage).order().chosenBalanceAmount() != null || isUnsplit(damage)),
+          new Excuse(
+              "order.chosen_balance_amount",
+              "unused if the balance has paid everything, or the order was cancelled unpaid",
+              this::isUnsplit),
+          new Excuse(
+              "order.is_shared",
+              "matters only once a refund is split",
+              damage ->
+                  order(damage).order().balanceAmount() == null
+                      || order(damage).order().otherRefunds() == null),
+          new Excuse(
+              "refund.returned_amount",
+              "no total is stored, so any part of the provider's share is possible",
+              damage -> true),
+          new Excuse(
+              "outside_payment.is_refused",
+              "the payment is owed in full either way, or another payment covers the order",
+              damage -> isNotNeeded((OutsidePaymentRow) damage.row())),
+          new Excuse(
+              "repayment.amount",
+              "the entry does not count: it has failed, was offset, or precedes its payment",
+              damage -> repayment(damage).failedAt() != null || precedesItsPayment(damage)),
+          new Excuse(
+              "repayment.failed_at", "the entry precedes its payment", this::precedesItsPayment),
+          new Excuse(
+              "repayment.done_at",
+              "a sent refund without an id becomes an ordinary pending refund",
+              damage -> damage.after() == null && repayment(damage).movement() == null),
+          new Excuse(
+              "repayment.kind",
+              "both kinds count the same, and only the provider knows the right one",
+              AuditDamageTest::countsTheSame),
+          new Excuse(
+              "repayment.matched_amount",
+              "no total is stored, so any part of a reported refund is possible",
+              damage -> repayment(damage).movement() != null));
+
+  private record Excuse(String column, String reason, Predicate<Damage<?>> condition) {
+    boolean covers(Damage<?> damage) {
+      return column.equals(damage.column()) && condition.test(damage);
+    }
+  }
+
+  @Test
+  void undamagedShopIsClean() {
+    assertThat(drifts(row -> row)).isEmpty();
+  }
+
+  @Test
+  void everyDamageIsReportedOrExcused() {
+    List<Damage<?>> missed = damages().filter(damage -> !isReported(damage)).toList();
+    assertThat(missed)
+        .filteredOn(damage -> excuses.stream().noneMatch(excuse -> excuse.covers(damage)))
+        .as("damage that the audit misses")
+        .isEmpty();
+    assertThat(excuses)
+        .filteredOn(excuse -> missed.stream().noneMatch(excuse::covers))
+        .as("excuses that are no longer needed")
+        .isEmpty();
+  }
+
+  @Test
+  void shopHasAValueInEveryCheckedColumn() {
+    List<String> filled =
+        damages().filter(damage -> damage.before() != null).map(Damage::column).toList();
+    assertThat(Table.WITH_ID.stream().flatMap(AuditDamageTest::checkedNames)).isSubsetOf(filled);
+  }
+
+  @Test
+  void amountsWithoutATotalAreReportedBeyondTheirRange() {
+    for (String column : List.of("refund.returned_amount", "repayment.matched_amount")) {
+      assertThat(damages().filter(damage -> damage.column().equals(column)))
+          .isNotEmpty()
+          .allMatch(damage -> isReported(damage.with(1_001L)) && isReported(damage.with(-1L)));
+    }
+  }
+
+  @Test
+  void lostShortageIsReportedEvenAfterAWriteOff() {
+    assertThat(damages().filter(damage -> damage.column().equals("product_details.shortage")))
+        .filteredOn(damage -> damage.before() != null && hasCancelledOrder(damage.row().id()))
+        .isNotEmpty()
+        .allMatch(damage -> isReported(damage.with(null)));
+  }
+
+  @Test
+  void entryOfAnUnknownPaymentOrWithAnUnknownReasonIsReported() {
+    RepaymentRow row = rows(Table.REPAYMENTS).get(0);
+    assertThat(Table.REPAYMENTS.columns())
+        .filteredOn(column -> Set.of("reference", "reason").contains(column.name()))
+        .hasSize(2)
+        .allMatch(column -> isReported(new Damage<>(Table.REPAYMENTS, column, row, "unknown")));
+  }
+
+  private static boolean isForAnOrder(@Nullable Object type) {
+    return type == BalanceEntryType.USE || type == BalanceEntryType.REFUND;
+  }
+
+  private static boolean isLower(Damage<?> damage) {
+    return (Long) requireNonNull(damage.after()) < (Long) requireNonNull(damage.before());
+  }
+
+  private static RepaymentRow repayment(Damage<?> damage) {
+    return (RepaymentRow) damage.row();
+  }
+
+  private static boolean countsTheSame(Damage<?> damage) {
+    RepaymentRow row = repayment(damage);
+    boolean isEvent = Arrays.asList(null, "REFUND", "REVERSAL").contains(damage.after());
+    return row.failedAt() == null
+        ? row.movement() != null && isEvent
+        : !Damage.UNKNOWN_KIND.equals(damage.after());
+  }
+
+  private OrderRows order(Damage<?> damage) {
+    return requireNonNull(shop.queries().order(damage.row().id()));
+  }
+
+  private boolean isUnsplit(Damage<?> damage) {
+    OrderRows rows = order(damage);
+    return rows.payment().reference() == null && rows.order().status() != OrderStatus.PLACED;
+  }
+
+  private boolean hasCancelledOrder(long option) {
+    return shop.queries().orderChunk(0, 1_000).stream()
+        .filter(rows -> rows.order().status() == OrderStatus.CANCELLED)
+        .anyMatch(rows -> rows.items().get(0).productDetailId() == option);
+  }
+
+  private boolean isNotNeeded(OutsidePaymentRow payment) {
+    OrderRow order = requireNonNull(shop.queries().find(Table.ORDERS, payment.orderId()));
+    return payment.received() == 0
+        || order.status() == OrderStatus.CANCELLED
+        || shop.queries().outsidePayments(order.id()).size() > 1;
+  }
+
+  private boolean precedesItsPayment(Damage<?> damage) {
+    return shop.queries().outsidePayments(repayment(damage).orderId()).stream()
+        .allMatch(payment -> payment.received() == 0);
+  }
+
+  private static <R> Stream<TableColumn<R>> checked(Table<R> table) {
+    return table.stored().stream()
+        .filter(column -> !WITHOUT_MONEY_OR_STOCK.contains(table) && Damage.appliesTo(column))
+        .filter(column -> !UNCHECKED.containsKey(Damage.name(table, column)));
+  }
+
+  private static Stream<String> checkedNames(Table<?> table) {
+    return checked(table).map(column -> Damage.name(table, column));
+  }
+
+  private Stream<Damage<?>> damages() {
+    return Table.WITH_ID.stream().flatMap(this::damages);
+  }
+
+  private <R extends Row> Stream<Damage<?>> damages(Table<R> table) {
+    return checked(table)
+        .flatMap(column -> rows(table).stream().flatMap(row -> Damage.of(table, column, row)));
+  }
+
+  private <R extends Row> List<R> rows(Table<R> table) {
+    return shop.queries().chunk(table, 0, 1_000);
+  }
+
+  private boolean isReported(Damage<?> damage) {
+    return !drifts(row -> row.equals(damage.row()) ? damage.result() : row).isEmpty();
+  }
+
+  /** Audits a changed copy of the shop. */
+  private List<Drift> drifts(UnaryOperator<Row> change) {
+    Changes.Builder rows = Changes.builder();
+    Table.WITH_ID.forEach(table -> copy(table, change, rows));
+    OrderingStore copy = InMemoryStore.create();
+    copy.reserveIdsUpTo(shop.reserveIds(1));
+    copy.commit(rows.build());
+    try (OrderingEngine engine = OrderingEngine.builder().store(copy).build()) {
+      return engine.audit().drifts();
+    }
+  }
+
+  private <R extends Row> void copy(Table<R> table, UnaryOperator<Row> change, Changes.Builder to) {
+    rows(table).forEach(row -> to.insert(table, table.rowType().cast(change.apply(row))));
+  }
+}

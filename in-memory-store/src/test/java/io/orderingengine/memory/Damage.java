@@ -1,0 +1,87 @@
+package io.orderingengine.memory;
+
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.TableColumn;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One wrong value in one row. */
+record Damage<R extends Row>(Table<R> table, TableColumn<R> field, R row, @Nullable Object after) {
+  static final String UNKNOWN_KIND = "OTHER";
+
+  /** The times and texts that decide whether a row counts. */
+  private static final Set<String> DECIDING =
+      Set.of("done_at", "failed_at", "paid_at", "used_at", "kind");
+
+  private static final Instant LATER = Instant.parse("2027-01-01T00:00:00Z");
+
+  /** Returns whether a column may hold money or stock, or decides whether its row counts. */
+  static boolean appliesTo(TableColumn<?> column) {
+    boolean isId = column.name().equals("id") || column.name().endsWith("_id");
+    boolean isTimeOrText = column.type() == String.class || column.type() == Instant.class;
+    return DECIDING.contains(column.name()) || !(isId || isTimeOrText);
+  }
+
+  static <R extends Row> Stream<Damage<?>> of(Table<R> table, TableColumn<R> column, R row) {
+    return values(column.type(), column.get(row))
+        .filter(after -> !Objects.equals(after, column.get(row)))
+        .map(after -> new Damage<>(table, column, row, after));
+  }
+
+  /** Returns the table's and the column's name, such as {@code order.status}. */
+  String column() {
+    return name(table, field);
+  }
+
+  @Nullable Object before() {
+    return field.get(row);
+  }
+
+  Damage<R> with(@Nullable Object value) {
+    return new Damage<>(table, field, row, value);
+  }
+
+  R result() {
+    return table.row(
+        table.columns().stream().map(each -> each.equals(field) ? after : each.get(row)).toArray());
+  }
+
+  static String name(Table<?> table, TableColumn<?> column) {
+    return table.name() + "." + column.name();
+  }
+
+  private static Stream<?> values(Class<?> type, @Nullable Object value) {
+    if (type.isEnum()) {
+      return Stream.of(type.getEnumConstants());
+    }
+    if (type == Instant.class) {
+      return Stream.of(value == null ? LATER : null);
+    }
+    if (type == String.class) {
+      return Stream.of(
+          null,
+          "REFUND",
+          "REPLACED",
+          "REVERSAL",
+          "OFFSET_REVERSAL",
+          "REINSTATEMENT",
+          "NET_REVERSAL",
+          UNKNOWN_KIND);
+    }
+    if (value instanceof Boolean flag) {
+      return Stream.of(!flag);
+    }
+    return value instanceof Long number && number != 0
+        ? Stream.of(number + 1, number - 1)
+        : Stream.of(1L);
+  }
+
+  @Override
+  public String toString() {
+    return "%s of row %s from %s to %s".formatted(column(), row.id(), before(), after);
+  }
+}
