@@ -15,7 +15,9 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRefusedException;
 import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.payment.UnknownPaymentException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -36,6 +38,7 @@ public final class StripePayments implements RefundHandler {
   private final StripeCurrency currency;
   private final String shop;
   private final StripeEvents events;
+  private final RefundErrors errors;
   private final StripeWebhook webhook;
 
   private StripePayments(OrderingEngine engine, Builder settings, Currency shopCurrency) {
@@ -51,6 +54,7 @@ public final class StripePayments implements RefundHandler {
     currency = StripeCurrency.of(shopCurrency);
     shop = settings.shop;
     events = new StripeEvents(client, currency);
+    errors = new RefundErrors(engine);
     boolean isLive = settings.apiKey.startsWith("live_", "sk_".length());
     webhook = new StripeWebhook(engine, events, settings.webhookSecret, shop, isLive);
   }
@@ -123,10 +127,18 @@ public final class StripePayments implements RefundHandler {
     return webhook.handle(body, signature);
   }
 
+  /**
+   * Creates a refund at Stripe.
+   *
+   * @throws UnknownPaymentException if the payment is not a PaymentIntent of this account
+   * @throws RefundRefusedException if Stripe has definitely refused the refund
+   * @throws StripeException if the outcome is unknown. Unless the engine is sending a refund of
+   *     this payment, every error response of Stripe is thrown as this exception
+   */
   @Override
   public String refund(RefundRequest request) throws StripeException {
     if (!isStripes(request.paymentId())) {
-      throw new IllegalArgumentException(request.paymentId() + " is not a Stripe PaymentIntent");
+      throw new UnknownPaymentException(request.paymentId());
     }
     var params =
         RefundCreateParams.builder()
@@ -135,9 +147,16 @@ public final class StripePayments implements RefundHandler {
             .putMetadata(StripeEvents.REFUND_KEY, request.key())
             .build();
     String key = request.paymentId() + "/" + request.key();
-    Refund refund = client.v1().refunds().create(params, idempotent(key));
+    Refund refund;
+    try {
+      refund = client.v1().refunds().create(params, idempotent(key));
+    } catch (StripeException e) {
+      errors.throwIfUnknownPayment(request.paymentId(), e);
+      errors.throwIfRefused(request.paymentId(), e);
+      throw e;
+    }
     if (StripeEvents.hasFailed(refund)) {
-      throw new IllegalStateException(
+      throw new RefundRefusedException(
           "refund " + refund.getId() + " failed: " + refund.getFailureReason());
     }
     return refund.getId();
@@ -148,7 +167,13 @@ public final class StripePayments implements RefundHandler {
     if (!isStripes(paymentId)) {
       return Optional.empty();
     }
-    PaymentIntent intent = client.v1().paymentIntents().retrieve(paymentId);
+    PaymentIntent intent;
+    try {
+      intent = client.v1().paymentIntents().retrieve(paymentId);
+    } catch (StripeException e) {
+      errors.throwIfUnknownPayment(paymentId, e);
+      throw e;
+    }
     if (!currency.code().equals(intent.getCurrency())) {
       throw new IllegalStateException("payment " + paymentId + " is in " + intent.getCurrency());
     }

@@ -37,6 +37,7 @@ public final class MockStripe implements AutoCloseable {
   private final Map<String, Integer> faults = new HashMap<>();
   private String refundStatus = "pending";
   private boolean losesRefundResponses;
+  private Response refusal;
   private int requests;
 
   public MockStripe() {
@@ -111,6 +112,24 @@ public final class MockStripe implements AutoCloseable {
     refundStatus = status;
   }
 
+  /** Responds to new refund requests with an error, which is saved under their keys. */
+  synchronized void refuseRefunds(int status, String type, String code, String param) {
+    var error = Map.of("type", type, "code", code, "param", param, "message", "mock " + code);
+    refusal = new Response(status, gson.toJson(Map.of("error", error)));
+  }
+
+  synchronized void acceptRefunds() {
+    refusal = null;
+    refundStatus = "pending";
+  }
+
+  synchronized List<String> refundKeys() {
+    return saved.entrySet().stream()
+        .filter(entry -> entry.getValue().params().containsKey("payment_intent"))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   synchronized void loseRefundResponses() {
     losesRefundResponses = true;
   }
@@ -174,6 +193,12 @@ public final class MockStripe implements AutoCloseable {
     fields.put("metadata", metadata);
     fields.put("amount", Long.valueOf(params.get("amount")));
     if (path.equals("/v1/refunds")) {
+      if (find(params.get("payment_intent")) == null) {
+        return error(400, "resource_missing");
+      }
+      if (refusal != null) {
+        return refusal;
+      }
       fields.put("status", refundStatus);
       String id = add("re", fields);
       return losesRefundResponses ? error(500, "fault") : ok(find(id));

@@ -107,9 +107,11 @@ final class StripePaymentsTest extends StripeFixture {
 
   @Test
   void refundKeyIsScopedToItsPayment() throws Exception {
-    assertThat(stripe.refund(request("pi_a")))
-        .isEqualTo(stripe.refund(request("pi_a")))
-        .isNotEqualTo(stripe.refund(request("pi_b")));
+    String first = account.add("pi", Map.of());
+    String second = account.add("pi", Map.of());
+    assertThat(stripe.refund(request(first)))
+        .isEqualTo(stripe.refund(request(first)))
+        .isNotEqualTo(stripe.refund(request(second)));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.stripe.model.PaymentIntent;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.value.Money;
 import java.io.InputStream;
@@ -157,7 +158,7 @@ final class WebhookTest extends StripeFixture {
     engine.payments().record(order, PaymentEvent.received(payment, Money.of(1_000))).orElseThrow();
     refund(payment, 300, "succeeded");
     deliver("refund.created", payment);
-    assertThat(due()).isEqualTo(300);
+    assertRefundedAndNothingDue(300);
   }
 
   @ParameterizedTest
@@ -172,10 +173,10 @@ final class WebhookTest extends StripeFixture {
     String payment = pay();
     String refund = refund(payment, 300, before);
     deliver("refund.created", payment);
-    assertThat(due()).isEqualTo(300);
+    assertRefundedAndNothingDue(300);
     account.set(refund, "status", after);
     deliver(type, payment);
-    assertThat(due()).isZero();
+    assertRefundedAndNothingDue(0);
   }
 
   @Test
@@ -235,7 +236,7 @@ final class WebhookTest extends StripeFixture {
     refund(payment, 300, "succeeded");
     dispute(payment, "won", List.of(move(1_000, "usd"), move(-1_000, "usd")));
     deliver(first, payment);
-    assertThat(due()).isEqualTo(300);
+    assertRefundedAndNothingDue(300);
     long version = current().version();
     for (String type : List.of(first, "refund.created", "charge.dispute.created", SUCCEEDED)) {
       deliver(type, payment);
@@ -252,7 +253,7 @@ final class WebhookTest extends StripeFixture {
     account.failNext("starting_after", 429);
     assertThat(send(MockStripe.event("refund.created", payment))).isEqualTo(503);
     deliver("refund.created", payment);
-    assertThat(due()).isEqualTo(205);
+    assertRefundedAndNothingDue(205);
   }
 
   @ParameterizedTest
@@ -284,6 +285,22 @@ final class WebhookTest extends StripeFixture {
         .record(order, PaymentEvent.refunded(payment, refund, Money.of(1)))
         .orElseThrow();
     deliver("refund.created", payment);
-    assertThat(due()).isEqualTo(1);
+    assertRefundedAndNothingDue(1);
+  }
+
+  private void assertRefundedAndNothingDue(long expected) {
+    List<PaymentEvent> events =
+        engine.payments().history(order).stream().map(RecordedPaymentEvent::event).toList();
+    long refunded =
+        events.stream()
+            .filter(event -> event.type() == PaymentEvent.Type.REFUNDED)
+            .filter(
+                event ->
+                    !events.contains(
+                        PaymentEvent.refundFailed(event.paymentId(), event.id(), event.amount())))
+            .mapToLong(event -> event.amount().amount())
+            .sum();
+    assertThat(refunded).isEqualTo(expected);
+    assertThat(due()).isZero();
   }
 }

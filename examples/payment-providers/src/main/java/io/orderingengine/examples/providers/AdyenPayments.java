@@ -19,7 +19,9 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRefusedException;
 import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.payment.UnknownPaymentException;
 import io.orderingengine.value.Money;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,6 +58,15 @@ public final class AdyenPayments implements RefundHandler {
 
   /** The reversal id of the remainder that a partial capture releases. */
   private static final String UNCAPTURED = "uncaptured";
+
+  /** The statuses of a malformed, forbidden or invalid request. */
+  private static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
+
+  /** The error code of a request whose idempotency key was already processed or is in progress. */
+  private static final String IN_PROGRESS = "704";
+
+  /** The error code of a modification without a valid original pspReference. */
+  private static final String INVALID_PAYMENT = "167";
 
   private final OrderingEngine engine;
   private final ModificationsApi api;
@@ -290,7 +301,7 @@ public final class AdyenPayments implements RefundHandler {
     };
   }
 
-  /** Returns the reversal first, so that money which was never captured cannot pay the order. */
+  /** Returns the reversal first, so that the order is never ready to ship without the money. */
   private static List<PaymentEvent> received(
       String payment, Money authorised, Money captured, Money reported) {
     Money released = authorised.minus(captured);
@@ -337,6 +348,24 @@ public final class AdyenPayments implements RefundHandler {
    */
   @Override
   public String refund(RefundRequest request) throws ApiException, IOException {
+    if (!PSP_REFERENCE.matcher(request.paymentId()).matches()) {
+      throw new UnknownPaymentException(request.paymentId());
+    }
+    try {
+      return modify(request);
+    } catch (ApiException e) {
+      String code = e.getError() == null ? "" : text(e.getError().getErrorCode());
+      if (!REFUSALS.contains(e.getStatusCode()) || code.isEmpty() || code.equals(IN_PROGRESS)) {
+        throw e;
+      }
+      throw code.equals(INVALID_PAYMENT)
+          ? new UnknownPaymentException(request.paymentId())
+          : new RefundRefusedException(
+              "Adyen refused the refund: " + code + " " + text(e.getError().getMessage()), e);
+    }
+  }
+
+  private String modify(RefundRequest request) throws ApiException, IOException {
     String payment = request.paymentId();
     String reference = reference(request.orderId()) + "-" + request.key();
     var options = new RequestOptions().idempotencyKey(request.key());

@@ -10,7 +10,9 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRefusedException;
 import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.payment.UnknownPaymentException;
 import io.orderingengine.value.Money;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,16 +52,38 @@ public final class TossPayments implements RefundHandler {
   private static final Pattern PAYMENT_KEY = Pattern.compile("[\\w-][\\w.=-]{0,199}");
   private static final String REASON = "Refund ";
 
+  /**
+   * The error codes of a cancellation that moved no money. Codes that an earlier cancellation can
+   * cause, such as {@code NOT_CANCELABLE_AMOUNT}, are no proof of that.
+   */
+  private static final Set<String> REFUSALS =
+      Set.of(
+          "EXCEED_CANCEL_AMOUNT_DISCOUNT_AMOUNT",
+          "EXCEED_MAX_REFUND_DUE",
+          "FORBIDDEN_BANK_REFUND_REQUEST",
+          "FORBIDDEN_REQUEST",
+          "INVALID_BANK",
+          "INVALID_REFUND_ACCOUNT_INFO",
+          "INVALID_REFUND_ACCOUNT_NUMBER",
+          "INVALID_REQUEST",
+          "NOT_ALLOWED_PARTIAL_REFUND",
+          "NOT_ALLOWED_PARTIAL_REFUND_WAITING_DEPOSIT",
+          "NOT_AVAILABLE_BANK",
+          "NOT_CANCELABLE_PAYMENT_FOR_DORMANT_USER",
+          "REFUND_REJECTED");
+
   /** The bank account that receives the refunds of a virtual account payment. */
   public record RefundAccount(String bank, String accountNumber, String holderName) {}
 
   /** An error response from Toss, such as for a declined card. */
   public static final class TossException extends IOException {
     private static final long serialVersionUID = 1;
+    private final int status;
     private final String code;
 
     private TossException(int status, String code) {
       super("Toss responded with " + status + " " + code);
+      this.status = status;
       this.code = code;
     }
 
@@ -246,7 +270,7 @@ public final class TossPayments implements RefundHandler {
     boolean isPaid = Set.of("DONE", "PARTIAL_CANCELED").contains(payment.status());
     List<PaymentEvent> events = new ArrayList<>();
     // A cancelled payment holds nothing, and may never have had a deposit. Unless the ledger counts
-    // it already, it is left out. Refunds come first, so that refunded money cannot pay the order.
+    // it already, it is left out. Refunds come first, so that no refund is sent twice.
     if (isPaid || (isCounted && payment.status().equals("CANCELED"))) {
       cancels(payment).forEach(cancel -> events.add(event(key, cancel)));
       events.add(PaymentEvent.received(key, total));
@@ -281,21 +305,37 @@ public final class TossPayments implements RefundHandler {
   /** Cancels an amount. The reason contains the key, which identifies the cancellation later. */
   @Override
   public String refund(RefundRequest request) throws IOException {
+    String paymentKey = request.paymentId();
+    Payment payment = PAYMENT_KEY.matcher(paymentKey).matches() ? fetch(paymentKey) : null;
+    if (payment == null) {
+      throw new UnknownPaymentException(paymentKey);
+    }
     Map<String, Object> body = new HashMap<>();
     body.put("cancelReason", REASON + request.key());
     body.put("cancelAmount", request.amount().amount());
-    if (call(request.paymentId(), null, null).virtualAccount() != null) {
+    if (payment.virtualAccount() != null) {
       body.put(
           "refundReceiveAccount",
           refundAccounts
               .apply(request.orderId())
               .orElseThrow(() -> new IOException("the customer's refund account is missing")));
     }
-    return cancels(call(request.paymentId() + "/cancel", body, request.key())).stream()
+    return cancels(cancel(request, body)).stream()
         .filter(cancel -> (REASON + request.key()).equals(cancel.cancelReason()))
         .map(Cancel::transactionKey)
         .findFirst()
         .orElseThrow(() -> new IOException("Toss does not list the cancellation"));
+  }
+
+  private Payment cancel(RefundRequest request, Map<String, Object> body) throws IOException {
+    try {
+      return call(request.paymentId() + "/cancel", body, request.key());
+    } catch (TossException e) {
+      if (e.status < 500 && REFUSALS.contains(e.code())) {
+        throw new RefundRefusedException("Toss refused the refund: " + e.code(), e);
+      }
+      throw e;
+    }
   }
 
   /** Records the payment's events itself, as a webhook does, and so returns no further events. */

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Currency;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -229,8 +230,10 @@ final class AdyenPaymentsTest {
     mock.book(code, "M1", PAYMENT, 1_000, -1_000);
     deliver(isReversed);
     shop.assertSettled(mock.held, 0);
-    assertThat(shop.order().state()).isNotEqualTo(OrderState.AWAITING_SHIPMENT);
-    assertThat(shop.order().toPay()).isEqualTo(Money.of(1_000));
+    boolean isRefund = code.equals("CANCEL_OR_REFUND");
+    assertThat(shop.order().state())
+        .isEqualTo(isRefund ? OrderState.REFUNDED : OrderState.PAYMENT_REVERSED);
+    assertThat(shop.order().toPay()).isEqualTo(Money.of(isRefund ? 0 : 1_000));
   }
 
   @ParameterizedTest
@@ -295,10 +298,11 @@ final class AdyenPaymentsTest {
     mock.book("CAPTURE", "C1", PAYMENT, 600, -400);
     deliver();
     shop.assertSettled(mock.held, 0);
-    assertThat(shop.order().toPay()).isEqualTo(Money.of(1_000));
+    assertThat(shop.order().state()).isEqualTo(OrderState.REFUNDED);
     mock.book("REFUND_FAILED", "R1", PAYMENT, 600, 600);
     deliver();
     shop.assertSettled(mock.held, 600);
+    assertThat(shop.order().toPay()).isEqualTo(Money.of(400));
   }
 
   @Test
@@ -348,7 +352,7 @@ final class AdyenPaymentsTest {
     Collections.shuffle(webhooks, new Random(seed));
     deliver(webhooks);
     shop.assertSettled(mock.held, 400);
-    assertThat(shop.order().toPay()).isEqualTo(Money.of(600));
+    assertThat(shop.order().toPay()).isEqualTo(Money.of(500));
   }
 
   @Test
@@ -493,5 +497,40 @@ final class AdyenPaymentsTest {
     shop.refund(250);
     assertThat(shop.maintainAfter(Duration.ZERO)).isOne();
     assertThat(mock.requests).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bank transfer 1", "TRANSFER00000001"})
+  void cardIsRefundedAndTransferNeedsOperator(String transfer) throws IOException {
+    shop.receiveElsewhere(transfer);
+    mock.authorise(400);
+    deliver();
+    shop.cancelAndAssertOperatorHas(transfer);
+    assertThat(mock.held).isZero();
+  }
+
+  private void failRefund(int status, String code) throws IOException {
+    pay();
+    shop.refund(300);
+    mock.refusal = MockProvider.Response.of(status, Map.of("status", status, "errorCode", code));
+    assertThat(shop.maintainAfter(Duration.ZERO)).isOne();
+    mock.refusal = null;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"403, 010", "422, 137"})
+  void refusedRefundIsSentOnceTheCauseIsFixed(int status, String code) throws IOException {
+    failRefund(status, code);
+    shop.sendRefunds();
+    deliver();
+    shop.assertSettled(mock.held, 700);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"409, 704", "422, 704", "401, 000", "403, ''", "500, 905"})
+  void ambiguousErrorKeepsTheKey(int status, String code) throws IOException {
+    failRefund(status, code);
+    assertThat(shop.maintainAfter(Duration.ofMinutes(20))).isOne();
+    assertThat(mock.keys()).isOne();
   }
 }

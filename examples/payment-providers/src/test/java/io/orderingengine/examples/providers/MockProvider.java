@@ -40,6 +40,11 @@ abstract class MockProvider implements AutoCloseable {
   /** The response to every request, or null. */
   volatile Response outage;
 
+  /**
+   * The response to new requests with an idempotency key, which is saved under that key, or null.
+   */
+  volatile Response refusal;
+
   private final Map<String, Response> byKey = new HashMap<>();
   private final HttpServer server;
 
@@ -79,7 +84,12 @@ abstract class MockProvider implements AutoCloseable {
     String key = headers.getFirst("Idempotency-Key");
     return key == null
         ? respond(path, headers, body)
-        : byKey.computeIfAbsent(key, unused -> respond(path, headers, body));
+        : byKey.computeIfAbsent(
+            key, unused -> refusal == null ? respond(path, headers, body) : refusal);
+  }
+
+  final synchronized int keys() {
+    return byKey.size();
   }
 
   final synchronized void forgetKeys() {

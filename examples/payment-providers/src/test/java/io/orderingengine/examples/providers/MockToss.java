@@ -79,7 +79,7 @@ final class MockToss extends MockProvider {
     return GSON.toJson(Map.of("orderId", orderId, "status", status, "secret", "ps_1"));
   }
 
-  private static Response error(int status, String code) {
+  static Response error(int status, String code) {
     return Response.of(status, Map.of("code", code, "message", "오류"));
   }
 

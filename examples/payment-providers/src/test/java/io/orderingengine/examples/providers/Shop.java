@@ -2,6 +2,7 @@ package io.orderingengine.examples.providers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
@@ -89,6 +90,22 @@ final class Shop implements AutoCloseable {
 
   void sendRefunds() {
     assertThat(maintainAfter(Duration.ofMinutes(20))).as("failures").isZero();
+  }
+
+  /** Records a payment of 600 that is not the provider's. */
+  void receiveElsewhere(String paymentId) {
+    engine.payments().record(id, PaymentEvent.received(paymentId, Money.of(600))).orElseThrow();
+  }
+
+  /**
+   * Cancels the order, and asserts that only the foreign payment's refund is left, to an operator.
+   */
+  void cancelAndAssertOperatorHas(String paymentId) {
+    cancel();
+    assertThat(maintainAfter(Duration.ZERO) + maintainAfter(Duration.ZERO)).as("failures").isOne();
+    assertThat(pending())
+        .extracting(PendingRefund::paymentId, PendingRefund::amount, PendingRefund::status)
+        .containsExactly(tuple(paymentId, Money.of(600), PendingRefund.Status.NEEDS_OPERATOR));
   }
 
   Order order() {

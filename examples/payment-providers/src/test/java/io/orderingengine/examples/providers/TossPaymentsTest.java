@@ -256,7 +256,7 @@ final class TossPaymentsTest {
     mock.cancel(400, "goodwill");
     deliver(mock.statusChanged(), paid);
     shop.assertSettled(mock.held, 600);
-    assertThat(shop.order().state()).isEqualTo(OrderState.AWAITING_PAYMENT);
+    assertThat(shop.order().state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
     mock.cancel(600, "Refund of the rest");
     deliver(mock.statusChanged(), paid);
     shop.assertSettled(mock.held, 0);
@@ -309,5 +309,46 @@ final class TossPaymentsTest {
     shop.sendRefunds();
     assertThat(mock.refundAccount.get("holderName").getAsString()).isEqualTo("김토스");
     shop.assertSettled(mock.held, 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bank transfer 1", "transfer-1"})
+  void cardIsRefundedAndTransferNeedsOperator(String transfer) throws IOException {
+    shop.receiveElsewhere(transfer);
+    mock.total = 400;
+    confirm();
+    shop.cancelAndAssertOperatorHas(transfer);
+    assertThat(mock.held).isZero();
+  }
+
+  private void failRefund(int status, String code) throws IOException {
+    confirm();
+    mock.forgetKeys();
+    shop.refund(300);
+    mock.refusal = MockToss.error(status, code);
+    assertThat(shop.maintainAfter(Duration.ZERO)).isOne();
+    mock.refusal = null;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"400, INVALID_REFUND_ACCOUNT_INFO", "403, NOT_AVAILABLE_BANK"})
+  void refusedRefundIsSentOnceTheCauseIsFixed(int status, String code) throws IOException {
+    failRefund(status, code);
+    shop.sendRefunds();
+    shop.assertSettled(mock.held, 700);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "400, ALREADY_CANCELED_PAYMENT",
+    "400, PROVIDER_ERROR",
+    "403, NOT_CANCELABLE_AMOUNT",
+    "409, IDEMPOTENT_REQUEST_PROCESSING",
+    "500, FAILED_REFUND_PROCESS"
+  })
+  void ambiguousErrorKeepsTheKey(int status, String code) throws IOException {
+    failRefund(status, code);
+    assertThat(shop.maintainAfter(Duration.ofMinutes(20))).isOne();
+    assertThat(mock.keys()).isOne();
   }
 }
