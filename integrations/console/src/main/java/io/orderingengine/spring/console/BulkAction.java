@@ -166,6 +166,8 @@ record BulkAction(
                 run.done,
                 Message.TOTAL_REFUND,
                 run.refunded,
+                Message.ALREADY_RETURNED,
+                OrderDetails.ifAny(run.alreadyReturned),
                 Message.DONE_BEFORE,
                 run.doneBefore == 0 ? null : run.doneBefore,
                 Message.SKIPPED,

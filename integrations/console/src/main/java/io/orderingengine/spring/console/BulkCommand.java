@@ -5,6 +5,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
+import io.orderingengine.spring.console.Confirmation.Done;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.EnumSet;
@@ -57,19 +58,16 @@ enum BulkCommand {
         || (this == REFUND && order.refundedAmount().equals(order.paymentAmount()));
   }
 
-  /**
-   * Runs the command if the order is as shown, and returns the part of the refund that the shop
-   * does not track.
-   */
-  Outcome<Money> run(OrderingEngine engine, ShownOrder shown, String reason) {
+  /** Runs the command if the order is as shown. */
+  Outcome<Done> run(OrderingEngine engine, ShownOrder shown, String reason) {
     Orders orders = engine.orders().ifVersion(shown.version()).withReason(reason);
     return switch (this) {
       case CANCEL ->
-          orders.cancel(shown.id()).map(order -> RefundTracking.untracked(order, engine));
-      case REFUND ->
           orders
-              .refund(shown.id(), shown.refund())
-              .map(refund -> RefundTracking.untracked(refund, engine));
+              .cancel(shown.id())
+              .map(order -> new Done("", RefundTracking.untracked(order, engine), Money.ZERO));
+      case REFUND ->
+          orders.refund(shown.id(), shown.refund()).map(refund -> Done.of("", refund, engine));
     };
   }
 }

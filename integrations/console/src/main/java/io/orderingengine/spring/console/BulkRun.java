@@ -1,6 +1,7 @@
 package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.spring.console.Confirmation.Done;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
@@ -35,6 +36,9 @@ final class BulkRun {
   long doneBefore;
   Money refunded;
 
+  /** The part of {@link #refunded} that is not sent, because the customers already have it. */
+  Money alreadyReturned;
+
   /** Why the batch stopped early, or null. The orders that failed stay in {@link #remaining}. */
   @Nullable RuntimeException failure;
 
@@ -52,6 +56,7 @@ final class BulkRun {
     done = context.number("done");
     doneBefore = context.number("doneBefore");
     refunded = Money.of(context.number("refunded"));
+    alreadyReturned = Money.of(context.number("alreadyReturned"));
   }
 
   /** Returns the fields from which the next request continues. */
@@ -62,7 +67,8 @@ final class BulkRun {
         "untracked", ShownOrder.encode(untracked),
         "done", done,
         "doneBefore", doneBefore,
-        "refunded", refunded.amount());
+        "refunded", refunded.amount(),
+        "alreadyReturned", alreadyReturned.amount());
   }
 
   long processed() {
@@ -101,7 +107,7 @@ final class BulkRun {
         postpone(order, null);
         return;
       }
-      Outcome<Money> outcome = command.run(engine, order, reason);
+      Outcome<Done> outcome = command.run(engine, order, reason);
       boolean wasDone =
           !outcome.isAccepted()
               && engine.orders().find(order.id()).filter(command::isDone).isPresent();
@@ -120,13 +126,14 @@ final class BulkRun {
     failure = failure == null ? cause : failure;
   }
 
-  private synchronized void count(ShownOrder order, Outcome<Money> outcome, boolean wasDone) {
+  private synchronized void count(ShownOrder order, Outcome<Done> outcome, boolean wasDone) {
     if (wasDone) {
       doneBefore++;
     } else if (outcome.isAccepted()) {
       done++;
       refunded = refunded.plus(order.refund());
-      Money toSend = outcome.orElseThrow();
+      alreadyReturned = alreadyReturned.plus(outcome.orElseThrow().alreadyReturned());
+      Money toSend = outcome.orElseThrow().untrackedRefund();
       if (toSend.isPositive()) {
         untracked.add(new ShownOrder(order.id(), order.version(), toSend));
         Journal.log(

@@ -2,8 +2,12 @@ package io.orderingengine.spring.console;
 
 import static io.orderingengine.spring.console.Html.tag;
 
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Refund;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -35,10 +39,27 @@ record Confirmation(
    * @param detail the values for the log, such as an amount
    * @param untrackedRefund what the operator must refund through the provider, because the shop
    *     does not track refunds
+   * @param alreadyReturned the part of a refund that is not sent, because the customer has it
    */
-  record Done(String detail, Money untrackedRefund) {
+  record Done(String detail, Money untrackedRefund, Money alreadyReturned) {
     static Done of(String detail) {
-      return new Done(detail, Money.ZERO);
+      return new Done(detail, Money.ZERO, Money.ZERO);
+    }
+
+    static Done of(String detail, Refund refund, OrderingEngine engine) {
+      return new Done(detail, RefundTracking.untracked(refund, engine), refund.alreadyReturned());
+    }
+
+    /** Returns what the operator must be told besides the success, or an empty string. */
+    String notice(PageContext context) {
+      List<String> notices = new ArrayList<>();
+      if (alreadyReturned.isPositive()) {
+        notices.add(context.say(Message.REFUND_NOT_SENT, context.text(alreadyReturned)));
+      }
+      if (untrackedRefund.isPositive()) {
+        notices.add(context.say(Message.REFUND_YOURSELF, context.text(untrackedRefund)));
+      }
+      return String.join(" ", notices);
     }
   }
 

@@ -37,9 +37,7 @@ record OrderActions(OrderingEngine engine) {
     return order.state() == OrderState.SHIPPED_UNPAID;
   }
 
-  /**
-   * Returns what the customer has paid, less refunds and chargebacks. A cancellation refunds it.
-   */
+  /** Returns what the customer has paid, less chargebacks and the refunds made in the engine. */
   static Money netPaid(Order order) {
     Money net = order.paymentAmount().minus(order.toPay()).minus(order.refundedAmount());
     return order.status() != OrderStatus.CANCELLED && net.isPositive() ? net : Money.ZERO;
@@ -58,7 +56,7 @@ record OrderActions(OrderingEngine engine) {
       Predicate<Order> isPossible,
       BiFunction<Orders, OrderId, Outcome<Order>> command) {
     Order order = order(context);
-    String refund = context.text(netPaid(order));
+    String refund = context.text(netPaid(order).minus(alreadyReturned(context, order)));
     return of(
         context,
         order,
@@ -67,7 +65,13 @@ record OrderActions(OrderingEngine engine) {
         () ->
             command
                 .apply(orders(context, order), order.id())
-                .map(cancelled -> new Done(refund, RefundTracking.untracked(cancelled, engine))));
+                .map(
+                    cancelled ->
+                        new Done(refund, RefundTracking.untracked(cancelled, engine), Money.ZERO)));
+  }
+
+  private Money alreadyReturned(PageContext context, Order order) {
+    return OrderHistory.read(engine, new LocalizedHtml(context), order).alreadyReturned();
   }
 
   Confirmation acceptUnpaid(PageContext context) {
@@ -84,6 +88,7 @@ record OrderActions(OrderingEngine engine) {
     Order order = order(context);
     var html = new LocalizedHtml(context);
     Money refundable = order.paymentAmount().minus(order.refundedAmount());
+    Money returned = alreadyReturned(context, order);
     return of(
         context,
         order,
@@ -95,14 +100,14 @@ record OrderActions(OrderingEngine engine) {
                 ? Html.note(
                     "review", context.say(Message.REFUND_LOWERS_DUE, context.text(order.toPay())))
                 : null,
+            returned.isPositive()
+                ? Html.note(
+                    "review", context.say(Message.REFUND_COVERS_RETURNED, context.text(returned)))
+                : null,
             html.hint(Message.REFUND_HINT)),
         () ->
             refund(context, order)
-                .map(
-                    refund ->
-                        new Done(
-                            context.text(refund.amount()),
-                            RefundTracking.untracked(refund, engine))));
+                .map(refund -> Done.of(context.text(refund.amount()), refund, engine)));
   }
 
   /** Only programs send an idempotency key, instead of a version. */

@@ -68,6 +68,25 @@ record OrderHistory(
         .minus(sum(PaymentEvent.Type.REFUND_FAILED));
   }
 
+  /**
+   * Returns the provider refunds that no refund of the order accounts for, such as a dashboard's.
+   */
+  Money alreadyReturned() {
+    if (order.status() != OrderStatus.PAID || !sum(PaymentEvent.Type.REFUNDED).isPositive()) {
+      return Money.ZERO;
+    }
+    Money held =
+        balancePayments(entries.items()).stream()
+            .flatMap(step -> Stream.ofNullable(step.amount()))
+            .reduce(sum(PaymentEvent.Type.RECEIVED), Money::plus)
+            .plus(sum(PaymentEvent.Type.REINSTATED))
+            .minus(sum(PaymentEvent.Type.REVERSED))
+            .minus(refunded())
+            .minus(owed());
+    Money missing = OrderActions.netPaid(order).minus(held.isPositive() ? held : Money.ZERO);
+    return missing.isPositive() ? missing : Money.ZERO;
+  }
+
   private Money sum(PaymentEvent.Type type) {
     return ledger.stream()
         .map(RecordedPaymentEvent::event)
@@ -172,6 +191,9 @@ record OrderHistory(
   private Step step(RecordedPaymentEvent recorded, Instant cancelledAt) {
     PaymentEvent event = recorded.event();
     Instant at = recorded.recordedAt();
+    if (recorded.isManual()) {
+      return new Step(at, Message.REFUNDED_MANUALLY, event.amount(), null);
+    }
     Instant paidAt = order.payment().paidAt();
     Enum<?> what = event.type();
     if (event.type() == PaymentEvent.Type.RECEIVED
@@ -204,7 +226,7 @@ record OrderHistory(
                   ? time(Message.EXPIRES, order.expiresAt())
                   : null));
     }
-    if (sum(PaymentEvent.Type.REFUNDED).isPositive() && !RefundTracking.isOn(engine)) {
+    if (sum(PaymentEvent.Type.REFUNDED).isPositive() && !engine.payments().tracksRefunds()) {
       rows.add(now(Message.REFUND_UNKNOWN, null, null));
     }
     try {

@@ -32,7 +32,7 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
             .map(RecordedPaymentEvent::event)
             .filter(event -> event.type() == PaymentEvent.Type.RECEIVED)
             .toList();
-    boolean isTracked = RefundTracking.hasStarted(engine);
+    boolean isTracked = engine.payments().tracksRefunds();
     String difference =
         context
             .money()

@@ -2,7 +2,6 @@ package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.Repayment;
@@ -12,7 +11,6 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
-import io.orderingengine.value.PageRequest;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -24,33 +22,19 @@ import java.util.Optional;
  */
 @SuppressWarnings("deprecation")
 final class RefundTracking {
-  private static final PageRequest RECENT = PageRequest.newestFirst(200);
-
   private RefundTracking() {}
-
-  /**
-   * Returns whether the shop tracks refunds, or can start to because it has no provider payment
-   * yet.
-   */
-  static boolean isOn(OrderingEngine engine) {
-    try {
-      var unused = engine.payments().pendingRefunds(PageRequest.oldestFirst(1));
-      return true;
-    } catch (IllegalStateException off) {
-      return false;
-    }
-  }
 
   /** Returns an order's pending refunds, or none if the shop does not track them. */
   static List<PendingRefund> pending(OrderingEngine engine, Order order) {
-    try {
-      return engine.payments().pendingRefunds(order.id());
-    } catch (IllegalStateException off) {
-      return List.of();
-    }
+    return engine.payments().tracksRefunds()
+        ? engine.payments().pendingRefunds(order.id())
+        : List.of();
   }
 
-  /** Returns the deprecated view, which exists only if tracking is set explicitly. */
+  /**
+   * Returns the deprecated view, which exists only with a refund handler or {@code
+   * repayments(true)}.
+   */
   private static Optional<Repayments> repayments(OrderingEngine engine) {
     try {
       return Optional.of(engine.repayments());
@@ -61,27 +45,19 @@ final class RefundTracking {
 
   /** Returns what the operator must refund through the provider after a cancellation. */
   static Money untracked(Order cancelled, OrderingEngine engine) {
-    return repayments(engine).isPresent() ? Money.ZERO : cancelled.toReturn();
+    return untracked(cancelled.toReturn(), engine);
   }
 
   /** Returns what the operator must refund through the provider after a refund. */
   static Money untracked(Refund refund, OrderingEngine engine) {
-    return repayments(engine).isPresent() ? Money.ZERO : refund.toReturn();
+    return untracked(refund.toReturn(), engine);
   }
 
-  /**
-   * Returns whether the shop certainly tracks refunds. Otherwise the console must not record a
-   * ledger event: that starts tracking, and an application that sends refunds itself would get no
-   * more amounts to send.
-   */
-  static boolean hasStarted(OrderingEngine engine) {
-    return repayments(engine).isPresent()
-        || (isOn(engine)
-            && engine.orders().page(OrderQuery.all(), RECENT).items().stream()
-                .anyMatch(order -> order.payment().reference() != null));
+  private static Money untracked(Money toReturn, OrderingEngine engine) {
+    return toReturn.isPositive() && !engine.payments().tracksRefunds() ? toReturn : Money.ZERO;
   }
 
-  /** Records a payment of the amount due without starting to track refunds. */
+  /** Records a payment of the amount due in a shop that does not track refunds. */
   static Outcome<Order> confirmUntracked(Orders orders, Order order, PaymentEvent payment) {
     return orders.confirmPayment(order.id(), payment.paymentId(), payment.amount());
   }

@@ -41,7 +41,7 @@ record RefundsPage(
   public Html content(PageContext context) {
     return reads.read(
         () ->
-            RefundTracking.isOn(engine)
+            engine.payments().tracksRefunds()
                 ? pending(new LocalizedHtml(context))
                 : tag("p", context.say(Message.REFUNDS_OFF)),
         context);

@@ -96,15 +96,15 @@ record SingleAction(
   }
 
   private Reply done(PageContext context, Confirmation now, Done done) {
-    if (!done.untrackedRefund().isPositive()) {
+    String notice = done.notice(context);
+    if (notice.isEmpty()) {
       journal.add(context, title, now.link(), done.detail());
       return Reply.redirect(
           now.address() + (now.address().contains("?") ? "&" : "?") + PageFrame.SAVED + "=true");
     }
-    String todo = context.say(Message.REFUND_YOURSELF, context.text(done.untrackedRefund()));
-    journal.add(context, title, now.link(), done.detail() + ". " + todo);
+    journal.add(context, title, now.link(), done.detail() + ". " + notice);
     return Reply.page(
-        HttpStatus.OK, Html.alert("notice", context.say(Message.SAVED) + " " + todo), now.link());
+        HttpStatus.OK, Html.alert("notice", context.say(Message.SAVED) + " " + notice), now.link());
   }
 
   private Reply rejected(PageContext context, Confirmation before, Rejection rejection) {

@@ -127,7 +127,9 @@ record Warnings(
 
   private Optional<Html> repayments(PageContext context) {
     List<PendingRefund> due =
-        RefundTracking.isOn(engine) ? engine.payments().pendingRefunds(OLDEST).items() : List.of();
+        engine.payments().tracksRefunds()
+            ? engine.payments().pendingRefunds(OLDEST).items()
+            : List.of();
     for (PendingRefund each : due) {
       String reason = RefundsPage.lastError(each, attempts);
       if (reason != null) {

@@ -151,6 +151,7 @@ final class PaymentActionsTest {
   @Test
   void shopThatSendsRefundsItselfIsToldTheAmounts() throws Exception {
     shop = new ShopConsole(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
+    shop.engine.orders().confirmPayment(placed().id(), "ch_0").orElseThrow();
     Order order = placed();
     assertThat(
             textOf(shop.press(form(order, "Record payment"), "reference", "ch_1", "amount", "5")))
@@ -162,5 +163,64 @@ final class PaymentActionsTest {
     assertThat(shop.act("act?do=cancel-orders&option=" + order.items().get(0).optionId()))
         .containsSubsequence("provider yourself", "|" + order.id() + "|3,000|");
     assertThat(shop.text("repayments")).contains("does not track");
+  }
+
+  @Test
+  void firstPaymentOfShopStartsTracking() throws Exception {
+    shop = new ShopConsole(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
+    Order order = placed();
+    shop.press(form(order, "Record payment"), "reference", "ch_1");
+    assertThat(shop.engine.payments().tracksRefunds()).isTrue();
+    assertThat(textOf(shop.press(form(order, "Cancel order")))).doesNotContain("yourself");
+    assertThat(pending(order)).extracting(PendingRefund::amount).containsExactly(Money.of(3_800));
+  }
+
+  @Test
+  void manualRefundIsNotShownAsTheProviders() throws Exception {
+    Order order = cancelledAfterCardPayment();
+    shop.press(shop.page("repayments"));
+    assertThat(shop.text("find?q=%23" + order.id()))
+        .contains("|Refunded manually|$38.00|")
+        .doesNotContain("Payment refunded", "Refunded manually|$38.00|ch_1");
+    shop.language = "ko";
+    assertThat(shop.text("find?q=%23" + order.id())).contains("|수동 환불|");
+  }
+
+  private Order withDashboardRefund() {
+    Order order = placed();
+    pay(order, "ch_" + order.id(), 3_800);
+    PaymentEvent goodwill = PaymentEvent.refunded("ch_" + order.id(), "re_1", Money.of(300));
+    return shop.engine.payments().record(order.id(), goodwill).orElseThrow();
+  }
+
+  @Test
+  void dashboardRefundIsNotDueAndLowersTheCancellationsRefund() throws Exception {
+    Order order = withDashboardRefund();
+    assertThat(shop.text("find?q=%23" + order.id()))
+        .contains("|Status|To ship|", "|Refunded|$3.00|")
+        .doesNotContain("Amount due", "Record payment");
+    String form = form(order, "Cancel order");
+    assertThat(textOf(form)).contains("The customer is refunded $35.00");
+    shop.press(form);
+    assertThat(pending(order)).extracting(PendingRefund::amount).containsExactly(Money.of(3_500));
+  }
+
+  @Test
+  void refundReportsWhatTheCustomerAlreadyHas() throws Exception {
+    Order order = withDashboardRefund();
+    String form = form(order, "Refund");
+    assertThat(textOf(form)).contains("Up to $3.00 of the refund is not sent");
+    assertThat(textOf(shop.press(form, "amount", "10")))
+        .contains("$3.00 of the refund is not sent");
+    assertThat(pending(order)).extracting(PendingRefund::amount).containsExactly(Money.of(700));
+    assertThat(textOf(form(order, "Refund"))).doesNotContain("is not sent,");
+    assertThat(textOf(form(order, "Cancel order"))).contains("The customer is refunded $28.00");
+  }
+
+  @Test
+  void bulkRefundReportsWhatCustomersAlreadyHave() throws Exception {
+    Order order = withDashboardRefund();
+    assertThat(shop.act("act?do=refund-orders&option=" + order.items().get(0).optionId()))
+        .contains("|$38.00|", "|Already returned, not sent again|$3.00|");
   }
 }
