@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -95,7 +96,7 @@ class OrderingEngineAutoConfiguration {
       OrderingEngineProperties properties,
       ObjectProvider<Clock> clock,
       ObjectProvider<EngineListener> listeners,
-      ListableBeanFactory beans) {
+      ConfigurableListableBeanFactory beans) {
     OrderingEngineBuilder builder =
         OrderingEngine.builder()
             .store(new RetryableStore(store))
@@ -106,7 +107,11 @@ class OrderingEngineAutoConfiguration {
             .commandTimeout(properties.commandTimeout())
             .unpaidOrdersExpireAfter(properties.unpaidOrdersExpireAfter());
     Boolean repayments = properties.repayments();
-    if (repayments != null || has(RefundHandler.class, beans) || hasRepaymentHandler(beans)) {
+    if (repayments == null && LazyRefundHandler.hasUniqueBean(beans)) {
+      builder.refundHandler(new LazyRefundHandler(beans.getBeanProvider(RefundHandler.class)));
+    } else if (repayments != null
+        || has(RefundHandler.class, beans)
+        || hasRepaymentHandler(beans)) {
       builder.repayments(!Boolean.FALSE.equals(repayments));
     }
     listeners.orderedStream().forEach(builder::listener);

@@ -2,11 +2,14 @@ package io.orderingengine.spring;
 
 import static com.fasterxml.jackson.annotation.JsonCreator.Mode.DELEGATING;
 import static com.fasterxml.jackson.annotation.JsonCreator.Mode.PROPERTIES;
+import static java.util.Map.entry;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOptionId;
@@ -14,10 +17,13 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
+import java.time.Instant;
 import java.util.Map;
 
 /**
@@ -32,17 +38,18 @@ import java.util.Map;
 final class OrderingJson {
   /** Maps each class to its mix-in. */
   static final Map<Class<?>, Class<?>> ANNOTATIONS =
-      Map.of(
-          UserId.class, Id.class,
-          ProductId.class, Id.class,
-          ProductOptionId.class, Id.class,
-          CouponId.class, Id.class,
-          IssuedCouponId.class, Id.class,
-          OrderId.class, Id.class,
-          Money.class, Amount.class,
-          PageRequest.class, Token.class,
-          AuditReport.class, Derived.class,
-          DelayedEvents.class, Derived.class);
+      Map.ofEntries(
+          entry(UserId.class, Id.class),
+          entry(ProductId.class, Id.class),
+          entry(ProductOptionId.class, Id.class),
+          entry(CouponId.class, Id.class),
+          entry(IssuedCouponId.class, Id.class),
+          entry(OrderId.class, Id.class),
+          entry(Money.class, Amount.class),
+          entry(PageRequest.class, Token.class),
+          entry(AuditReport.class, Derived.class),
+          entry(DelayedEvents.class, Derived.class),
+          entry(RecordedPaymentEvent.class, Recorded.class));
 
   private OrderingJson() {}
 
@@ -88,6 +95,14 @@ final class OrderingJson {
       value = {"clean", "setAside"},
       allowGetters = true)
   private abstract static class Derived {}
+
+  /** Earlier versions wrote no {@code isManual}, and Jackson 3 rejects a missing primitive. */
+  private abstract static class Recorded {
+    Recorded(
+        PaymentEvent event,
+        Instant recordedAt,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) boolean isManual) {}
+  }
 
   private abstract static class Token {
     @JsonCreator(mode = PROPERTIES)

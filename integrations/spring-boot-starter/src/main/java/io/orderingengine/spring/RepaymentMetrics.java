@@ -22,7 +22,7 @@ record RepaymentMetrics(OrderingEngine engine, Clock clock) implements MeterBind
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    if (!hasTrackingSetting()) {
+    if (!alwaysTracksRefunds()) {
       return;
     }
     var due =
@@ -39,9 +39,11 @@ record RepaymentMetrics(OrderingEngine engine, Clock clock) implements MeterBind
         .register(registry);
   }
 
-  /** Returns whether the engine was built with {@code repayments(true)}, without a query. */
+  /**
+   * Returns whether the engine has a refund handler or {@code repayments(true)}, without a query.
+   */
   @SuppressWarnings("deprecation")
-  private boolean hasTrackingSetting() {
+  private boolean alwaysTracksRefunds() {
     try {
       var unused = engine.repayments();
       return true;

@@ -144,4 +144,29 @@ final class OrderingJsonTest {
       }
     }
   }
+
+  @Test
+  void jsonWithoutTheNewestPropertiesIsRead() throws Exception {
+    try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
+      NewProduct mugs = NewProduct.named("Mug", Money.of(3_000), 1);
+      ProductOptionId mug = engine.catalog().add(mugs).orElseThrow().onlyOption().id();
+      UserId ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();
+      OrderId id = engine.orders().place(Checkout.by(ada).item(mug, 1)).orElseThrow().id();
+      engine.payments().record(id, PaymentEvent.received("card", Money.of(3_000))).orElseThrow();
+      Refund refund = engine.orders().refund(id, Money.of(300)).orElseThrow();
+      Map<String, Object> values =
+          Map.of(
+              "refundedAmount", engine.orders().find(id).orElseThrow(),
+              "alreadyReturned", refund,
+              "isManual", engine.payments().history(id).get(0));
+      for (Mapper mapper : WITH_FOUND_MODULES) {
+        for (Map.Entry<String, Object> each : values.entrySet()) {
+          String json = mapper.write(each.getValue());
+          String older = json.replaceFirst(",\"" + each.getKey() + "\":\\w+}$", "}");
+          assertThat(older).isNotEqualTo(json);
+          assertThat(mapper.read(older, each.getValue().getClass())).isEqualTo(each.getValue());
+        }
+      }
+    }
+  }
 }

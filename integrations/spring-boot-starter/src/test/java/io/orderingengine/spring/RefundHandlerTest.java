@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
@@ -30,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
 
 /** What the starter does with and without a {@link RefundHandler} bean. */
 final class RefundHandlerTest {
@@ -220,5 +223,64 @@ final class RefundHandlerTest {
                 assertThat(context)
                     .getFailure()
                     .hasMessageContaining("both a RefundHandler and a RepaymentHandler"));
+  }
+
+  /** A handler that needs the engine, and a bean that cancels an order while the context starts. */
+  static final class EarlyCancellation {
+    @Bean
+    RefundHandler handler(OrderingEngine engine) {
+      return request -> "re_" + engine.orders().find(request.orderId()).orElseThrow().id();
+    }
+
+    @Bean
+    Order cancelledAtStartup(OrderingEngine engine) {
+      OrderId order = placed(engine);
+      engine.orders().confirmPayment(order, "card").orElseThrow();
+      return engine.orders().cancel(order).orElseThrow();
+    }
+  }
+
+  @Test
+  void refundsAreTrackedFromTheFirstCommandAndNothingIsLeftToReturn() {
+    application
+        .withUserConfiguration(EarlyCancellation.class)
+        .withPropertyValues("ordering-engine.jobs=false")
+        .run(
+            context -> {
+              OrderingEngine engine = context.getBean(OrderingEngine.class);
+              assertThat(context.getBean(Order.class).toReturn()).isEqualTo(Money.ZERO);
+              assertThat(engine.maintenance().runOnce().sentRefunds()).isOne();
+            });
+  }
+
+  @Test
+  void anEngineFromTheStartersBuilderUsesTheHandlerBean() {
+    withHandler.run(
+        context -> {
+          var builder = context.getBean(OrderingEngineBuilder.class).store(InMemoryStore.create());
+          try (OrderingEngine unknownToTheJobs = builder.build()) {
+            owe(unknownToTheJobs, 1);
+            assertThat(unknownToTheJobs.maintenance().runOnce().sentRefunds()).isOne();
+            assertThat(sent).hasSize(1);
+          }
+        });
+  }
+
+  @Test
+  void withoutJobsSeveralHandlersAreLeftToTheApplicationUnlessOneIsPrimary() {
+    for (boolean isPrimary : new boolean[] {false, true}) {
+      withHandler
+          .withBean(
+              "other", RefundHandler.class, () -> provider, bean -> bean.setPrimary(isPrimary))
+          .withPropertyValues("ordering-engine.jobs=false")
+          .run(
+              context -> {
+                OrderingEngine engine = context.getBean(OrderingEngine.class);
+                Order order = engine.orders().find(cancelled(engine)).orElseThrow();
+                assertThat(order.toReturn()).isEqualTo(isPrimary ? Money.ZERO : PRICE);
+                assertThat(engine.maintenance().runOnce().failures()).isEmpty();
+                assertThat(pending(engine)).hasSize(isPrimary ? 0 : 1);
+              });
+    }
   }
 }

@@ -1,0 +1,46 @@
+package io.orderingengine.spring;
+
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRequest;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/**
+ * Delegates to the {@link RefundHandler} bean, which may depend on the engine. The engine thus has
+ * a handler, and tracks refunds, before that bean exists. Thread-safe.
+ */
+record LazyRefundHandler(ObjectProvider<RefundHandler> bean) implements RefundHandler {
+  /** Returns whether there is one handler bean, or a primary one. Creates no bean. */
+  static boolean hasUniqueBean(ConfigurableListableBeanFactory beans) {
+    String[] names = beans.getBeanNamesForType(RefundHandler.class, true, false);
+    return names.length == 1
+        || Arrays.stream(names)
+            .filter(beans::containsBeanDefinition)
+            .anyMatch(name -> beans.getMergedBeanDefinition(name).isPrimary());
+  }
+
+  @Override
+  public String refund(RefundRequest request) throws Exception {
+    return bean.getObject().refund(request);
+  }
+
+  @Override
+  public Optional<List<PaymentEvent>> events(String paymentId) throws Exception {
+    return bean.getObject().events(paymentId);
+  }
+
+  @Override
+  public Duration keyLifetime() {
+    return bean.getObject().keyLifetime();
+  }
+
+  @Override
+  public Duration lease() {
+    return bean.getObject().lease();
+  }
+}
