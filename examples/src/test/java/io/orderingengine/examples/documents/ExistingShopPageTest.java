@@ -17,10 +17,13 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 import org.jdbi.v3.core.Jdbi;
@@ -107,6 +110,37 @@ final class ExistingShopPageTest {
     OrderingStore memory = InMemoryStore.create();
     explained.copyTo(memory);
     assertGoesOn(OrderingEngine.builder().store(memory).build());
+  }
+
+  @Test
+  void importedCardOrderIsRefundedThroughTheHandler() {
+    create(oldDatabase);
+    Schema.in(pool).migrate();
+    OrderingStore store = JdbiStore.of(pool).build();
+    ShopImport.from(oldDatabase)
+        .select(Table.ORDERS, "SELECT t.*, delivery_fee + gift_wrap AS fee_amount FROM orders t")
+        .ignore(Table.PAYMENTS, "terminal")
+        .means("ON_HOLD", OrderStatus.PLACED)
+        .accept("PAYMENT_KEPT")
+        .copyTo(store);
+    List<String> sent = new ArrayList<>();
+    RefundHandler cards =
+        request -> {
+          sent.add(request.paymentId() + " " + request.amount().amount());
+          return "re_" + request.key();
+        };
+    try (var engine = OrderingEngine.builder().store(store).refundHandler(cards).build()) {
+      OrderId order = engine.orders().cancel(OrderId.of(1)).orElseThrow().id();
+      assertThat(engine.payments().history(order))
+          .extracting(recorded -> recorded.event().type())
+          .containsExactly(PaymentEvent.Type.RECEIVED);
+      assertThat(engine.payments().pendingRefunds(order)).hasSize(1);
+
+      assertThat(engine.maintenance().runOnce().sentRefunds()).isOne();
+      assertThat(sent).containsExactly("card-77 3100");
+      assertThat(engine.payments().pendingRefunds(order)).isEmpty();
+      assertThat(engine.audit().drifts()).isEmpty();
+    }
   }
 
   private static void assertGoesOn(OrderingEngine engine) {
