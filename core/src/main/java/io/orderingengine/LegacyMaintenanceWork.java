@@ -1,6 +1,7 @@
 package io.orderingengine;
 
 import io.orderingengine.event.Delivery;
+import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -17,6 +18,12 @@ record LegacyMaintenanceWork(OrderingEngine engine) implements MaintenanceWork {
   @Override
   public boolean expireOrders(TaskRun run) {
     return run.count(engine.orders().expireUnpaid(ORDERS)) == ORDERS;
+  }
+
+  @Override
+  public boolean closePayments(PaymentCloser closer, TaskRun run) {
+    throw new UnsupportedOperationException(
+        "this engine cannot close payments: forward its maintenance() to the engine that it wraps");
   }
 
   @Override

@@ -36,8 +36,7 @@ public interface Maintenance {
    * them. Use this method in tests or from the application's own scheduler. Interrupting the
    * calling thread ends the run early.
    *
-   * <p>Only event handlers run on other threads, so that they can time out. The run waits for those
-   * handlers.
+   * <p>Only event handlers and the payment closer run on other threads. The run waits for them.
    *
    * <p>One run handles at most 10,000 orders, 10,000 refunds, about 100,000 events and about
    * 100,000 idempotency keys.

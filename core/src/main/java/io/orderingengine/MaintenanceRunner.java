@@ -9,21 +9,25 @@ import static java.util.Objects.requireNonNull;
 
 import io.orderingengine.check.Require;
 import io.orderingengine.event.Delivery;
+import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Maintenance} implementation. In the background, events have a relay and every other
- * task has a {@link TaskLoop}, so a blocked task delays no other. Tasks need no coordination
- * between threads or processes, because their commits are guarded.
+ * task has a {@link TaskLoop}, so a blocked task delays no other. The expiry has a second one,
+ * which calls the payment provider. Tasks need no coordination between threads or processes,
+ * because their commits are guarded.
  *
  * <p>Thread-safe. The monitor guards the threads, the relay and {@code closed}; it is never held
  * while waiting, because a handler may stop the maintenance.
@@ -41,6 +45,7 @@ final class MaintenanceRunner implements Maintenance {
   private final MaintenanceSettings settings;
   private final RunningMaintenance handle = new RunningMaintenance(this::stop);
   private final Map<MaintenanceTask, TaskLoop> threads = new EnumMap<>(MaintenanceTask.class);
+  private @Nullable TaskLoop paymentClosing;
   private @Nullable Runnable closeRelay;
   private boolean closed;
 
@@ -69,12 +74,20 @@ final class MaintenanceRunner implements Maintenance {
       closeRelay = work.startRelay(requireNonNull(settings.delivery));
     }
     tasks.forEach(this::startThread);
+    PaymentCloser closer = settings.paymentCloser;
+    if (tasks.containsKey(EXPIRY) && closer != null && paymentClosing == null) {
+      paymentClosing =
+          new TaskLoop(
+              "open-payments", EXPIRY, run -> work.closePayments(closer, run), pause(EXPIRY));
+      paymentClosing.start();
+    }
     return handle;
   }
 
   private void startThread(MaintenanceTask task, TaskRun.Batch batch) {
     if (!threads.containsKey(task)) {
-      var thread = new TaskLoop(task, batch, pause(task));
+      String name = task.name().toLowerCase(Locale.ROOT).replace('_', '-');
+      var thread = new TaskLoop(name, task, batch, pause(task));
       thread.start();
       threads.put(task, thread);
     }
@@ -87,7 +100,22 @@ final class MaintenanceRunner implements Maintenance {
   @Override
   public MaintenanceReport runOnce(MaintenanceTask... only) {
     Map<MaintenanceTask, TaskRun.Batch> tasks = select(only);
+    PaymentCloser closer = settings.paymentCloser;
+    if (closer != null) {
+      tasks.computeIfPresent(EXPIRY, (task, expiry) -> withClosing(expiry, closer));
+    }
     return work.outsideTransaction(() -> run(tasks));
+  }
+
+  /** Orders without open payments expire before the provider is called, and the others after. */
+  private TaskRun.Batch withClosing(TaskRun.Batch expiry, PaymentCloser closer) {
+    return run -> {
+      if (expiry.handle(run)) {
+        return true;
+      }
+      boolean hasMore = work.closePayments(closer, run);
+      return expiry.handle(run) || hasMore;
+    };
   }
 
   private static MaintenanceReport run(Map<MaintenanceTask, TaskRun.Batch> tasks) {
@@ -183,8 +211,10 @@ final class MaintenanceRunner implements Maintenance {
   }
 
   private List<TaskLoop> stopThreads() {
-    List<TaskLoop> all = List.copyOf(threads.values());
+    List<TaskLoop> all =
+        Stream.concat(threads.values().stream(), Stream.ofNullable(paymentClosing)).toList();
     threads.clear();
+    paymentClosing = null;
     all.forEach(TaskLoop::stop);
     return all;
   }

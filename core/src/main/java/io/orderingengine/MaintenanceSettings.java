@@ -3,6 +3,7 @@ package io.orderingengine;
 import io.orderingengine.check.Require;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MaintenanceSettings {
   volatile @Nullable RefundHandler refundHandler;
+  volatile @Nullable PaymentCloser paymentCloser;
   volatile @Nullable Delivery delivery;
   volatile @Nullable Duration keyAge;
 
@@ -45,6 +47,12 @@ public final class MaintenanceSettings {
   public MaintenanceSettings refundHandler(RefundHandler handler) {
     refundHandler = Require.present("handler", handler);
     onRefundHandler.run();
+    return this;
+  }
+
+  /** Sets the {@linkplain OrderingEngineBuilder#paymentCloser payment closer}. */
+  public MaintenanceSettings paymentCloser(PaymentCloser closer) {
+    paymentCloser = Require.present("closer", closer);
     return this;
   }
 
@@ -78,6 +86,7 @@ public final class MaintenanceSettings {
   MaintenanceSettings copy() {
     var copy = new MaintenanceSettings();
     copy.refundHandler = refundHandler;
+    copy.paymentCloser = paymentCloser;
     copy.delivery = delivery;
     copy.keyAge = keyAge;
     return copy;

@@ -3,7 +3,8 @@ package io.orderingengine;
 /** A background task that {@link Maintenance} runs. Later versions may add tasks. */
 public enum MaintenanceTask {
   /**
-   * Cancels placed orders that were not paid in time. Runs every 10 seconds, and is always enabled.
+   * Cancels placed orders that were not paid in time, and closes open payments if there is a {@link
+   * OrderingEngineBuilder#paymentCloser}. Runs every 10 seconds, and is always enabled.
    */
   EXPIRY,
 

@@ -1,6 +1,7 @@
 package io.orderingengine;
 
 import io.orderingengine.event.Delivery;
+import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -16,6 +17,8 @@ interface MaintenanceWork {
   int KEYS = 10_000;
 
   boolean expireOrders(TaskRun run);
+
+  boolean closePayments(PaymentCloser closer, TaskRun run);
 
   boolean sendRefunds(RefundHandler handler, TaskRun run);
 

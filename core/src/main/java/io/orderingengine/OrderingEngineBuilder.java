@@ -3,6 +3,7 @@ package io.orderingengine;
 import io.orderingengine.check.Require;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.monitoring.EngineListener;
+import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.OrderingStore;
@@ -24,6 +25,7 @@ public final class OrderingEngineBuilder {
   @Nullable Executor executor;
   Duration commandTimeout = Duration.ofSeconds(10);
   Duration unpaidFor = Duration.ofMinutes(30);
+  Duration openPaymentGracePeriod = Duration.ofDays(1);
   boolean events;
   boolean bestSellers;
   @Nullable Boolean repayments;
@@ -83,6 +85,25 @@ public final class OrderingEngineBuilder {
    */
   public OrderingEngineBuilder unpaidOrdersExpireAfter(Duration time) {
     unpaidFor = Require.positive("unpaidOrdersExpireAfter", time);
+    return this;
+  }
+
+  /**
+   * Sets what {@link Maintenance} calls to close {@linkplain
+   * io.orderingengine.payment.Payments#open open payments}. An order with an open payment expires
+   * only after the provider has cancelled that payment.
+   */
+  public OrderingEngineBuilder paymentCloser(PaymentCloser closer) {
+    maintenance.paymentCloser(closer);
+    return this;
+  }
+
+  /**
+   * Sets how long an overdue order is kept while its open payments cannot be closed, because the
+   * provider is unreachable or no process has a {@link #paymentCloser}. The default is one day.
+   */
+  public OrderingEngineBuilder openPaymentGracePeriod(Duration time) {
+    openPaymentGracePeriod = Require.positive("openPaymentGracePeriod", time);
     return this;
   }
 

@@ -17,6 +17,7 @@ import io.orderingengine.internal.EnginePayments;
 import io.orderingengine.internal.EngineUsers;
 import io.orderingengine.internal.IdempotencyKeys;
 import io.orderingengine.internal.OrderCalls;
+import io.orderingengine.internal.OrderExpiry;
 import io.orderingengine.internal.ShopSettings;
 import io.orderingengine.internal.ShopTracking;
 import io.orderingengine.internal.UnsentRefunds;
@@ -115,7 +116,7 @@ final class ShopEngine implements OrderingEngine {
         new MaintenanceRunner(
             new ShopMaintenanceWork(
                 gateway,
-                orders,
+                new OrderExpiry(calls, settings.openPaymentGracePeriod),
                 payments,
                 checkRefunds,
                 this::enabledEvents,

@@ -5,9 +5,11 @@ import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.internal.BestSellers;
 import io.orderingengine.internal.CommandGateway;
 import io.orderingengine.internal.EngineEvents;
-import io.orderingengine.internal.EngineOrders;
 import io.orderingengine.internal.EnginePayments;
 import io.orderingengine.internal.IdempotencyKeys;
+import io.orderingengine.internal.OrderExpiry;
+import io.orderingengine.internal.PaymentClosing;
+import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ShopMaintenanceWork(
     CommandGateway gateway,
-    EngineOrders orders,
+    OrderExpiry expiry,
     EnginePayments payments,
     Runnable checkUnsentRefunds,
     Supplier<EngineEvents> events,
@@ -37,12 +39,17 @@ record ShopMaintenanceWork(
   @Override
   public boolean expireOrders(TaskRun run) {
     Set<Long> broken = new LinkedHashSet<>();
-    int expired = run.count(orders.expire(ORDERS, broken));
+    int expired = run.count(expiry.expire(ORDERS, broken));
     if (!broken.isEmpty()) {
       run.failed(new IllegalStateException("these unpaid orders cannot expire: " + broken));
     }
     checkUnsentRefunds.run();
     return expired == ORDERS;
+  }
+
+  @Override
+  public boolean closePayments(PaymentCloser closer, TaskRun run) {
+    return new PaymentClosing(payments, closer, run::isStopped, run::failed).run();
   }
 
   @Override

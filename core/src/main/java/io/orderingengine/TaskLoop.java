@@ -3,7 +3,6 @@ package io.orderingengine;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import java.time.Duration;
-import java.util.Locale;
 import java.util.concurrent.Semaphore;
 
 /** Repeats one maintenance task on a daemon thread until it is stopped. Thread-safe. */
@@ -15,12 +14,11 @@ final class TaskLoop {
   private final Semaphore wakeUps = new Semaphore(0);
   private volatile boolean stopped;
 
-  TaskLoop(MaintenanceTask task, TaskRun.Batch batch, Duration pause) {
+  TaskLoop(String name, MaintenanceTask task, TaskRun.Batch batch, Duration pause) {
     this.task = task;
     this.batch = batch;
     this.pause = pause;
-    String name = "ordering-engine-" + task.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    thread = new Thread(null, this::repeat, name, 0, false);
+    thread = new Thread(null, this::repeat, "ordering-engine-" + name, 0, false);
     thread.setDaemon(true);
   }
 

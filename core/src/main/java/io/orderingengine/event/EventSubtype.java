@@ -17,5 +17,15 @@ public enum EventSubtype {
    * For {@link EventType#STOCK_ADJUSTED}: the per-customer limit was changed; the stock is
    * unchanged.
    */
-  LIMIT_CHANGED
+  LIMIT_CHANGED,
+  /**
+   * For {@link EventType#ORDER_MONEY_CHANGED}: an unpaid order's coupon was applied, replaced or
+   * removed.
+   */
+  COUPON_CHANGED,
+  /**
+   * For {@link EventType#ORDER_MONEY_CHANGED}: the application changed the payment deadline; no
+   * money changed.
+   */
+  DEADLINE_CHANGED
 }

@@ -2,8 +2,6 @@ package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.order.ChangeOptions;
-import io.orderingengine.internal.command.order.ExpireOrders;
-import io.orderingengine.internal.command.order.KnownOrder;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.PlaceOrder;
 import io.orderingengine.order.Checkout;
@@ -18,40 +16,26 @@ import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.UserOrders;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OutsidePaymentRow;
-import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 public final class EngineOrders extends OrderAccess implements Orders {
-  private static final Logger LOGGER = System.getLogger("io.orderingengine.orders");
+
   private static final int MAX_COUNTED = 100_000;
   private static final int MAX_EXPIRED = 1_000;
-
-  private static final int EXPIRED_AT_ONCE = 100;
-
-  /**
-   * How many items one commit returns, unless a single order has more: it must fit into one packet
-   * of MariaDB or MySQL.
-   */
-  private static final int MAX_ITEMS = 1_000;
-
-  /** How often to search again after others have expired all orders that were found. */
-  private static final int MAX_LOOKS = 100;
 
   private final Duration unpaidFor;
 
@@ -174,6 +158,11 @@ public final class EngineOrders extends OrderAccess implements Orders {
   }
 
   @Override
+  public Outcome<Order> changeDeadline(OrderId orderId, Instant deadline) {
+    return calls.run(orderId, OrderOperation.changeDeadline(Require.now("deadline", deadline)));
+  }
+
+  @Override
   public Outcome<Order> acceptUnpaid(OrderId orderId) {
     return calls.run(orderId, OrderOperation.acceptUnpaid());
   }
@@ -193,76 +182,7 @@ public final class EngineOrders extends OrderAccess implements Orders {
   public int expireUnpaid(int max) {
     Require.within(1, MAX_EXPIRED, "max", max);
     calls.options().requireNoVersion("expireUnpaid");
-    return expire(max, new LinkedHashSet<>());
-  }
-
-  /**
-   * Cancels expired orders, and returns their number.
-   *
-   * @param broken receives the ids of the orders that cannot be cancelled
-   */
-  public int expire(int max, Set<Long> broken) {
-    int expired = 0;
-    int more;
-    int known;
-    do {
-      known = broken.size();
-      more = expireAtOnce(Math.min(max - expired, EXPIRED_AT_ONCE), broken);
-      expired += more;
-    } while ((more == EXPIRED_AT_ONCE || broken.size() > known)
-        && expired < max
-        && !gateway.isJoined());
-    if (!broken.isEmpty()) {
-      LOGGER.log(
-          Level.WARNING,
-          "these unpaid orders cannot expire, because their option or coupon is missing, or"
-              + " the refund would overflow the balance: {0}",
-          broken);
-    }
-    return expired;
-  }
-
-  private int expireAtOnce(int most, Set<Long> broken) {
-    int expired = 0;
-    for (int look = 0; look < MAX_LOOKS && expired == 0; look++) {
-      List<KnownOrder> over =
-          gateway.read(queries -> over(most, broken, queries), gateway.deadline());
-      if (over.isEmpty()) {
-        return 0;
-      }
-      for (int done = 0; done < over.size(); ) {
-        List<KnownOrder> batch = first(over.subList(done, over.size()));
-        done += batch.size();
-        ExpireOrders.Result result =
-            gateway.run(new ExpireOrders(batch, calls.tracking())).orElseThrow();
-        expired += result.expired();
-        broken.addAll(result.broken());
-      }
-    }
-    return expired;
-  }
-
-  /** Returns expired orders, except those that cannot be cancelled. */
-  private List<KnownOrder> over(int most, Set<Long> broken, StoreQueries queries) {
-    return queries.expiredOrders(gateway.now(), most + broken.size()).stream()
-        .filter(order -> !broken.contains(order.order().id()))
-        .limit(most)
-        .map(order -> KnownOrder.of(order, false, queries))
-        .toList();
-  }
-
-  /** The first of these orders, as many as one commit can cancel. */
-  private static List<KnownOrder> first(List<KnownOrder> orders) {
-    int count = 1;
-    int items = items(orders.get(0));
-    while (count < orders.size() && items <= MAX_ITEMS - items(orders.get(count))) {
-      items += items(orders.get(count++));
-    }
-    return orders.subList(0, count);
-  }
-
-  private static int items(KnownOrder order) {
-    return order.rows().items().size();
+    return new OrderExpiry(calls, Duration.ZERO).expire(max, new LinkedHashSet<>());
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.ledger.LedgerViews;
 import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.internal.command.order.ChangeOptions;
+import io.orderingengine.internal.command.order.KnownOrder;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -13,14 +14,17 @@ import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundNotPending;
+import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 public final class EnginePayments implements Payments {
   private static final int MAX_ATTEMPTS = 1_000;
@@ -46,6 +50,34 @@ public final class EnginePayments implements Payments {
     Require.present("event", event);
     tracking.requireOn();
     return calls.run(orderId, OrderOperation.record(event));
+  }
+
+  @Override
+  public Outcome<Order> open(OrderId orderId, String paymentId) {
+    return calls.run(
+        orderId, OrderOperation.openPayment(Require.text("paymentId", paymentId, Require.TEXT)));
+  }
+
+  @Override
+  public Outcome<Order> close(OrderId orderId, String paymentId) {
+    Require.text("paymentId", paymentId, Require.TEXT);
+    return calls.run(
+        orderId, OrderOperation.changeOpenPayments("close payment", open -> open.close(paymentId)));
+  }
+
+  @Override
+  public List<String> openPayments(OrderId orderId) {
+    long id = Require.present("orderId", orderId).value();
+    return gateway.read(
+        queries ->
+            Stream.ofNullable(queries.find(Table.ORDERS, id))
+                .flatMap(order -> KnownOrder.openPayments(order, queries).stream())
+                .map(OpenPaymentRow::reference)
+                .toList());
+  }
+
+  OrderCalls calls() {
+    return calls;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
+import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -29,6 +30,14 @@ abstract class OrderAccess {
   public final Outcome<Order> payFromBalance(OrderId orderId, Money amount) {
     Require.notNegative("amount", Require.present("amount", amount).amount());
     return calls.run(orderId, OrderOperation.payFromBalance(amount));
+  }
+
+  public final Outcome<Order> applyCoupon(OrderId orderId, IssuedCouponId coupon) {
+    return calls.run(orderId, OrderOperation.applyCoupon(Require.present("coupon", coupon)));
+  }
+
+  public final Outcome<Order> removeCoupon(OrderId orderId) {
+    return calls.run(orderId, OrderOperation.removeCoupon());
   }
 
   public final Outcome<Order> cancel(OrderId orderId) {

@@ -1,6 +1,5 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.internal.command.ledger.StoredLedger;
 import io.orderingengine.internal.command.order.KnownOrder;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
@@ -73,10 +72,7 @@ final class OrderLookups {
     if (!request.isOver || request.rows == null) {
       return findAlone(id, needsLedger, queries);
     }
-    List<OutsidePaymentRow> payments = request.payments;
-    return payments == null
-        ? new KnownOrder(request.rows, false, StoredLedger.EMPTY)
-        : new KnownOrder(request.rows, true, StoredLedger.read(request.rows, payments, queries));
+    return KnownOrder.of(request.rows, request.payments, queries);
   }
 
   private void await(Request request, StoreQueries queries) {

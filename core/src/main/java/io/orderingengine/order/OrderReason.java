@@ -19,8 +19,8 @@ public record OrderReason(long version, Change change, String text, Instant crea
     /** The order was placed or checked out. */
     PLACED,
     /**
-     * The order was paid from the balance, a payment event was recorded, or a pending refund
-     * changed.
+     * The order was paid from the balance, a payment event was recorded, or its deadline or a
+     * pending refund changed.
      */
     PAYMENT,
     /** The order was accepted for shipment before payment. */
@@ -32,6 +32,8 @@ public record OrderReason(long version, Change change, String text, Instant crea
     /** The coupon was restored to the customer. */
     COUPON_RETURNED,
     /** The order was cancelled. */
-    CANCELLED
+    CANCELLED,
+    /** The coupon of the unpaid order was applied, replaced or removed. */
+    COUPON_CHANGED
   }
 }

@@ -9,6 +9,7 @@ import io.orderingengine.check.CanIgnoreReturnValue;
 import io.orderingengine.coupon.BelowMinimumOrder;
 import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.CouponExpired;
+import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponNotFound;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.user.UserId;
@@ -20,6 +21,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -122,6 +124,47 @@ public interface Orders {
    * @param amount zero or more; only as much as is needed to pay the order in full is debited
    */
   Outcome<Order> payFromBalance(OrderId orderId, Money amount);
+
+  /**
+   * Applies a coupon to an order that awaits payment, in place of any other coupon, which the user
+   * gets back. The order keeps its id, prices, charges, fee and other discounts. Its amounts become
+   * what {@link #place(Checkout)} would have calculated. Any balance payment above the new payment
+   * amount is refunded, and the order becomes paid if nothing is due. Repeating the call changes
+   * nothing.
+   *
+   * <p>If a card payment started before this call, the provider may still charge the old amount.
+   * That is an ordinary overpayment or underpayment.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
+   * NotAwaitingPayment}; {@link NotPayable}, if the order is overdue; {@link CouponNotChangeable},
+   * {@link IssuedCouponNotFound}, {@link CouponAlreadyUsed}, {@link CouponExpired}, {@link
+   * BelowMinimumOrder}, {@link AmountOutOfRange}.
+   */
+  default Outcome<Order> applyCoupon(OrderId orderId, IssuedCouponId coupon) {
+    throw new UnsupportedOperationException("these orders cannot change their coupon");
+  }
+
+  /**
+   * Removes the coupon of an order that awaits payment, and gives it back to the user. An order
+   * without a coupon is left unchanged.
+   *
+   * <p>Rejections: the first four of {@link #applyCoupon}.
+   */
+  default Outcome<Order> removeCoupon(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders cannot change their coupon");
+  }
+
+  /**
+   * Changes the {@linkplain Order#expiresAt payment deadline} of an order that awaits payment. This
+   * works even if the order is overdue, until maintenance cancels it. A deadline in the past makes
+   * the order overdue.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
+   * NotAwaitingPayment}.
+   */
+  default Outcome<Order> changeDeadline(OrderId orderId, Instant deadline) {
+    throw new UnsupportedOperationException("these orders cannot change their deadline");
+  }
 
   /**
    * Records that a placed order was paid through a provider, such as by card. No balance changes.
@@ -292,6 +335,7 @@ public interface Orders {
    * Cancels placed orders that were not paid in time, oldest first. Call this method every few
    * minutes, from any number of processes. It commits in batches of up to 100 orders, so earlier
    * batches stay cancelled if the call fails. Inside your transaction, it cancels only one batch.
+   * It does not wait for open payments.
    *
    * @param max the maximum number of orders to cancel, 1 to 1,000
    * @return the number of cancelled orders; call again until it is 0

@@ -1,5 +1,6 @@
 package io.orderingengine.order;
 
+import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
@@ -26,6 +27,16 @@ public interface UserOrders {
 
   /** Sets how much of an order is paid from the balance; see {@link Orders#payFromBalance}. */
   Outcome<Order> payFromBalance(OrderId orderId, Money amount);
+
+  /** Applies or replaces the coupon of an unpaid order; see {@link Orders#applyCoupon}. */
+  default Outcome<Order> applyCoupon(OrderId orderId, IssuedCouponId coupon) {
+    throw new UnsupportedOperationException("these orders cannot change their coupon");
+  }
+
+  /** Removes the coupon of an unpaid order; see {@link Orders#removeCoupon}. */
+  default Outcome<Order> removeCoupon(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders cannot change their coupon");
+  }
 
   /** Cancels an order; see {@link Orders#cancel(OrderId)}. */
   Outcome<Order> cancel(OrderId orderId);

@@ -32,8 +32,8 @@ import java.util.List;
  * was ever paid: an order whose first payment is reversed before its second arrives stays unpaid.
  * The amounts follow from that.
  *
- * <p>All methods except {@link #history} throw an {@link IllegalStateException} unless the engine
- * {@linkplain #tracksRefunds tracks refunds}. Thread-safe.
+ * <p>{@link #record} and the methods for pending refunds throw an {@link IllegalStateException}
+ * unless the engine {@linkplain #tracksRefunds tracks refunds}. Thread-safe.
  */
 public interface Payments {
   /**
@@ -61,6 +61,42 @@ public interface Payments {
    * PaymentOfAnotherOrder}, {@link ConflictingPaymentEvent}, {@link AmountOutOfRange}.
    */
   Outcome<Order> record(OrderId orderId, PaymentEvent event);
+
+  /**
+   * Records that a provider payment has begun. Call this method after you have created the payment,
+   * and before the customer can complete it. The order's version stays the same, and repeating the
+   * call changes nothing.
+   *
+   * <p>Before the order expires, maintenance asks the {@link PaymentCloser} about the payment. It
+   * also has the payment closed once the order is cancelled or paid in another way. So the call is
+   * accepted in every state of the order: check the {@linkplain Order#toPay amount due} of the
+   * result.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
+   * PaymentOfAnotherOrder}.
+   *
+   * @param paymentId the provider's id of the payment or of its checkout page, 1 to 255 characters
+   * @throws IllegalStateException if the order already has 100 open payments
+   */
+  default Outcome<Order> open(OrderId orderId, String paymentId) {
+    throw new UnsupportedOperationException("these payments cannot be opened");
+  }
+
+  /**
+   * Records that an open payment can no longer bring money, because you have cancelled it at the
+   * provider. A payment that is not open is left unchanged. A payment that pays the order is closed
+   * automatically.
+   *
+   * <p>Rejections: {@link OrderNotFound}.
+   */
+  default Outcome<Order> close(OrderId orderId, String paymentId) {
+    throw new UnsupportedOperationException("these payments cannot be opened");
+  }
+
+  /** Returns the ids of an order's {@linkplain #open open payments}, oldest first. */
+  default List<String> openPayments(OrderId orderId) {
+    return List.of();
+  }
 
   /**
    * Returns an order's payment events, oldest first. Each payment has one {@code RECEIVED} event,

@@ -25,8 +25,9 @@ public interface RefundHandler {
    * Sends a refund to the provider. Pass {@link RefundRequest#key} as the provider's idempotency
    * key.
    *
-   * @return the provider's id of the refund, as its webhooks report it. If it is the id of another
-   *     refund, this refund needs an operator at once
+   * @return the provider's id of the refund, as its webhooks report it. If the payment's ledger has
+   *     this id for another refund, this refund needs an operator at once. Any other wrong id looks
+   *     like a right one, and the provider's webhook then counts the refund a second time
    * @throws UnknownPaymentException if the payment was not made through this handler's provider
    * @throws RefundRefusedException if the provider has definitely refused the request
    * @throws Exception if the outcome is unknown

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param customerLimitId the id of the {@link CustomerLimitRow} from which the ordered units were
  *     deducted, or null
  * @param charge an additional charge on the item, such as tax, or null
+ * @param ownDiscount the application's discount on this item alone, or null if there is none or
+ *     {@link OrderRow#ownDiscount} is null
  */
 public record OrderItemRow(
     long id,
@@ -22,15 +24,53 @@ public record OrderItemRow(
     long productDetailId,
     long unitPrice,
     long quantity,
-    long discountShare,
+    @Column(isCorrectable = true, wasFixed = true) long discountShare,
     @Column(STATE) long refunded,
     @Column(STATE) long restocked,
     Instant createdAt,
     @Column(TIME) Instant modifiedAt,
     @Nullable String name,
     @Nullable Long customerLimitId,
-    @Nullable Long charge)
+    @Nullable Long charge,
+    @Nullable Long ownDiscount)
     implements Row {
+  /**
+   * Creates an item with the columns of schema version 6.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
+  public OrderItemRow(
+      long id,
+      long orderId,
+      long productDetailId,
+      long unitPrice,
+      long quantity,
+      long discountShare,
+      long refunded,
+      long restocked,
+      Instant createdAt,
+      Instant modifiedAt,
+      @Nullable String name,
+      @Nullable Long customerLimitId,
+      @Nullable Long charge) {
+    this(
+        id,
+        orderId,
+        productDetailId,
+        unitPrice,
+        quantity,
+        discountShare,
+        refunded,
+        restocked,
+        createdAt,
+        modifiedAt,
+        name,
+        customerLimitId,
+        charge,
+        null);
+  }
+
   /**
    * Creates an item without a charge.
    *
@@ -119,6 +159,15 @@ public record OrderItemRow(
    * Returns a copy with {@code units} more units refunded and {@code toStock} more units restocked.
    */
   public OrderItemRow refund(long units, long toStock, Instant at) {
+    return with(discountShare, refunded + units, restocked + toStock, at);
+  }
+
+  /** Returns a copy with the given share of the order's discounts. */
+  public OrderItemRow withDiscountShare(long share, Instant at) {
+    return with(share, refunded, restocked, at);
+  }
+
+  private OrderItemRow with(long discountShare, long refunded, long restocked, Instant at) {
     return new OrderItemRow(
         id,
         orderId,
@@ -126,12 +175,13 @@ public record OrderItemRow(
         unitPrice,
         quantity,
         discountShare,
-        refunded + units,
-        restocked + toStock,
+        refunded,
+        restocked,
         createdAt,
         Table.later(modifiedAt, at),
         name,
         customerLimitId,
-        charge);
+        charge,
+        ownDiscount);
   }
 }

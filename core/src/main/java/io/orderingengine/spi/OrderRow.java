@@ -33,10 +33,15 @@ import org.jspecify.annotations.Nullable;
  *     checkout, otherwise null. If set, it overrides {@code balanceAmount}
  * @param deductedAmount the amount by which refunds before payment lowered the amount due, or null
  * @param settledAmount the amount taken from the user's balance to cover a chargeback, or null
- * @param couponId the id of the coupon used at checkout, or 0 if none was used. The column allows
+ * @param couponId the id of the coupon that the order uses, or 0 if it uses none. The column allows
  *     orders to be indexed by coupon. Null in rows written before schema version 6, which have only
  *     {@code issuedCouponId}
  * @param isExpired whether the order was cancelled because it was not paid in time
+ * @param ownDiscount the application's discount on the whole order, without the coupon and the
+ *     items' own discounts. Null if the order was paid at checkout, imported, or placed before
+ *     schema version 7
+ * @param openPayments the number of the order's {@link OpenPaymentRow}s that are not closed, or
+ *     null if there are none. It can change without a new version
  */
 public record OrderRow(
     long id,
@@ -45,10 +50,10 @@ public record OrderRow(
     Instant orderDate,
     @Column(STATE) OrderStatus status,
     long totalAmount,
-    long discountAmount,
-    long paymentAmount,
+    @Column(isCorrectable = true, wasFixed = true) long discountAmount,
+    @Column(isCorrectable = true, wasFixed = true) long paymentAmount,
     @Column(KEY) @Nullable String externalId,
-    @Nullable Instant expiresAt,
+    @Column(isCorrectable = true, wasFixed = true) @Nullable Instant expiresAt,
     @Column(STATE) long version,
     Instant createdAt,
     @Column(TIME) Instant modifiedAt,
@@ -64,12 +69,80 @@ public record OrderRow(
     @Column(STATE) @Nullable Long chosenBalanceAmount,
     @Column(STATE) @Nullable Long deductedAmount,
     @Column(STATE) @Nullable Long settledAmount,
-    @Nullable Long couponId,
-    @Column(STATE) boolean isExpired)
+    @Column(isCorrectable = true, wasFixed = true) @Nullable Long couponId,
+    @Column(STATE) boolean isExpired,
+    @Column(STATE) @Nullable Long ownDiscount,
+    @Column(STATE) @Nullable Long openPayments)
     implements Row {
   /** Creates a row. The {@code moneyVersion} argument is ignored. */
   public OrderRow {
     moneyVersion = version;
+  }
+
+  /**
+   * Creates an order row with the columns of schema version 6.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
+  public OrderRow(
+      long id,
+      long userId,
+      @Nullable Long issuedCouponId,
+      Instant orderDate,
+      OrderStatus status,
+      long totalAmount,
+      long discountAmount,
+      long paymentAmount,
+      @Nullable String externalId,
+      @Nullable Instant expiresAt,
+      long version,
+      Instant createdAt,
+      Instant modifiedAt,
+      @Nullable Instant shippedAt,
+      @Nullable Long feeAmount,
+      @Nullable Long balanceAmount,
+      @Nullable Long otherRefunds,
+      @Nullable Long moneyVersion,
+      @Nullable Long outsideAmount,
+      boolean isShared,
+      @Nullable Instant acceptedAt,
+      @Nullable Long keptAmount,
+      @Nullable Long chosenBalanceAmount,
+      @Nullable Long deductedAmount,
+      @Nullable Long settledAmount,
+      @Nullable Long couponId,
+      boolean isExpired) {
+    this(
+        id,
+        userId,
+        issuedCouponId,
+        orderDate,
+        status,
+        totalAmount,
+        discountAmount,
+        paymentAmount,
+        externalId,
+        expiresAt,
+        version,
+        createdAt,
+        modifiedAt,
+        shippedAt,
+        feeAmount,
+        balanceAmount,
+        otherRefunds,
+        moneyVersion,
+        outsideAmount,
+        isShared,
+        acceptedAt,
+        keptAmount,
+        chosenBalanceAmount,
+        deductedAmount,
+        settledAmount,
+        couponId,
+        isExpired,
+        null,
+        null);
   }
 
   /**
@@ -373,7 +446,9 @@ public record OrderRow(
         deductedAmount,
         settledAmount,
         couponId,
-        isExpired);
+        isExpired,
+        ownDiscount,
+        openPayments);
   }
 
   /**
@@ -465,6 +540,8 @@ public record OrderRow(
         deductedAmount,
         settledAmount,
         couponId,
-        isExpired);
+        isExpired,
+        ownDiscount,
+        openPayments);
   }
 }

@@ -12,7 +12,7 @@ public record PaymentRow(
     long id,
     long orderId,
     @Column(STATE) PaymentStatus status,
-    long amount,
+    @Column(isCorrectable = true, wasFixed = true) long amount,
     @Column(STATE) @Nullable Instant paidAt,
     @Column(STATE) @Nullable String reference,
     Instant createdAt,

@@ -5,6 +5,7 @@ import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.order.OrderStatus;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -202,6 +203,50 @@ public interface StoreQueries {
    * {@code accepted_at} is null, and {@code expires_at} is at or before {@code time}.
    */
   List<OrderRows> expiredOrders(Instant time, int limit);
+
+  /**
+   * Returns {@linkplain #expiredOrders(Instant, int) overdue orders}, except those in which {@code
+   * open_payments} is set and {@code expires_at} is after {@code withOpenPayments}. The default
+   * implementation reads more and more overdue orders until it has enough.
+   */
+  default List<OrderRows> expiredOrders(Instant time, Instant withOpenPayments, int limit) {
+    for (int read = limit; ; read = Math.multiplyExact(read, 2)) {
+      List<OrderRows> overdue = expiredOrders(time, read);
+      List<OrderRows> found =
+          overdue.stream()
+              .filter(
+                  rows ->
+                      rows.order().openPayments() == null
+                          || !withOpenPayments.isBefore(rows.order().expiresAt()))
+              .limit(limit)
+              .toList();
+      if (found.size() == limit || overdue.size() < read) {
+        return found;
+      }
+    }
+  }
+
+  /**
+   * Returns an order's open and closed {@code open_payment} rows, ordered by id. The default
+   * implementation loads the whole table.
+   */
+  default List<OpenPaymentRow> openPayments(long orderId) {
+    return chunk(Table.OPEN_PAYMENTS, 0, Integer.MAX_VALUE).stream()
+        .filter(row -> row.orderId() == orderId)
+        .toList();
+  }
+
+  /**
+   * Returns the open payments whose {@code check_at} is at or before {@code time}, earliest first.
+   * The default implementation loads the whole table.
+   */
+  default List<OpenPaymentRow> dueOpenPayments(Instant time, int limit) {
+    return chunk(Table.OPEN_PAYMENTS, 0, Integer.MAX_VALUE).stream()
+        .filter(row -> row.checkAt() != null && !row.checkAt().isAfter(time))
+        .sorted(Comparator.comparing(OpenPaymentRow::checkAt))
+        .limit(limit)
+        .toList();
+  }
 
   /**
    * Returns the events in buckets {@code fromBucket} and higher, ordered by bucket, subject id,

@@ -89,9 +89,13 @@ public final class Table<R> {
   public static final Table<OrderReasonRow> ORDER_REASONS =
       new Table<>(20, "order_reason", OrderReasonRow.class);
 
+  /** Provider payments that have begun. */
+  public static final Table<OpenPaymentRow> OPEN_PAYMENTS =
+      new Table<>(21, "open_payment", OpenPaymentRow.class);
+
   /** Used idempotency keys. This is the only table whose rows have no id. */
   public static final Table<CommandKeyRow> COMMAND_KEYS =
-      new Table<>(21, "command_key", CommandKeyRow.class);
+      new Table<>(22, "command_key", CommandKeyRow.class);
 
   /** All tables whose rows have an id, parent tables before their child tables. */
   public static final List<Table<? extends Row>> WITH_ID =
@@ -116,7 +120,8 @@ public final class Table<R> {
           REPAYMENTS,
           OUTSIDE_PAYMENTS,
           SETTINGS,
-          ORDER_REASONS);
+          ORDER_REASONS,
+          OPEN_PAYMENTS);
 
   /** All tables, indexed by {@link #ordinal}. */
   public static final List<Table<?>> ALL =

@@ -182,6 +182,22 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class OpenPayments extends OpenPaymentsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class CouponChanges extends CouponChangesContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class RefundSending extends RefundSendingContract {
     @Override
     protected StoreFixture newFixture() {

@@ -217,6 +217,7 @@ public abstract class CommitContract extends StoreContract {
     engine.coupons().issue(coupon, ada).orElseThrow();
     OrderId order =
         engine.orders().place(cart(ada, option, 1).externalId("o"), "k").orElseThrow().id();
+    engine.payments().open(order, "card").orElseThrow();
     receive(engine, order, "card", 10);
     List<ReturnedItem> returned = List.of(ReturnedItem.discarded(option, 1));
     engine.orders().withReason("broken").refundItems(order, returned).orElseThrow();

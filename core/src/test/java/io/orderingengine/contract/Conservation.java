@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.spi.EventRow;
+import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RepaymentRow;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** What must be true of the rows of every idle store. */
 public final class Conservation {
@@ -49,8 +51,8 @@ public final class Conservation {
 
   /**
    * An order's events number its versions, up to the present one; the first may be delivered. An
-   * engine may have written none at all. A change of the refunds that an order owes may have no
-   * event.
+   * engine may have written none at all. A change of the refunds that an order owes, or a deadline
+   * that an open payment has moved, may have no event.
    */
   private static void assertEvents(StoreQueries queries) {
     List<EventRow> events = rows(queries, Table.EVENTS);
@@ -60,7 +62,10 @@ public final class Conservation {
             .filter(event -> event.version() > 0)
             .collect(groupingBy(EventRow::subjectId, mapping(EventRow::version, toList())));
     Set<Long> owing =
-        rows(queries, Table.REPAYMENTS).stream().map(RepaymentRow::orderId).collect(toSet());
+        Stream.concat(
+                rows(queries, Table.REPAYMENTS).stream().map(RepaymentRow::orderId),
+                rows(queries, Table.OPEN_PAYMENTS).stream().map(OpenPaymentRow::orderId))
+            .collect(toSet());
     for (OrderRow order : events.isEmpty() ? List.<OrderRow>of() : rows(queries, Table.ORDERS)) {
       List<Long> numbered = versions.getOrDefault(order.id(), List.of());
       if (owing.contains(order.id())) {

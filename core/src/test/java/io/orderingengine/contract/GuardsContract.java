@@ -9,6 +9,7 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Column.Kind;
@@ -48,7 +49,9 @@ public abstract class GuardsContract extends StoreContract {
         NewProductOption.of("red", Money.of(10), FIVE + 1).perCustomer(FIVE + 1);
     Product mug = engine.catalog().add(NewProduct.of("Acme", "Mug").option(limited)).orElseThrow();
     Checkout cart = cart(ada, mug.onlyOption().id(), 1).coupon(issued);
-    owe(engine.orders().place(cart).orElseThrow().id());
+    OrderId order = engine.orders().place(cart).orElseThrow().id();
+    engine.payments().open(order, "open").orElseThrow();
+    owe(order);
     delayEvents();
   }
 

@@ -9,6 +9,7 @@ import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
@@ -198,6 +199,9 @@ final class Commit {
     }
     if (row instanceof RepaymentRow repayment) {
       return repayment.orderId();
+    }
+    if (row instanceof OpenPaymentRow payment) {
+      return payment.orderId();
     }
     if (row instanceof OrderReasonRow reason) {
       return reason.orderId();

@@ -11,6 +11,7 @@ import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.EventSubject;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderFilter;
 import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
@@ -217,6 +218,11 @@ final class InMemoryQueries implements StoreQueries {
                     expiry ->
                         whole(Objects.requireNonNull(tables.find(Table.ORDERS, expiry.orderId()))))
                 .toList());
+  }
+
+  @Override
+  public List<OpenPaymentRow> openPayments(long orderId) {
+    return reading.read(() -> tables.timeline(orderId).rows(Table.OPEN_PAYMENTS, tables.rows()));
   }
 
   @Override

@@ -44,11 +44,7 @@ final class MisbehavingHandler implements RefundHandler {
     this.history = history;
     this.provider = provider;
     this.random = random;
-    faults =
-        random
-            .ints(random.nextInt(1, 4), 1, FAULTS.length)
-            .mapToObj(i -> FAULTS[i])
-            .toList();
+    faults = random.ints(random.nextInt(1, 4), 1, FAULTS.length).mapToObj(i -> FAULTS[i]).toList();
     faultPercent = List.of(30, 60, 100).get(random.nextInt(3));
     keyLifetime = random.nextInt(4) == 0 ? Duration.ZERO : Provider.KEY_LIFETIME;
     listsEvents = random.nextBoolean();

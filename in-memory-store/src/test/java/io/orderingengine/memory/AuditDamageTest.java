@@ -10,6 +10,7 @@ import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OrderingStore;
@@ -22,6 +23,7 @@ import io.orderingengine.spi.TableColumn;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -87,6 +89,15 @@ class AuditDamageTest {
               "order.chosen_balance_amount",
               "unused if the balance has paid everything, or the order was cancelled unpaid",
               this::isUnsplit),
+          new Excuse(
+              "order.own_discount",
+              "older orders have none, and only the sum with a coupon's discount is stored twice",
+              damage ->
+                  damage.after() == null || !Objects.equals(order(damage).order().couponId(), 0L)),
+          new Excuse(
+              "order_item.own_discount",
+              "unused if the order has no own discount, and not stored twice beside a coupon",
+              damage -> !hasOnlyOwnDiscounts(((OrderItemRow) damage.row()).orderId())),
           new Excuse(
               "order.is_shared",
               "matters only once a refund is split",
@@ -199,6 +210,11 @@ class AuditDamageTest {
 
   private OrderRows order(Damage<?> damage) {
     return requireNonNull(shop.queries().order(damage.row().id()));
+  }
+
+  private boolean hasOnlyOwnDiscounts(long orderId) {
+    OrderRow order = requireNonNull(shop.queries().find(Table.ORDERS, orderId));
+    return order.ownDiscount() != null && Objects.equals(order.couponId(), 0L);
   }
 
   private boolean isUnsplit(Damage<?> damage) {

@@ -43,8 +43,13 @@ class RefundTrackingTest {
 
   private OrderId place() {
     UserId ada = plain.users().register(NewUser.named("Ada")).orElseThrow().id();
-    Product mug = plain.catalog().add(NewProduct.of("Acme", "Mug").option("red", PRICE, 1)).orElseThrow();
-    return plain.orders().place(Checkout.by(ada).item(mug.options().get(0).id(), 1)).orElseThrow().id();
+    Product mug =
+        plain.catalog().add(NewProduct.of("Acme", "Mug").option("red", PRICE, 1)).orElseThrow();
+    return plain
+        .orders()
+        .place(Checkout.by(ada).item(mug.options().get(0).id(), 1))
+        .orElseThrow()
+        .id();
   }
 
   private OrderId paidWithoutTracking() {

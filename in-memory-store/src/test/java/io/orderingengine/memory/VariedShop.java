@@ -53,6 +53,7 @@ final class VariedShop {
     var shop = new VariedShop(store);
     shop.sellFromBalance();
     shop.sellInParts();
+    shop.awaitPayment();
     shop.refundCards();
     shop.reversePayments();
     shop.useDeprecatedCalls();
@@ -127,6 +128,13 @@ final class VariedShop {
     record(place(cart()), received("part", Money.of(300)));
     orders.cancel(record(place(cart()), received("abandoned", Money.of(300)))).orElseThrow();
     record(paid("first"), received("second", Money.of(1_000)));
+  }
+
+  private void awaitPayment() {
+    OrderId order = place(cart().addDiscount(mug, Money.of(30)).addDiscount(Money.of(20)));
+    engine.payments().open(order, "open").orElseThrow();
+    engine.payments().open(order, "replaced").orElseThrow();
+    engine.payments().close(order, "replaced").orElseThrow();
   }
 
   private void refundCards() {

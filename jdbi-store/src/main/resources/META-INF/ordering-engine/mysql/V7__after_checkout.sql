@@ -1,5 +1,23 @@
--- The part of a refund that the customer already had.
+-- Open payments, the application's own discounts, and the part of a refund that the customer already had.
 -- It only adds, so processes of version 6 keep running.
+
+SET @change = IF(
+  EXISTS (SELECT 1 FROM INFORMATION_SCHEMA.COLUMNS
+    WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = '${prefix}order' AND COLUMN_NAME = 'own_discount'),
+  'DO 0',
+  'ALTER TABLE ${prefix}order ADD COLUMN own_discount BIGINT, ADD COLUMN open_payments BIGINT');
+PREPARE change_table FROM @change;
+EXECUTE change_table;
+DEALLOCATE PREPARE change_table;
+
+SET @change = IF(
+  EXISTS (SELECT 1 FROM INFORMATION_SCHEMA.COLUMNS
+    WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME = '${prefix}order_item' AND COLUMN_NAME = 'own_discount'),
+  'DO 0',
+  'ALTER TABLE ${prefix}order_item ADD COLUMN own_discount BIGINT');
+PREPARE change_table FROM @change;
+EXECUTE change_table;
+DEALLOCATE PREPARE change_table;
 
 SET @change = IF(
   EXISTS (SELECT 1 FROM INFORMATION_SCHEMA.COLUMNS
@@ -9,5 +27,19 @@ SET @change = IF(
 PREPARE change_table FROM @change;
 EXECUTE change_table;
 DEALLOCATE PREPARE change_table;
+
+CREATE TABLE IF NOT EXISTS ${prefix}open_payment (
+  id BIGINT NOT NULL,
+  order_id BIGINT NOT NULL,
+  reference VARCHAR(255) NOT NULL,
+  check_at DATETIME(6),
+  created_at DATETIME(6) NOT NULL,
+  modified_at DATETIME(6) NOT NULL,
+  CONSTRAINT ${prefix}open_payment_pk PRIMARY KEY (id),
+  INDEX ${prefix}open_payment_order_id (order_id, id),
+  INDEX ${prefix}open_payment_check_at (check_at, id),
+  CONSTRAINT ${prefix}open_payment_reference_key UNIQUE (reference),
+  CONSTRAINT ${prefix}open_payment_order_id_fk FOREIGN KEY (order_id) REFERENCES ${prefix}order (id)
+) ENGINE = InnoDB, CHARACTER SET = utf8mb4, COLLATE = utf8mb4_0900_bin;
 
 INSERT IGNORE INTO ${prefix}schema_version (version, installed_at) VALUES (-7, UTC_TIMESTAMP(6));

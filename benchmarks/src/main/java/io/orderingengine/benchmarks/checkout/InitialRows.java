@@ -225,10 +225,26 @@ record InitialRows(int users, int skus, int issued, int orders) {
                 null,
                 null,
                 0L,
-                false))
+                false,
+                /* ownDiscount= */ null,
+                /* openPayments= */ null))
         .insert(
             Table.ORDER_ITEMS,
-            new OrderItemRow(id, id, id(n % skus), 0, 1, 0, 0, 1, TIME, TIME, null, null, null))
+            new OrderItemRow(
+                id,
+                id,
+                id(n % skus),
+                0,
+                1,
+                0,
+                0,
+                1,
+                TIME,
+                TIME,
+                null,
+                null,
+                null,
+                /* ownDiscount= */ null))
         .insert(
             Table.PAYMENTS, new PaymentRow(id, id, PaymentStatus.PAID, 0, TIME, null, TIME, TIME))
         .insert(

@@ -28,7 +28,7 @@ public final class Audit {
   private static final int MAX_DRIFTS = 1_000;
 
   /** The number of tables to read; items and payments are read with their orders. */
-  private static final int WALKS = 12;
+  private static final int WALKS = 13;
 
   private final StoreQueries queries;
   private final long lastId;
@@ -79,6 +79,7 @@ public final class Audit {
     eachRow(Table.REFUNDS, this::refund);
     eachRow(Table.OUTSIDE_PAYMENTS, ledgers::payment);
     eachRow(Table.REPAYMENTS, ledgers::entry);
+    eachRow(Table.OPEN_PAYMENTS, rules::openPayment);
     var shortages = new Shortages(shortage);
     each(Table.STOCK_ADJUSTMENTS, ORDERS, chunk -> adjustments(chunk, shortages));
     each(Table.ORDERS, ORDERS, chunk -> orders(chunk, shortages));

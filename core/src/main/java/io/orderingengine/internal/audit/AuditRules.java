@@ -10,12 +10,14 @@ import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.CustomerLimitRow;
 import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.StockAdjustmentRow;
+import java.util.Objects;
 
 /** The sums that must be equal, and what each row adds to them. */
 final class AuditRules {
@@ -37,6 +39,8 @@ final class AuditRules {
   private final SumComparison toBalance;
   private final SumComparison deducted;
   private final SumComparison limits;
+  private final SumComparison ownDiscounts;
+  private final SumComparison openPayments;
 
   AuditRules(Comparisons comparisons) {
     balances = comparisons.of("number of balances of user");
@@ -57,6 +61,8 @@ final class AuditRules {
     toBalance = comparisons.of("amount refunded to the balance for order");
     deducted = comparisons.of("refunds before the payment of order");
     limits = comparisons.of("units left in customer limit");
+    ownDiscounts = comparisons.of("discount without the coupon of order");
+    openPayments = comparisons.of("number of open payments of order");
   }
 
   void balance(BalanceRow row) {
@@ -132,6 +138,28 @@ final class AuditRules {
       uses.expected(order.issuedCouponId(), 1);
     }
     payment(rows, state.paymentStatus());
+    openPayments.actual(id, Objects.requireNonNullElse(order.openPayments(), 0L));
+    ownDiscounts(rows);
+  }
+
+  void openPayment(OpenPaymentRow row) {
+    openPayments.expected(row.orderId(), row.checkAt() == null ? 0 : 1);
+  }
+
+  /** The application's own discounts make up the whole discount, or a part if there is a coupon. */
+  private void ownDiscounts(OrderRows rows) {
+    OrderRow order = rows.order();
+    if (order.ownDiscount() != null) {
+      long own = order.ownDiscount();
+      for (OrderItemRow item : rows.items()) {
+        own += Objects.requireNonNullElse(item.ownDiscount(), 0L);
+      }
+      boolean hasCoupon = !Objects.equals(order.couponId(), 0L);
+      ownDiscounts.actual(order.id(), own);
+      ownDiscounts.expected(
+          order.id(),
+          hasCoupon ? Math.max(0, Math.min(own, order.discountAmount())) : order.discountAmount());
+    }
   }
 
   private void payment(OrderRows rows, PaymentStatus fitting) {

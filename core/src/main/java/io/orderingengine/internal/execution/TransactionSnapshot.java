@@ -18,6 +18,7 @@ final class TransactionSnapshot {
           Table.ORDERS,
           Table.ORDER_ITEMS,
           Table.PAYMENTS,
+          Table.OPEN_PAYMENTS,
           Table.OUTSIDE_PAYMENTS,
           Table.REPAYMENTS);
 

@@ -43,7 +43,8 @@ public final class CommitStatements {
           Table.CUSTOMER_LIMITS,
           Table.REFUNDS,
           Table.REPAYMENTS,
-          Table.OUTSIDE_PAYMENTS);
+          Table.OUTSIDE_PAYMENTS,
+          Table.OPEN_PAYMENTS);
 
   /** The tables with a unique key that commands compete for, whose rows reference no new row. */
   private static final List<Table<?>> CONTESTED =

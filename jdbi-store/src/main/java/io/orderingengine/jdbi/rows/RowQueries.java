@@ -11,6 +11,7 @@ import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderFilter;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderReasonRow;
@@ -296,7 +297,22 @@ public final class RowQueries implements StoreQueries {
 
   @Override
   public List<OrderRows> expiredOrders(Instant time, int limit) {
-    return orders(RowSelection.expired(time, limit));
+    return expiredOrders(time, time, limit);
+  }
+
+  @Override
+  public List<OrderRows> expiredOrders(Instant time, Instant withOpenPayments, int limit) {
+    return orders(RowSelection.expired(time, withOpenPayments, limit));
+  }
+
+  @Override
+  public List<OpenPaymentRow> openPayments(long orderId) {
+    return rows(Table.OPEN_PAYMENTS, RowSelection.with("order_id", "?", orderId));
+  }
+
+  @Override
+  public List<OpenPaymentRow> dueOpenPayments(Instant time, int limit) {
+    return rows(Table.OPEN_PAYMENTS, RowSelection.due("check_at", time, limit));
   }
 
   @Override
@@ -307,7 +323,7 @@ public final class RowQueries implements StoreQueries {
 
   @Override
   public List<EventDelayRow> dueEventDelays(Instant time, int limit) {
-    return rows(Table.EVENT_DELAYS, RowSelection.due(time, limit));
+    return rows(Table.EVENT_DELAYS, RowSelection.due("retry_at", time, limit));
   }
 
   @Override

@@ -70,11 +70,12 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
         List.of(couponId, afterUser, limit));
   }
 
-  static RowSelection expired(Instant time, int limit) {
+  static RowSelection expired(Instant time, Instant withOpenPayments, int limit) {
     return new RowSelection(
-        "t.status = 'PLACED' AND t.accepted_at IS NULL AND t.expires_at <= ?",
+        "t.status = 'PLACED' AND t.accepted_at IS NULL AND t.expires_at <= ?"
+            + " AND (t.open_payments IS NULL OR t.expires_at <= ?)",
         List.of("expires_at", "id"),
-        List.of(time, limit));
+        List.of(time, withOpenPayments, limit));
   }
 
   /**
@@ -89,8 +90,8 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
         List.of(fromBucket, limit));
   }
 
-  static RowSelection due(Instant time, int limit) {
-    return new RowSelection("t.retry_at <= ?", List.of("retry_at", "id"), List.of(time, limit));
+  static RowSelection due(String column, Instant time, int limit) {
+    return new RowSelection("t." + column + " <= ?", List.of(column, "id"), List.of(time, limit));
   }
 
   static RowSelection between(Instant from, Instant before, int limit) {

@@ -5,13 +5,16 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Cancels expired orders. Orders that were paid or cancelled since they were found stay unchanged.
+ *
+ * @param grace how long open payments keep an overdue order
  */
-public record ExpireOrders(List<KnownOrder> orders, RefundTracking tracking)
+public record ExpireOrders(List<KnownOrder> orders, RefundTracking tracking, Duration grace)
     implements Command<ExpireOrders.Result> {
   /**
    * What has become of the orders.
@@ -40,16 +43,18 @@ public record ExpireOrders(List<KnownOrder> orders, RefundTracking tracking)
       return new Decision.More<>(
           queries ->
               new ExpireOrders(
-                  orders.stream().map(known -> known.readAgain(queries)).toList(), tracking));
+                  orders.stream().map(known -> known.readAgain(queries)).toList(),
+                  tracking,
+                  grace));
     }
     int expired = 0;
     List<Long> broken = new ArrayList<>();
     for (KnownOrder known : orders) {
       var update = new OrderUpdate(known, tracking, ChangeOptions.NONE, context);
       OrderAggregate order = update.order();
-      if (order.isOverdue() && isBroken(order.facts(), context)) {
+      if (order.mayExpire(grace) && isBroken(order.facts(), context)) {
         broken.add(order.facts().id());
-      } else if (order.isOverdue()) {
+      } else if (order.mayExpire(grace)) {
         order.expire();
         update.saveOrThrow();
         expired++;

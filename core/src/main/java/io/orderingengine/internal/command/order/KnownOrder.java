@@ -3,6 +3,7 @@ package io.orderingengine.internal.command.order;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.ledger.LedgerRows;
 import io.orderingengine.internal.command.ledger.StoredLedger;
+import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
@@ -14,6 +15,7 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -22,17 +24,40 @@ import org.jspecify.annotations.Nullable;
  * An order as it was looked up, so that a command can name its rows.
  *
  * @param hasLedger whether its payments and repayments were read
+ * @param openPayments the payments that were open
  */
-public record KnownOrder(OrderRows rows, boolean hasLedger, StoredLedger ledger) {
+public record KnownOrder(
+    OrderRows rows, boolean hasLedger, StoredLedger ledger, List<OpenPaymentRow> openPayments) {
   /**
    * Reads the ledger of an order that may hold provider money.
    *
    * @param needsLedger whether to read it in any case
    */
   public static KnownOrder of(OrderRows rows, boolean needsLedger, StoreQueries queries) {
-    return needsLedger || holdsProviderMoney(rows)
-        ? new KnownOrder(rows, true, StoredLedger.read(rows, queries))
-        : new KnownOrder(rows, false, StoredLedger.EMPTY);
+    boolean hasLedger = needsLedger || holdsProviderMoney(rows);
+    return of(rows, hasLedger ? queries.outsidePayments(rows.order().id()) : null, queries);
+  }
+
+  /**
+   * Completes an order whose provider payments were read after its rows.
+   *
+   * @param payments null if the ledger is not needed
+   */
+  public static KnownOrder of(
+      OrderRows rows, @Nullable List<OutsidePaymentRow> payments, StoreQueries queries) {
+    StoredLedger ledger =
+        payments == null ? StoredLedger.EMPTY : StoredLedger.read(rows, payments, queries);
+    return new KnownOrder(rows, payments != null, ledger, openPayments(rows.order(), queries));
+  }
+
+  /** Returns an order's open payments, oldest first. */
+  public static List<OpenPaymentRow> openPayments(OrderRow order, StoreQueries queries) {
+    return order.openPayments() == null
+        ? List.of()
+        : queries.openPayments(order.id()).stream()
+            .filter(row -> row.checkAt() != null)
+            .sorted(Comparator.comparing(OpenPaymentRow::createdAt))
+            .toList();
   }
 
   public static boolean holdsProviderMoney(OrderRows rows) {
@@ -51,6 +76,9 @@ public record KnownOrder(OrderRows rows, boolean hasLedger, StoredLedger ledger)
   RowKeys.Builder name(RowKeys.Builder keys) {
     keys.row(Table.ORDERS, rows.order().id()).row(Table.PAYMENTS, rows.payment().id());
     keys.rows(Table.ORDER_ITEMS, RowIds.of(rows.items(), OrderItemRow::id));
+    if (!openPayments.isEmpty()) {
+      keys.rows(Table.OPEN_PAYMENTS, RowIds.of(openPayments, OpenPaymentRow::id));
+    }
     if (hasLedger) {
       keys.row(Table.SETTINGS, SettingRow.REFUND_TRACKING);
       keys.rows(Table.OUTSIDE_PAYMENTS, RowIds.of(ledger.payments(), OutsidePaymentRow::id));
@@ -61,13 +89,22 @@ public record KnownOrder(OrderRows rows, boolean hasLedger, StoredLedger ledger)
         : keys.row(Table.BALANCES, rows.order().userId());
   }
 
-  /**
-   * Returns whether the ledger has no rows but those that were looked up. Each change gives the
-   * order a new version, except that a process of version 5 adds a surplus to a payment without
-   * one.
-   */
+  /** Returns whether the order needs no rows but those that were looked up. */
   boolean isCurrent(DecisionContext context) {
     OrderRow order = context.get(Table.ORDERS, rows.order().id());
+    return (order.issuedCouponId() == null
+            || order.issuedCouponId().equals(rows.order().issuedCouponId()))
+        && Objects.equals(order.openPayments(), rows.order().openPayments())
+        && openPayments.stream()
+            .allMatch(row -> context.get(Table.OPEN_PAYMENTS, row.id()).checkAt() != null)
+        && isLedgerCurrent(order, context);
+  }
+
+  /**
+   * Each change gives the order a new version, except that a process of version 5 adds a surplus to
+   * a payment without one.
+   */
+  private boolean isLedgerCurrent(OrderRow order, DecisionContext context) {
     return hasLedger
         ? order.version() == rows.order().version()
             && ledger.payments().stream()

@@ -1,6 +1,6 @@
 package io.orderingengine.internal.command.order;
 
-import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
@@ -8,6 +8,7 @@ import io.orderingengine.internal.command.ledger.ProviderEvents;
 import io.orderingengine.internal.command.ledger.RefundAttempts;
 import io.orderingengine.order.AlreadyAccepted;
 import io.orderingengine.order.AlreadyShipped;
+import io.orderingengine.order.NotAwaitingPayment;
 import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.NotRefundable;
@@ -19,12 +20,14 @@ import io.orderingengine.order.TooMuchRefunded;
 import io.orderingengine.order.WrongPaymentAmount;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PaymentOfAnotherOrder;
-import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,6 +148,47 @@ public final class OrderAggregate {
     return null;
   }
 
+  @Nullable Rejection applyCoupon(IssuedCouponId coupon) {
+    boolean isRepeat =
+        order.status != OrderStatus.CANCELLED
+            && Objects.equals(order.issuedCouponId, coupon.value());
+    return isRepeat ? null : replaceCoupon(coupon);
+  }
+
+  @Nullable Rejection removeCoupon() {
+    return order.awaitsPayment() && order.issuedCouponId == null ? null : replaceCoupon(null);
+  }
+
+  private @Nullable Rejection replaceCoupon(@Nullable IssuedCouponId coupon) {
+    if (!order.awaitsPayment()) {
+      return new NotAwaitingPayment(id(), order.state());
+    }
+    if (isOverdue()) {
+      return new NotPayable(id(), order.status);
+    }
+    change = OrderChange.COUPON_CHANGED;
+    return new OrderCoupon(order, context).replace(coupon);
+  }
+
+  @Nullable Rejection changeDeadline(Instant deadline) {
+    if (!order.awaitsPayment()) {
+      return new NotAwaitingPayment(id(), order.state());
+    }
+    if (!deadline.equals(order.deadline)) {
+      order.deadline = deadline;
+      change = OrderChange.DEADLINE_CHANGED;
+    }
+    return null;
+  }
+
+  /** Keeps an order that awaits payment until at least this time. */
+  void postpone(Instant deadline) {
+    if (deadline.isAfter(order.deadline)) {
+      order.deadline = deadline;
+      change = OrderChange.POSTPONED;
+    }
+  }
+
   @Nullable Rejection acceptUnpaid() {
     if (order.status == OrderStatus.CANCELLED) {
       return new NotPayable(id(), order.status);
@@ -193,11 +237,21 @@ public final class OrderAggregate {
     return null;
   }
 
-  boolean isOverdue() {
+  private boolean isOverdue() {
     return order.status == OrderStatus.PLACED && FromRows.isOver(order.expiresAt(), context.now());
   }
 
-  /** Cancels an {@linkplain #isOverdue overdue} order. */
+  /**
+   * Returns whether the order may expire now.
+   *
+   * @param grace how long open payments keep an overdue order
+   */
+  boolean mayExpire(Duration grace) {
+    return isOverdue()
+        && (order.openPayments == 0 || FromRows.isOver(order.deadline, context.now().minus(grace)));
+  }
+
+  /** Cancels an order that {@linkplain #mayExpire may expire}. */
   void expire() {
     order.isExpired = true;
     close(OrderChange.EXPIRED);
@@ -205,7 +259,7 @@ public final class OrderAggregate {
 
   private void close(OrderChange cause) {
     ReturnedUnits.releaseAll(order, options, context);
-    releaseCoupon();
+    new OrderCoupon(order, context).release();
     order.status = OrderStatus.CANCELLED;
     change = cause;
   }
@@ -220,18 +274,11 @@ public final class OrderAggregate {
       return new NotReturned(id(), order.shippedAt, order.unreturnedUnits());
     }
     if (order.issuedCouponId != null && order.status != OrderStatus.CANCELLED) {
-      releaseCoupon();
+      new OrderCoupon(order, context).release();
       order.issuedCouponId = null;
       change = OrderChange.COUPON_RETURNED;
     }
     return null;
-  }
-
-  private void releaseCoupon() {
-    if (order.issuedCouponId != null) {
-      IssuedCouponRow coupon = context.get(Table.ISSUED_COUPONS, order.issuedCouponId);
-      context.update(Table.ISSUED_COUPONS, coupon, coupon.with(IssuedCouponStatus.ISSUED, null));
-    }
   }
 
   @Nullable Rejection refundItems(ReturnedUnits units) {
@@ -253,7 +300,7 @@ public final class OrderAggregate {
     if (!order.isConfirmed()) {
       return new NotRefundable(id(), order.status);
     }
-    long left = order.price() - order.refunded();
+    long left = order.price - order.refunded();
     if (amount.amount() > left) {
       return new TooMuchRefunded(id(), amount, Money.of(left));
     }

@@ -9,6 +9,14 @@ import org.jspecify.annotations.Nullable;
 enum OrderChange {
   /** At most the order's money has changed. The event depends on the result. */
   MONEY(EventType.ORDER_MONEY_CHANGED, null, OrderReason.Change.PAYMENT),
+  COUPON_CHANGED(
+      EventType.ORDER_MONEY_CHANGED,
+      EventSubtype.COUPON_CHANGED,
+      OrderReason.Change.COUPON_CHANGED),
+  DEADLINE_CHANGED(
+      EventType.ORDER_MONEY_CHANGED, EventSubtype.DEADLINE_CHANGED, OrderReason.Change.PAYMENT),
+  /** Maintenance has moved the deadline. Existing programs get here too, so there is no event. */
+  POSTPONED(null, null, OrderReason.Change.PAYMENT),
   ACCEPTED(EventType.ORDER_ACCEPTED, null, OrderReason.Change.ACCEPTED),
   SHIPPED(EventType.ORDER_SHIPPED, null, OrderReason.Change.SHIPPED),
   REFUNDED(EventType.ORDER_REFUNDED, null, OrderReason.Change.REFUNDED),
@@ -17,11 +25,12 @@ enum OrderChange {
   CANCELLED(EventType.ORDER_CANCELLED, null, OrderReason.Change.CANCELLED),
   EXPIRED(EventType.ORDER_EXPIRED, null, OrderReason.Change.CANCELLED);
 
-  final EventType event;
+  final @Nullable EventType event;
   final @Nullable EventSubtype subtype;
   final OrderReason.Change reasonKind;
 
-  OrderChange(EventType event, @Nullable EventSubtype subtype, OrderReason.Change reasonKind) {
+  OrderChange(
+      @Nullable EventType event, @Nullable EventSubtype subtype, OrderReason.Change reasonKind) {
     this.event = event;
     this.subtype = subtype;
     this.reasonKind = reasonKind;

@@ -4,17 +4,11 @@ import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.catalog.NotForSale;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionNotFound;
-import io.orderingengine.coupon.BelowMinimumOrder;
-import io.orderingengine.coupon.CouponAlreadyUsed;
-import io.orderingengine.coupon.CouponExpired;
-import io.orderingengine.coupon.CouponTerms;
 import io.orderingengine.coupon.IssuedCouponId;
-import io.orderingengine.coupon.IssuedCouponNotFound;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
@@ -25,7 +19,6 @@ import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.RemainderUnpaid;
 import io.orderingengine.order.TotalChanged;
 import io.orderingengine.spi.BalanceRow;
-import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderReasonRow;
@@ -36,6 +29,7 @@ import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserNotFound;
+import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
@@ -55,7 +49,10 @@ final class OrderDraft {
   private final DecisionContext context;
   private final Instant now;
   private final ProductOptionRow[] options;
-  private final Bill bill;
+  private final Discounts discounts;
+
+  /** The goods at their prices, plus charges and the fee. */
+  private long total;
 
   private @Nullable BalanceRow balance;
   private @Nullable IssuedCouponRow coupon;
@@ -67,7 +64,7 @@ final class OrderDraft {
     checkout = command.checkout();
     now = context.now();
     options = new ProductOptionRow[checkout.items().size()];
-    bill = new Bill(checkout);
+    discounts = new Discounts(options.length);
   }
 
   /** Checks the user and the stock, which also finds the options. */
@@ -80,7 +77,7 @@ final class OrderDraft {
   /** Checks the purchase limits and the amounts. */
   @Nullable Rejection checkTerms() {
     Rejection rejection = CustomerLimits.check(checkout, options, context);
-    rejection = rejection == null ? bill.sumUp(options) : rejection;
+    rejection = rejection == null ? sumUp() : rejection;
     rejection = rejection == null ? checkExpectedTotal() : rejection;
     rejection = rejection == null ? applyCoupon() : rejection;
     rejection = rejection == null ? checkPayment() : rejection;
@@ -124,11 +121,32 @@ final class OrderDraft {
     return limits == null ? PlaceOrder.NO_LIMITS : limits.build();
   }
 
+  private @Nullable Rejection sumUp() {
+    total = checkout.fee().amount();
+    for (int i = 0; i < options.length; i++) {
+      CheckoutItem item = checkout.items().get(i);
+      try {
+        long price = Math.multiplyExact(options[i].price(), item.quantity());
+        total =
+            Math.addExact(total, Math.addExact(price, checkout.charge(item.optionId()).amount()));
+        discounts.addItem(i, price, checkout.discount(item.optionId()).amount());
+      } catch (ArithmeticException beyond64Bits) {
+        return new AmountOutOfRange("total of the order", Money.of(options[i].price()));
+      }
+    }
+    discounts.discountOrder(checkout.discount().amount());
+    return null;
+  }
+
+  private long payment() {
+    return total - discounts.total();
+  }
+
   private @Nullable Rejection checkExpectedTotal() {
     Money expected = checkout.expectedTotal();
-    return expected == null || expected.amount() == bill.total()
+    return expected == null || expected.amount() == total
         ? null
-        : new TotalChanged(expected, Money.of(bill.total()));
+        : new TotalChanged(expected, Money.of(total));
   }
 
   private @Nullable Rejection applyCoupon() {
@@ -137,29 +155,13 @@ final class OrderDraft {
       return null;
     }
     coupon = context.find(Table.ISSUED_COUPONS, id.value());
-    if (coupon == null || coupon.userId() != checkout.userId().value()) {
-      return new IssuedCouponNotFound(id);
-    }
-    if (coupon.status() == IssuedCouponStatus.USED) {
-      return new CouponAlreadyUsed(id);
-    }
-    CouponRow row = context.get(Table.COUPONS, coupon.couponId());
-    Instant end = FromRows.end(coupon.expiredAt(), row);
-    if (FromRows.isOver(end, now)) {
-      return new CouponExpired(id, end);
-    }
-    CouponTerms terms = FromRows.terms(row);
-    if (bill.goods().amount() < terms.minimumOrder().amount()) {
-      return new BelowMinimumOrder(id, terms.minimumOrder(), bill.goods());
-    }
-    bill.takeOff(terms.discountOn(bill.goods()));
-    return null;
+    return discounts.applyCoupon(id, checkout.userId().value(), context);
   }
 
   /** Checks that the payment is what the user has agreed to. */
   private @Nullable Rejection checkPayment() {
     Money expected = checkout.expectedPayment();
-    long payment = bill.payment();
+    long payment = payment();
     if (expected != null && expected.amount() != payment) {
       return new PaymentAmountChanged(expected, Money.of(payment));
     }
@@ -177,9 +179,7 @@ final class OrderDraft {
       return null;
     }
     fromBalance =
-        command.paysNow()
-            ? bill.payment()
-            : Math.min(bill.payment(), checkout.fromBalance().amount());
+        command.paysNow() ? payment() : Math.min(payment(), checkout.fromBalance().amount());
     return balance.balance() >= fromBalance
         ? null
         : new InsufficientBalance(
@@ -188,9 +188,9 @@ final class OrderDraft {
 
   /** Writes the order's rows. If there is nothing left to pay, the order is paid from the start. */
   Decision<Order> accept() {
-    boolean paid = fromBalance == bill.payment();
+    boolean paid = fromBalance == payment();
     long orderId = context.nextId();
-    List<OrderItemRow> items = items(orderId);
+    List<OrderItemRow> items = items(orderId, paid);
     OrderRow order = order(orderId, paid);
     PaymentStatus status = paid ? PaymentStatus.PAID : PaymentStatus.PENDING;
     var payment =
@@ -198,7 +198,7 @@ final class OrderDraft {
             context.nextId(),
             orderId,
             status,
-            bill.payment(),
+            payment(),
             /* paidAt= */ paid ? now : null,
             /* reference= */ null,
             now,
@@ -211,7 +211,7 @@ final class OrderDraft {
     if (balance != null) {
       new OrderBalance(balance, orderId, context).debit(fromBalance, order.issuedCouponId());
     }
-    context.emit(paid ? EventType.ORDER_PAID : EventType.ORDER_PLACED, null, order, bill.payment());
+    context.emit(paid ? EventType.ORDER_PAID : EventType.ORDER_PLACED, null, order, payment());
     String reason = command.reason();
     if (reason != null) {
       context.insert(
@@ -222,8 +222,8 @@ final class OrderDraft {
         OrderViews.order(new OrderFacts(new OrderRows(order, items, payment)), false), orderId);
   }
 
-  private List<OrderItemRow> items(long orderId) {
-    long[] shares = bill.discountShares();
+  private List<OrderItemRow> items(long orderId, boolean paid) {
+    long[] shares = discounts.shares();
     Map<Long, Long> limits = CustomerLimits.take(checkout, options, context);
     List<OrderItemRow> items = new ArrayList<>(shares.length);
     for (int i = 0; i < shares.length; i++) {
@@ -245,7 +245,8 @@ final class OrderDraft {
               now,
               option.itemName(),
               limit,
-              charge);
+              charge,
+              /* ownDiscount= */ paid ? null : OrderFacts.nullIfZero(discounts.ofItem(i)));
       items.add(item);
       context.insert(Table.ORDER_ITEMS, item);
       context.update(Table.PRODUCT_OPTIONS, option, option.plus(-wanted.quantity(), now));
@@ -258,9 +259,9 @@ final class OrderDraft {
     var row = new OrderRowBuilder(id, checkout.userId().value(), now);
     row.externalId = checkout.externalId();
     row.isShared = command.isShared();
-    row.totalAmount = bill.total();
-    row.discountAmount = bill.discount();
-    row.paymentAmount = bill.payment();
+    row.totalAmount = total;
+    row.discountAmount = discounts.total();
+    row.paymentAmount = payment();
     row.feeAmount = OrderFacts.nullIfZero(checkout.fee().amount());
     row.couponId = coupon == null ? 0 : coupon.couponId();
     row.issuedCouponId = coupon == null ? null : coupon.id();
@@ -269,6 +270,7 @@ final class OrderDraft {
     } else {
       row.expiresAt = now.plus(Objects.requireNonNull(command.unpaidFor()));
       row.balanceAmount = OrderFacts.nullIfZero(fromBalance);
+      row.ownDiscount = discounts.ofOrder();
     }
     return row.build();
   }

@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order's rows with all nulls normalised, and the amounts that follow from them. Only {@link
- * OrderAggregate} and {@link Settlement} change it.
+ * An order's rows with all nulls normalised, and the amounts that follow from them. Only the
+ * operations of {@link OrderAggregate} and its {@link Settlement} change it.
  *
  * <pre>
  * price - deducted = balance part + provider part
@@ -34,6 +34,8 @@ public final class OrderFacts {
   boolean isExpired;
   List<OrderItemRow> items;
   @Nullable Long issuedCouponId;
+  @Nullable Long couponId;
+  @Nullable Instant deadline;
   @Nullable Instant acceptedAt;
   @Nullable Instant shippedAt;
   @Nullable Instant paidAt;
@@ -41,6 +43,10 @@ public final class OrderFacts {
   /** The provider payment that paid the order, or null. */
   @Nullable String paymentId;
 
+  long openPayments;
+  long price;
+  long discount;
+  @Nullable Long ownDiscount;
   long balancePart;
 
   /** The money refunded without units. */
@@ -85,6 +91,12 @@ public final class OrderFacts {
     isExpired = row.isExpired();
     items = rows.items();
     issuedCouponId = row.issuedCouponId();
+    couponId = row.couponId();
+    deadline = row.expiresAt();
+    openPayments = zeroIfNull(row.openPayments());
+    price = row.paymentAmount();
+    discount = row.discountAmount();
+    ownDiscount = row.ownDiscount();
     acceptedAt = row.acceptedAt();
     shippedAt = row.shippedAt();
     paidAt = rows.payment().paidAt();
@@ -139,12 +151,17 @@ public final class OrderFacts {
 
   /** Returns when it expires unless it is paid, or null. */
   @Nullable Instant expiresAt() {
-    return acceptedAt == null ? rows.order().expiresAt() : null;
+    return acceptedAt == null ? deadline : null;
   }
 
   /** Returns whether the order is paid, or was accepted unpaid. */
   boolean isConfirmed() {
     return status == OrderStatus.PAID || (status == OrderStatus.PLACED && acceptedAt != null);
+  }
+
+  /** Returns whether the order is unpaid, and expires unless it is paid in time. */
+  boolean awaitsPayment() {
+    return status == OrderStatus.PLACED && expiresAt() != null;
   }
 
   boolean isDueAgain() {
@@ -165,12 +182,8 @@ public final class OrderFacts {
     return chosen == null ? zeroIfNull(rows.order().balanceAmount()) : chosen;
   }
 
-  long price() {
-    return rows.order().paymentAmount();
-  }
-
   public long payable() {
-    return price() - deducted;
+    return price - deducted;
   }
 
   long providerPart() {
@@ -195,7 +208,7 @@ public final class OrderFacts {
 
   /** Returns all refunds, capped at the price, less what the shop has kept. */
   public long refunded() {
-    return otherRefunds + Math.min(price() - otherRefunds, worthOfReturnedUnits()) - kept;
+    return otherRefunds + Math.min(price - otherRefunds, worthOfReturnedUnits()) - kept;
   }
 
   long providerRefunds() {
@@ -269,7 +282,7 @@ public final class OrderFacts {
   /** Returns whether all units or all money were refunded, in the engine or outside it. */
   private boolean isRefundedInFull() {
     boolean holdsNothing = status == OrderStatus.PAID && held <= -takenFromBalance();
-    return unreturnedUnits() == 0 || (price() > 0 && (refunded() == price() || holdsNothing));
+    return unreturnedUnits() == 0 || (price > 0 && (refunded() == price || holdsNothing));
   }
 
   public PaymentStatus paymentStatus() {
@@ -280,7 +293,7 @@ public final class OrderFacts {
     if (otherRefunds == 0 && items.stream().allMatch(item -> item.refunded() == 0)) {
       return PaymentStatus.PAID;
     }
-    return (otherRefunds > 0 || unreturnedUnits() == 0) && refunded() == price()
+    return (otherRefunds > 0 || unreturnedUnits() == 0) && refunded() == price
         ? PaymentStatus.REFUNDED
         : PaymentStatus.PARTLY_REFUNDED;
   }
@@ -289,12 +302,17 @@ public final class OrderFacts {
     return !toRow().build().equals(other.toRow().build());
   }
 
-  /** Returns the order's row with these facts. */
+  /** Returns the order's row with the facts that make a new version. */
   OrderRowBuilder toRow() {
     var row = new OrderRowBuilder(rows.order());
     row.status = status;
     row.isExpired = isExpired;
     row.issuedCouponId = issuedCouponId;
+    row.couponId = couponId;
+    row.expiresAt = deadline;
+    row.paymentAmount = price;
+    row.discountAmount = discount;
+    row.ownDiscount = ownDiscount;
     row.acceptedAt = acceptedAt;
     row.shippedAt = shippedAt;
     row.outsideAmount = held;
@@ -314,7 +332,7 @@ public final class OrderFacts {
         row.id(),
         row.orderId(),
         paymentStatus(),
-        row.amount(),
+        price,
         paidAt,
         paymentId,
         row.createdAt(),

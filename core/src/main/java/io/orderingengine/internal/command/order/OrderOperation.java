@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command.order;
 
+import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.ledger.AttemptResults;
@@ -15,6 +16,7 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -71,6 +73,53 @@ public record OrderOperation<T>(
 
   public static OrderOperation<Order> returnUnpaid() {
     return of(CANCEL, OrderOperation::nameForCancellation, OrderAggregate::returnUnpaid);
+  }
+
+  public static OrderOperation<Order> applyCoupon(IssuedCouponId coupon) {
+    return of(
+        "apply coupon",
+        (order, keys) -> nameForRepricing(order, keys.row(Table.ISSUED_COUPONS, coupon.value())),
+        order -> order.applyCoupon(coupon));
+  }
+
+  public static OrderOperation<Order> removeCoupon() {
+    return of("remove coupon", OrderOperation::nameForRepricing, OrderAggregate::removeCoupon);
+  }
+
+  public static OrderOperation<Order> changeDeadline(Instant deadline) {
+    return of("change deadline", (order, keys) -> {}, order -> order.changeDeadline(deadline));
+  }
+
+  public static OrderOperation<Order> openPayment(String paymentId) {
+    return withoutKey(
+        "open payment",
+        (order, keys) ->
+            keys.row(Table.OPEN_PAYMENTS.key(paymentId)).row(Table.OUTSIDE_PAYMENTS.key(paymentId)),
+        update -> update.decide(update.openPayments().open(paymentId)));
+  }
+
+  public static OrderOperation<Order> changeOpenPayments(
+      String kind, Consumer<OpenPayments> change) {
+    return withoutKey(
+        kind,
+        (order, keys) -> {},
+        update -> {
+          change.accept(update.openPayments());
+          return update.decide(null);
+        });
+  }
+
+  public static <T> OrderOperation<T> onOpenPayments(String kind, Function<OpenPayments, T> step) {
+    return withoutKey(
+        kind, (order, keys) -> {}, update -> update.accept(step.apply(update.openPayments())));
+  }
+
+  private static <T> OrderOperation<T> withoutKey(
+      String kind,
+      BiConsumer<OrderRows, RowKeys.Builder> rows,
+      Function<OrderUpdate, Decision<T>> body) {
+    return new OrderOperation<>(
+        kind, false, rows, content -> {}, body, (id, tracking, queries) -> null);
   }
 
   public static OrderOperation<Order> acceptUnpaid() {
@@ -202,6 +251,11 @@ public record OrderOperation<T>(
     if (coupon != null) {
       keys.row(Table.ISSUED_COUPONS, coupon);
     }
+  }
+
+  private static void nameForRepricing(OrderRows order, RowKeys.Builder keys) {
+    nameBalance(order, keys);
+    nameCoupon(order, keys);
   }
 
   static void nameForCancellation(OrderRows order, RowKeys.Builder keys) {

@@ -33,6 +33,8 @@ final class OrderRowBuilder {
   @Nullable Long keptAmount;
   @Nullable Long deductedAmount;
   @Nullable Long settledAmount;
+  @Nullable Long ownDiscount;
+  @Nullable Long openPayments;
 
   OrderRowBuilder(long id, long userId, Instant createdAt) {
     this.id = id;
@@ -67,6 +69,8 @@ final class OrderRowBuilder {
     keptAmount = row.keptAmount();
     deductedAmount = row.deductedAmount();
     settledAmount = row.settledAmount();
+    ownDiscount = row.ownDiscount();
+    openPayments = row.openPayments();
   }
 
   OrderRow build() {
@@ -97,6 +101,8 @@ final class OrderRowBuilder {
         deductedAmount,
         settledAmount,
         couponId,
-        isExpired);
+        isExpired,
+        ownDiscount,
+        openPayments);
   }
 }

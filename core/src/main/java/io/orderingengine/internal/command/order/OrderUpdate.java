@@ -22,6 +22,7 @@ public final class OrderUpdate {
   private final RefundTracking tracking;
   private final LedgerRows ledgerRows;
   private final OrderAggregate order;
+  private final OpenPayments openPayments;
   private final OrderWriter writer;
   private boolean isShopTracked;
 
@@ -32,6 +33,13 @@ public final class OrderUpdate {
     OrderRows rows = known.current(context);
     ledgerRows = known.loadLedger(rows, context);
     order = new OrderAggregate(rows, ledgerRows.ledger(), options, context);
+    openPayments =
+        new OpenPayments(
+            order,
+            known.openPayments().stream()
+                .map(row -> context.get(Table.OPEN_PAYMENTS, row.id()))
+                .toList(),
+            context);
     writer = new OrderWriter(context, order, options.reason());
     isShopTracked =
         known.hasLedger() && context.find(Table.SETTINGS, SettingRow.REFUND_TRACKING) != null;
@@ -39,6 +47,10 @@ public final class OrderUpdate {
 
   public OrderAggregate order() {
     return order;
+  }
+
+  OpenPayments openPayments() {
+    return openPayments;
   }
 
   public LedgerRows ledgerRows() {
@@ -115,6 +127,7 @@ public final class OrderUpdate {
   private LedgerRows.Change settle() {
     ledgerRows.encode(); // so that an event's rows precede the refunds that it makes owed
     new Settlement(order, isTracked()).settle();
+    openPayments.follow(order.factsBefore());
     return ledgerRows.save();
   }
 }

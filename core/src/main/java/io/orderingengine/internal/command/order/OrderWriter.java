@@ -56,6 +56,7 @@ final class OrderWriter {
             || ledger == LedgerRows.Change.EVENTS
             || order.differsFrom(before);
     if (!isVisible && ledger == LedgerRows.Change.NONE) {
+      saveOpenPayments();
       return onSaved.apply(before.rows);
     }
     // Applications read the time of a cancellation from modifiedAt, so bookkeeping keeps it.
@@ -72,8 +73,17 @@ final class OrderWriter {
     return onSaved.apply(new OrderRows(saved, order.items, savePayment()));
   }
 
+  private void saveOpenPayments() {
+    if (order.openPayments != before.openPayments) {
+      var row = new OrderRowBuilder(before.rows.order());
+      row.openPayments = OrderFacts.nullIfZero(order.openPayments);
+      context.update(Table.ORDERS, before.rows.order(), row.build());
+    }
+  }
+
   private OrderRow row(long version, Instant modifiedAt) {
     OrderRowBuilder row = order.toRow();
+    row.openPayments = OrderFacts.nullIfZero(order.openPayments);
     row.version = version;
     row.modifiedAt = modifiedAt;
     if (order.held == order.impliedHeld() && isInOnePayment()) {
@@ -89,22 +99,26 @@ final class OrderWriter {
         || aggregate.ledger().payment(order.paymentId).available() == order.held;
   }
 
-  /** Returns the last version: a return that leaves nothing due has two events, and versions. */
+  /** Returns the last version: a change that leaves nothing due has two events, and versions. */
   private OrderRow emitEvents(OrderRow next) {
     OrderChange change = aggregate.change();
     boolean hasBecomePaid = order.status == OrderStatus.PAID && before.status == OrderStatus.PLACED;
     OrderRow last = next;
-    if (change != OrderChange.MONEY) {
-      long amount = change.isRefund() ? aggregate.newlyRefunded() : order.price();
-      context.emit(change.event, change.subtype, next, amount);
+    if (change.event != null && !(change == OrderChange.MONEY && hasBecomePaid)) {
+      context.emit(change.event, change.subtype, next, eventAmount(change));
       last = hasBecomePaid ? row(next.version() + 1, next.modifiedAt()) : next;
-    } else if (!hasBecomePaid) {
-      context.emit(change.event, change.subtype, next, order.amountDue());
     }
     if (hasBecomePaid) {
       context.emit(EventType.ORDER_PAID, null, last, order.payable());
     }
     return last;
+  }
+
+  private long eventAmount(OrderChange change) {
+    if (change.isRefund()) {
+      return aggregate.newlyRefunded();
+    }
+    return change.event == EventType.ORDER_MONEY_CHANGED ? order.amountDue() : order.price;
   }
 
   /**

@@ -181,7 +181,8 @@ final class OldOrder {
               item.createdAt(),
               item.name() == null ? option.itemName() : item.name(),
               null,
-              charge == 0 ? null : (Long) charge));
+              charge == 0 ? null : (Long) charge,
+              /* ownDiscount= */ null));
     }
     return rows;
   }

@@ -153,7 +153,9 @@ final class OrderCopy {
         null,
         null,
         couponId,
-        false);
+        false,
+        /* ownDiscount= */ null,
+        /* openPayments= */ null);
   }
 
   /** Returns the amount if it is positive, otherwise null. */

@@ -1,0 +1,113 @@
+package io.orderingengine.internal;
+
+import io.orderingengine.internal.command.order.ExpireOrders;
+import io.orderingengine.internal.command.order.KnownOrder;
+import io.orderingengine.spi.StoreQueries;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+
+/** Cancels the orders that were not paid in time. Thread-safe. */
+public final class OrderExpiry {
+  private static final Logger LOGGER = System.getLogger("io.orderingengine.orders");
+  private static final int EXPIRED_AT_ONCE = 100;
+
+  /**
+   * How many items one commit returns, unless a single order has more: it must fit into one packet
+   * of MariaDB or MySQL.
+   */
+  private static final int MAX_ITEMS = 1_000;
+
+  /** How often to search again after others have expired all orders that were found. */
+  private static final int MAX_LOOKS = 100;
+
+  private final OrderCalls calls;
+  private final CommandGateway gateway;
+  private final Duration grace;
+
+  /**
+   * Creates an expiry.
+   *
+   * @param grace how long open payments keep an overdue order
+   */
+  public OrderExpiry(OrderCalls calls, Duration grace) {
+    this.calls = calls;
+    this.grace = grace;
+    gateway = calls.gateway();
+  }
+
+  /**
+   * Cancels expired orders, and returns their number.
+   *
+   * @param broken receives the ids of the orders that cannot be cancelled
+   */
+  public int expire(int max, Set<Long> broken) {
+    int expired = 0;
+    int more;
+    int known;
+    do {
+      known = broken.size();
+      more = expireAtOnce(Math.min(max - expired, EXPIRED_AT_ONCE), broken);
+      expired += more;
+    } while ((more == EXPIRED_AT_ONCE || broken.size() > known)
+        && expired < max
+        && !gateway.isJoined());
+    if (!broken.isEmpty()) {
+      LOGGER.log(
+          Level.WARNING,
+          "these unpaid orders cannot expire, because their option or coupon is missing, or"
+              + " the refund would overflow the balance: {0}",
+          broken);
+    }
+    return expired;
+  }
+
+  private int expireAtOnce(int most, Set<Long> broken) {
+    int expired = 0;
+    for (int look = 0; look < MAX_LOOKS && expired == 0; look++) {
+      List<KnownOrder> over =
+          gateway.read(queries -> over(most, broken, queries), gateway.deadline());
+      if (over.isEmpty()) {
+        return 0;
+      }
+      for (int done = 0; done < over.size(); ) {
+        List<KnownOrder> batch = first(over.subList(done, over.size()));
+        done += batch.size();
+        ExpireOrders.Result result =
+            gateway.run(new ExpireOrders(batch, calls.tracking(), grace)).orElseThrow();
+        expired += result.expired();
+        broken.addAll(result.broken());
+      }
+    }
+    return expired;
+  }
+
+  /** Returns expired orders, except those that cannot be cancelled. */
+  private List<KnownOrder> over(int most, Set<Long> broken, StoreQueries queries) {
+    Instant now = gateway.now();
+    Instant withOpenPayments = Collections.max(List.of(Instant.EPOCH, now.minus(grace)));
+    return queries.expiredOrders(now, withOpenPayments, most + broken.size()).stream()
+        .filter(order -> !broken.contains(order.order().id()))
+        .limit(most)
+        .map(order -> KnownOrder.of(order, false, queries))
+        .toList();
+  }
+
+  /** The first of these orders, as many as one commit can cancel. */
+  private static List<KnownOrder> first(List<KnownOrder> orders) {
+    int count = 1;
+    int items = items(orders.get(0));
+    while (count < orders.size() && items <= MAX_ITEMS - items(orders.get(count))) {
+      items += items(orders.get(count++));
+    }
+    return orders.subList(0, count);
+  }
+
+  private static int items(KnownOrder order) {
+    return order.rows().items().size();
+  }
+}

@@ -1,0 +1,42 @@
+package io.orderingengine.order;
+
+import io.orderingengine.value.Rejection;
+
+/**
+ * The order awaits payment, but its coupon cannot be changed.
+ *
+ * @param orderId the order
+ * @param cause what prevents the change
+ */
+public record CouponNotChangeable(OrderId orderId, Cause cause) implements Rejection {
+  /** What prevents the change. */
+  public enum Cause {
+    /** The order already holds money from a provider payment. */
+    PARTLY_PAID,
+    /**
+     * The order was imported or placed before schema version 7, and only the sum of its discounts
+     * is stored.
+     */
+    UNKNOWN_DISCOUNTS
+  }
+
+  @Override
+  public String code() {
+    return "COUPON_NOT_CHANGEABLE";
+  }
+
+  @Override
+  public Kind kind() {
+    return Kind.CONFLICT;
+  }
+
+  @Override
+  public String message() {
+    String why =
+        cause == Cause.PARTLY_PAID
+            ? "it is partly paid through a provider"
+            : "an earlier version stored only the sum of its discounts";
+    return "The coupon of order %s cannot be changed, because %s; place a new order."
+        .formatted(orderId, why);
+  }
+}

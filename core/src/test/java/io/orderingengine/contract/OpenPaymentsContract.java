@@ -1,0 +1,261 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.MaintenanceReport;
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.NotAwaitingPayment;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.payment.CloseRequest;
+import io.orderingengine.payment.CloseResult;
+import io.orderingengine.payment.PaymentCloser;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PaymentOfAnotherOrder;
+import io.orderingengine.value.Money;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** An unpaid order stays open while its customer pays, and its payments end with it. */
+public abstract class OpenPaymentsContract extends LedgerShopContract {
+  private static final Duration DAY = Duration.ofDays(1);
+  private static final CloseResult PAID =
+      CloseResult.paid(List.of(PaymentEvent.received("c", Money.of(1_000))));
+
+  private final List<CloseRequest> requests = new CopyOnWriteArrayList<>();
+
+  private Order open(String paymentId) {
+    return engine.payments().open(order, paymentId).orElseThrow();
+  }
+
+  private MaintenanceReport runAfter(Duration time, PaymentCloser closer) {
+    clock.advance(time);
+    MaintenanceSettings.of(engine.maintenance())
+        .paymentCloser(
+            request -> {
+              requests.add(request);
+              return closer.close(request);
+            });
+    return engine.maintenance().runOnce(MaintenanceTask.EXPIRY);
+  }
+
+  private OrderState stateAfter(Duration time, CloseResult result) {
+    runAfter(time, request -> result).orElseThrow();
+    return current().state();
+  }
+
+  @Test
+  void openingAPaymentLeavesTheOrderUnchanged() {
+    Order placed = current();
+
+    assertThat(open("c")).isEqualTo(placed);
+    clock.advance(Duration.ofSeconds(1));
+    assertThat(open("d")).isEqualTo(open("d")).isEqualTo(current()).isEqualTo(placed);
+
+    assertThat(engine.payments().openPayments(order)).containsExactly("c", "d");
+    assertThat(engine.payments().history(order)).isEmpty();
+    engine.payments().close(order, "c").orElseThrow();
+    open("c");
+    assertThat(engine.payments().openPayments(order)).containsExactly("d");
+  }
+
+  @Test
+  void paymentOfAnotherOrderCannotBeOpened() {
+    open("open");
+    received("received", 1);
+    OrderId other = place(0);
+
+    for (String id : List.of("open", "received")) {
+      assertRejected(() -> engine.payments().open(other, id), new PaymentOfAnotherOrder(id, order));
+    }
+  }
+
+  @Test
+  void abandonedPaymentIsCancelledBeforeItsOrderExpires() {
+    open("c");
+
+    assertThat(stateAfter(UNPAID_FOR.minusSeconds(1), CloseResult.cancelled()))
+        .isEqualTo(OrderState.AWAITING_PAYMENT);
+    assertThat(requests).isEmpty();
+    assertThat(stateAfter(Duration.ofSeconds(1), CloseResult.cancelled()))
+        .isEqualTo(OrderState.EXPIRED);
+
+    stateAfter(DAY, CloseResult.cancelled());
+    assertThat(requests).containsExactly(new CloseRequest(order, "c", true));
+  }
+
+  @Test
+  void paymentWhoseWebhookIsLatePaysTheOrder() {
+    open("page");
+
+    assertThat(stateAfter(UNPAID_FOR, PAID)).isEqualTo(OrderState.AWAITING_SHIPMENT);
+
+    Order paid = current();
+    assertThat(received("c", 1_000)).isEqualTo(paid);
+    assertThat(engine.payments().openPayments(order)).isEmpty();
+    assertThat(owed()).isEmpty();
+  }
+
+  @Test
+  void paymentInProgressKeepsTheOrderForDays() {
+    open("c");
+    stateAfter(UNPAID_FOR, CloseResult.inProgress(DAY));
+
+    for (int day = 0; day < 5; day++) {
+      reopen();
+      assertThat(current().expiresAt()).isEqualTo(clock.instant().plus(DAY));
+      assertThat(stateAfter(DAY, CloseResult.inProgress(DAY)))
+          .isEqualTo(OrderState.AWAITING_PAYMENT);
+    }
+
+    assertThat(received("c", 1_000).state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
+    stateAfter(DAY, CloseResult.cancelled());
+    assertThat(requests).hasSize(6);
+  }
+
+  @Test
+  void paymentThatNeverEndsDoesNotKeepTheOrderForever() {
+    open("c");
+    Duration month = Duration.ofDays(30);
+
+    for (int i = 0; i < 7; i++) {
+      stateAfter(i == 0 ? UNPAID_FOR : month, CloseResult.inProgress(month));
+    }
+
+    assertThat(stateAfter(DAY, CloseResult.inProgress(month))).isEqualTo(OrderState.EXPIRED);
+  }
+
+  @Test
+  void paymentOfACancelledOrderIsClosedAtOnce() {
+    open("c");
+    cancel();
+
+    stateAfter(Duration.ZERO, CloseResult.inProgress(DAY));
+    assertThat(stateAfter(DAY, PAID)).isEqualTo(OrderState.CANCELLED);
+
+    assertThat(requests).hasSize(2).containsOnly(new CloseRequest(order, "c", false));
+    assertThat(owed()).containsExactly("c 1000");
+  }
+
+  @Test
+  void paymentIsClosedOnceTheOrderIsPaidInAnotherWay() {
+    open("c");
+    open("d");
+    received("d", 1_000);
+
+    stateAfter(Duration.ZERO, CloseResult.cancelled());
+
+    assertThat(requests).containsExactly(new CloseRequest(order, "c", false));
+  }
+
+  @Test
+  void acceptedOrderKeepsItsAuthorizationUntilItIsCancelled() {
+    open("c");
+    engine.orders().acceptUnpaid(order).orElseThrow();
+
+    stateAfter(DAY.multipliedBy(3), CloseResult.cancelled());
+    assertThat(requests).isEmpty();
+    cancel();
+    stateAfter(Duration.ZERO, CloseResult.cancelled());
+
+    assertThat(requests).containsExactly(new CloseRequest(order, "c", false));
+  }
+
+  @Test
+  void unreachableProviderKeepsOnlyItsOrderAndOnlyForADay() {
+    open("c");
+    OrderId other = place(0);
+    PaymentCloser down =
+        request -> {
+          throw new IOException("down");
+        };
+
+    MaintenanceReport report = runAfter(UNPAID_FOR, down);
+
+    assertThat(report.failures()).hasSize(1);
+    assertThat(engine.orders().find(other).orElseThrow().state()).isEqualTo(OrderState.EXPIRED);
+    assertThat(runAfter(Duration.ZERO, down).failures())
+        .as("tries before the pause ends")
+        .isEmpty();
+    assertThat(runAfter(DAY.minusSeconds(1), down).expiredOrders()).isZero();
+    assertThat(runAfter(Duration.ofSeconds(1), down).expiredOrders()).isOne();
+    stateAfter(Duration.ofHours(1), CloseResult.cancelled());
+    assertThat(engine.payments().openPayments(order)).isEmpty();
+  }
+
+  @Test
+  void engineWithoutACloserKeepsTheOrderForTheGracePeriod() {
+    open("c");
+    try (OrderingEngine second =
+        anotherEngine().openPaymentGracePeriod(Duration.ofHours(2)).build()) {
+      clock.advance(UNPAID_FOR.plusHours(2).minusSeconds(1));
+      assertThat(expire(second)).isZero();
+      clock.advance(Duration.ofSeconds(1));
+      assertThat(expire(second)).isOne();
+    }
+  }
+
+  @Test
+  void otherOrdersExpireWhileTheProviderHangs() throws InterruptedException {
+    open("c");
+    var asked = new CountDownLatch(1);
+    var answer = new CountDownLatch(1);
+    clock.advance(UNPAID_FOR);
+    PaymentCloser hangs =
+        request -> {
+          asked.countDown();
+          answer.await();
+          return CloseResult.cancelled();
+        };
+    try (OrderingEngine second = anotherEngine().paymentCloser(hangs).build()) {
+      var unused = second.maintenance().start(MaintenanceTask.EXPIRY);
+      assertThat(asked.await(1, TimeUnit.MINUTES)).isTrue();
+      OrderId other = place(0);
+      engine.orders().changeDeadline(other, clock.instant()).orElseThrow();
+
+      runAfter(Duration.ZERO, hangs).orElseThrow();
+
+      assertThat(engine.orders().find(other).orElseThrow().state()).isEqualTo(OrderState.EXPIRED);
+      assertThat(requests).as("requests while another process has the lease").isEmpty();
+      assertThat(current().state()).isEqualTo(OrderState.AWAITING_PAYMENT);
+      answer.countDown();
+    }
+  }
+
+  @Test
+  void paymentsThatAreOpenedDuringTheCancellationAreAllClosed() {
+    Crowd.of(9, i -> i == 4 ? cancel() : open("pi_" + i));
+
+    stateAfter(Duration.ZERO, CloseResult.cancelled());
+
+    assertThat(requests).hasSize(8).doesNotHaveDuplicates();
+    assertThat(engine.payments().openPayments(order)).isEmpty();
+  }
+
+  @Test
+  void changedDeadlineMovesTheExpiryAndTheCheck() {
+    open("c");
+    clock.advance(UNPAID_FOR);
+    Instant later = clock.instant().plus(DAY.multipliedBy(2));
+
+    Order changed = engine.orders().changeDeadline(order, later).orElseThrow();
+
+    assertThat(changed.expiresAt()).isEqualTo(later);
+    assertThat(engine.orders().changeDeadline(order, later).orElseThrow()).isEqualTo(changed);
+    assertThat(stateAfter(DAY, CloseResult.cancelled())).isEqualTo(OrderState.AWAITING_PAYMENT);
+    assertThat(requests).isEmpty();
+    assertThat(stateAfter(DAY, CloseResult.cancelled())).isEqualTo(OrderState.EXPIRED);
+    assertRejected(
+        () -> engine.orders().changeDeadline(order, later),
+        new NotAwaitingPayment(order, OrderState.EXPIRED));
+  }
+}
