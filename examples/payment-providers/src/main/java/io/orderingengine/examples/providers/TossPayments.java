@@ -72,6 +72,16 @@ public final class TossPayments implements RefundHandler {
           "NOT_CANCELABLE_PAYMENT_FOR_DORMANT_USER",
           "REFUND_REJECTED");
 
+  /** The error codes with which a card issuer or bank declines a confirmation. */
+  private static final Set<String> DECLINES =
+      Set.of(
+          "INVALID_CARD_EXPIRATION",
+          "INVALID_REJECT_CARD",
+          "INVALID_STOPPED_CARD",
+          "REJECT_ACCOUNT_PAYMENT",
+          "REJECT_CARD_COMPANY",
+          "REJECT_CARD_PAYMENT");
+
   /** The bank account that receives the refunds of a virtual account payment. */
   public record RefundAccount(String bank, String accountNumber, String holderName) {}
 
@@ -159,14 +169,16 @@ public final class TossPayments implements RefundHandler {
    * repeated. After a virtual account was issued, the returned order still awaits its payment.
    *
    * @throws IllegalArgumentException if the parameters are not those of an amount that is due
-   * @throws TossException if Toss responds with an error; the customer may try another card
-   * @throws IOException if the outcome is unknown; a repeated call or the webhook records it
+   * @throws TossException if the payment has definitely failed; the customer may try another card
+   * @throws IOException of any other class if the outcome is unknown; a repeated call or the
+   *     webhook records it
    */
   public Order confirm(String paymentKey, String orderId, long amount) throws IOException {
     Order order = orderOf(orderId).orElse(null);
     if (order == null || !PAYMENT_KEY.matcher(paymentKey).matches()) {
       throw new IllegalArgumentException("this is not a payment of this shop");
     }
+    TossException error = null;
     if (engine.orders().findByPaymentReference(paymentKey).isEmpty()) {
       if (amount <= 0 || amount != order.toPay().amount()) {
         throw new IllegalArgumentException("the amount due is " + order.toPay());
@@ -175,13 +187,31 @@ public final class TossPayments implements RefundHandler {
         var body = Map.of("paymentKey", paymentKey, "orderId", orderId, "amount", amount);
         call("confirm", body, "confirm-" + paymentKey);
       } catch (TossException e) {
-        if (!e.code().equals("ALREADY_PROCESSED_PAYMENT")) {
+        if (e.status < 500 && DECLINES.contains(e.code())) {
           throw e;
         }
+        error = e;
       }
     }
-    synchronize(order.id(), paymentKey);
+    recordOutcome(order.id(), paymentKey, error);
     return engine.orders().find(order.id()).orElseThrow();
+  }
+
+  /** Looks up a confirmation's outcome, because an error response does not prove a failure. */
+  private void recordOutcome(OrderId order, String paymentKey, @Nullable TossException error)
+      throws IOException {
+    Payment payment;
+    try {
+      payment = synchronize(order, paymentKey);
+    } catch (TossException e) {
+      throw new IOException("the lookup of payment " + paymentKey + " failed", e);
+    }
+    if (payment == null || Set.of("READY", "IN_PROGRESS").contains(payment.status())) {
+      throw new IOException("the outcome of payment " + paymentKey + " is unknown", error);
+    }
+    if (Set.of("ABORTED", "EXPIRED").contains(payment.status())) {
+      throw error == null ? new TossException(200, payment.status()) : error;
+    }
   }
 
   /**
@@ -230,21 +260,21 @@ public final class TossPayments implements RefundHandler {
    * Makes the ledger agree with Toss. A status can go back, and a concurrent call may have seen a
    * newer one. So the ledger is read before the payment, and each change is checked by a new fetch.
    *
-   * @return false if Toss has no such payment for the order
+   * @return the payment, or null if Toss has no such payment for the order
    */
-  private boolean synchronize(OrderId order, String path) throws IOException {
+  private @Nullable Payment synchronize(OrderId order, String path) throws IOException {
     for (int i = 0; i < MAX_FETCHES; i++) {
       List<RecordedPaymentEvent> history = engine.payments().history(order);
       Payment payment = fetch(path);
       if (payment == null || !idOf(payment.orderId()).equals(Optional.of(order))) {
-        return false;
+        return null;
       }
       if (!"KRW".equals(payment.currency())) {
         throw new IllegalArgumentException("the payment is in " + payment.currency());
       }
       List<PaymentEvent> missing = missing(payment, history);
       if (missing.isEmpty()) {
-        return true;
+        return payment;
       }
       for (PaymentEvent event : missing) {
         engine
@@ -345,7 +375,7 @@ public final class TossPayments implements RefundHandler {
     boolean isListed =
         order != null
             && PAYMENT_KEY.matcher(paymentId).matches()
-            && synchronize(order.id(), paymentId);
+            && synchronize(order.id(), paymentId) != null;
     return isListed ? Optional.of(List.of()) : Optional.empty();
   }
 

@@ -23,6 +23,12 @@ final class MockToss extends MockProvider {
   volatile boolean declines;
   volatile JsonObject refundAccount;
 
+  /** Replaces the response to a confirmation, which still takes effect. */
+  volatile Response confirmationError;
+
+  /** Replaces the response to each fetch. */
+  volatile Response fetchError;
+
   /** Runs once, after the next response to a fetch was composed. */
   volatile Runnable afterFetch;
 
@@ -90,9 +96,12 @@ final class MockToss extends MockProvider {
     if (!expected.equals(headers.getFirst("Authorization"))) {
       return error(401, "UNAUTHORIZED_KEY");
     } else if (resource.equals("confirm")) {
-      return confirm(body);
+      Response response = confirm(body);
+      return confirmationError == null ? response : confirmationError;
     } else if (resource.equals(PAYMENT + "/cancel")) {
       return refund(body);
+    } else if (fetchError != null) {
+      return fetchError;
     } else if (!resource.equals(PAYMENT) && !resource.equals("orders/" + orderId)) {
       return error(404, "NOT_FOUND_PAYMENT");
     }

@@ -114,6 +114,56 @@ final class TossPaymentsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"409, IDEMPOTENT_REQUEST_PROCESSING", "504, ''", "400, PROVIDER_ERROR", "200, ''"})
+  void completedPaymentIsRecordedDespiteAnErrorResponse(int status, String code)
+      throws IOException {
+    mock.confirmationError =
+        code.isEmpty() ? new MockProvider.Response(status, "<html>") : MockToss.error(status, code);
+    assertThat(confirm().state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
+    shop.assertSettled(mock.held, 1_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "409, IDEMPOTENT_REQUEST_PROCESSING",
+    "400, ALREADY_PROCESSED_PAYMENT",
+    "500, REJECT_CARD_PAYMENT"
+  })
+  void paymentInProgressIsNotADecline(int status, String code) throws IOException {
+    mock.refusal = MockToss.error(status, code);
+    assertThatIOException().isThrownBy(this::confirm).isNotInstanceOf(TossException.class);
+    mock.deposit();
+    assertThat(confirm().state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"500, COMMON_ERROR", "403, FORBIDDEN_CONSECUTIVE_REQUEST", "404, NOT_FOUND_PAYMENT"})
+  void failedLookupIsNotADecline(int status, String code) throws IOException {
+    mock.fetchError = MockToss.error(status, code);
+    assertThatIOException().isThrownBy(this::confirm).isNotInstanceOf(TossException.class);
+    mock.fetchError = null;
+    confirm();
+    shop.assertSettled(mock.held, 1_000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ABORTED", "EXPIRED"})
+  void failedPaymentIsADeclineWhateverTheErrorCode(String status) {
+    mock.status = status;
+    assertThatThrownBy(this::confirm).isInstanceOf(TossException.class);
+    shop.assertSettled(mock.held, 0);
+  }
+
+  @Test
+  void declineNeedsNoLookup() {
+    mock.declines = true;
+    mock.fetchError = MockToss.error(500, "COMMON_ERROR");
+    assertThatThrownBy(this::confirm)
+        .isInstanceOf(TossException.class)
+        .hasMessageContaining("REJECT_CARD_PAYMENT");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"webhook", "repeat", "repeat without key"})
   void lostConfirmationIsRecordedAfterRestart(String recovery) throws IOException {
     mock.losesResponses = true;
