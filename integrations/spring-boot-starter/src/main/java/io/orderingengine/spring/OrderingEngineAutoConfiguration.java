@@ -8,6 +8,7 @@ import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.JdbiStoreBuilder;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.monitoring.EngineListener;
+import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.spi.OrderingStore;
 import java.time.Clock;
@@ -105,7 +106,8 @@ class OrderingEngineAutoConfiguration {
             .sharedRefunds(properties.sharedRefunds())
             .bestSellers(properties.bestSellers())
             .commandTimeout(properties.commandTimeout())
-            .unpaidOrdersExpireAfter(properties.unpaidOrdersExpireAfter());
+            .unpaidOrdersExpireAfter(properties.unpaidOrdersExpireAfter())
+            .openPaymentGracePeriod(properties.openPaymentGracePeriod());
     Boolean repayments = properties.repayments();
     if (repayments == null && LazyRefundHandler.hasUniqueBean(beans)) {
       builder.refundHandler(new LazyRefundHandler(beans.getBeanProvider(RefundHandler.class)));
@@ -152,6 +154,7 @@ class OrderingEngineAutoConfiguration {
       ObjectProvider<OrderingEventHandler> events,
       ObjectProvider<RefundHandler> refunds,
       ObjectProvider<RepaymentHandler> repayments,
+      ObjectProvider<PaymentCloser> closers,
       ObjectProvider<Clock> clock,
       ListableBeanFactory beans) {
     if (has(RefundHandler.class, beans) && hasRepaymentHandler(beans)) {
@@ -160,6 +163,12 @@ class OrderingEngineAutoConfiguration {
               + " twice: remove the deprecated RepaymentHandler");
     }
     return new ShopJobs(
-        engine, properties, events, refunds, repayments, clock.getIfUnique(Clock::systemUTC));
+        engine,
+        properties,
+        events,
+        refunds,
+        repayments,
+        closers,
+        clock.getIfUnique(Clock::systemUTC));
   }
 }

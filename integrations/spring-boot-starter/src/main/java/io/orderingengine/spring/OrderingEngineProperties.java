@@ -33,8 +33,10 @@ import org.springframework.util.unit.DataSize;
  * @param outcomeTimeout How long the store tries to determine whether a commit took effect after
  *     its response was lost.
  * @param unpaidOrdersExpireAfter How long a placed order may stay unpaid.
+ * @param openPaymentGracePeriod How long an overdue order is kept while its open payments cannot be
+ *     closed.
  * @param jobs Whether this application runs the background jobs: cancelling expired unpaid orders,
- *     delivering events, sending refunds and deleting old idempotency keys.
+ *     closing open payments, delivering events, sending refunds and deleting old idempotency keys.
  * @param forgetKeysAfter Age at which idempotency keys are deleted. By default they are never
  *     deleted.
  * @param problemDetails Whether the engine's rejections and exceptions are returned as problem
@@ -57,6 +59,7 @@ record OrderingEngineProperties(
     @DefaultValue("30s") @DurationUnit(SECONDS) Duration answerTimeout,
     @DefaultValue("30s") @DurationUnit(SECONDS) Duration outcomeTimeout,
     @DefaultValue("30m") @DurationUnit(SECONDS) Duration unpaidOrdersExpireAfter,
+    @DefaultValue("1d") @DurationUnit(SECONDS) Duration openPaymentGracePeriod,
     @DefaultValue("true") boolean jobs,
     @DurationUnit(SECONDS) @Nullable Duration forgetKeysAfter,
     @DefaultValue("true") boolean problemDetails,

@@ -8,6 +8,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.RunningMaintenance;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.OrderingEventHandler;
+import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.spring.console.RepaymentAttempts;
 import java.time.Clock;
@@ -29,6 +30,7 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
   private final ObjectProvider<OrderingEventHandler> events;
   private final ObjectProvider<RefundHandler> refunds;
   private final ObjectProvider<RepaymentHandler> repayments;
+  private final ObjectProvider<PaymentCloser> closers;
   private final Clock clock;
   private volatile @Nullable RunningMaintenance running;
 
@@ -40,12 +42,14 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
       ObjectProvider<OrderingEventHandler> events,
       ObjectProvider<RefundHandler> refunds,
       ObjectProvider<RepaymentHandler> repayments,
+      ObjectProvider<PaymentCloser> closers,
       Clock clock) {
     this.engine = engine;
     this.properties = properties;
     this.events = events;
     this.refunds = refunds;
     this.repayments = repayments;
+    this.closers = closers;
     this.clock = clock;
   }
 
@@ -76,9 +80,25 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
     if (sender != null) {
       MaintenanceSettings.of(maintenance).refundHandler(sender);
     }
+    PaymentCloser closer = closer();
+    if (closer != null) {
+      MaintenanceSettings.of(maintenance).paymentCloser(closer);
+    }
     Duration age = properties.forgetKeysAfter();
     if (age != null) {
       MaintenanceSettings.of(maintenance).forgetKeysAfter(age);
+    }
+  }
+
+  /**
+   * Returns the only or primary closer. A closer may register itself when it is created, so lazy
+   * closers are created first, and an ambiguity is an error even without jobs.
+   */
+  private @Nullable PaymentCloser closer() {
+    try {
+      return closers.stream().toList().isEmpty() ? null : closers.getObject();
+    } catch (NoUniqueBeanDefinitionException several) {
+      throw ambiguous("open payments are closed by", several);
     }
   }
 
@@ -90,15 +110,20 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
     try {
       return properties.jobs() ? handler.getIfAvailable() : handler.getIfUnique();
     } catch (NoUniqueBeanDefinitionException several) {
-      throw new IllegalStateException(
-          what
-              + " one "
-              + ClassUtils.getShortName(requireNonNull(several.getBeanType()))
-              + ", but there are several: "
-              + several.getBeanNamesFound()
-              + "; mark one as @Primary and let it call the others",
-          several);
+      throw ambiguous(what, several);
     }
+  }
+
+  private static IllegalStateException ambiguous(
+      String what, NoUniqueBeanDefinitionException several) {
+    return new IllegalStateException(
+        what
+            + " one "
+            + ClassUtils.getShortName(requireNonNull(several.getBeanType()))
+            + ", but there are several: "
+            + several.getBeanNamesFound()
+            + "; mark one as @Primary and let it call the others",
+        several);
   }
 
   @Override
