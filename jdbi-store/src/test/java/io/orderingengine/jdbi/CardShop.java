@@ -39,6 +39,13 @@ public interface CardShop extends AutoCloseable {
   /** Returns the sum of an order's open refunds. */
   long owed(long order);
 
+  void expireOrders();
+
+  /** Delivers the waiting events to a handler that ignores them. */
+  void deliverEvents();
+
+  List<String> reasons(long order);
+
   List<String> drifts();
 
   @Override

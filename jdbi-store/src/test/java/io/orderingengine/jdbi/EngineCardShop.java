@@ -1,10 +1,14 @@
 package io.orderingengine.jdbi;
 
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.event.Delivery;
 import io.orderingengine.jdbi.imports.ShopImport;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderReason;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.value.Money;
@@ -80,6 +84,22 @@ abstract class EngineCardShop implements CardShop {
   @Override
   public long toPay(long order) {
     return engine.orders().find(OrderId.of(order)).orElseThrow().toPay().amount();
+  }
+
+  @Override
+  public void expireOrders() {
+    engine.maintenance().runOnce(MaintenanceTask.EXPIRY).orElseThrow();
+  }
+
+  @Override
+  public void deliverEvents() {
+    MaintenanceSettings.of(engine.maintenance()).eventDelivery(Delivery.to(event -> {}));
+    engine.maintenance().runOnce(MaintenanceTask.EVENTS).orElseThrow();
+  }
+
+  @Override
+  public List<String> reasons(long order) {
+    return engine.orders().reasons(OrderId.of(order)).stream().map(OrderReason::text).toList();
   }
 
   @Override

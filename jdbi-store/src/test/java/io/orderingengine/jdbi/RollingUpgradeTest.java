@@ -1,17 +1,28 @@
 package io.orderingengine.jdbi;
 
 import static io.orderingengine.jdbi.CardShop.PRICE;
+import static io.orderingengine.jdbi.EachDatabase.H2;
 import static io.orderingengine.jdbi.EachDatabase.MARIADB;
 import static io.orderingengine.jdbi.EachDatabase.MYSQL;
 import static io.orderingengine.jdbi.EachDatabase.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.contract.SettableClock;
+import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.CardProvider.Webhook;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.CloseResult;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -121,6 +132,62 @@ class RollingUpgradeTest {
     jobWithoutClaimsIgnoresTheLeaseButSendsTheSameKey();
     olderProcessIgnoresTheStoredTracking();
     assertAuditsAreClean();
+  }
+
+  @OnEachDatabase(H2)
+  void olderProcessIgnoresOpenPaymentsAndCannotReadCouponChanges(EachDatabase kind)
+      throws Exception {
+    startOlder(PREVIOUS, kind);
+    var shop = new PaymentsShop(database, clock, true);
+    newer = started(shop);
+    olderExpiresAnOrderWhosePaymentIsOpen(shop.engine);
+    olderFollowsANewDeadlineButCannotDeliverItsEvent(shop.engine);
+    olderFollowsANewCouponButCannotReadItsReason(shop.engine);
+    assertAuditsAreClean();
+  }
+
+  private void olderExpiresAnOrderWhosePaymentIsOpen(OrderingEngine engine) {
+    long order = newer.place();
+    Webhook late = provider.charge(order, PRICE);
+    engine.payments().open(OrderId.of(order), late.payment()).orElseThrow();
+    clock.advance(Duration.ofHours(1));
+    newer.expireOrders();
+    assertAmounts(order, PRICE, 0);
+    older.expireOrders();
+    assertAmounts(order, 0, 0);
+
+    var paid = CloseResult.paid(List.of(PaymentEvent.received(late.payment(), Money.of(PRICE))));
+    MaintenanceSettings.of(engine.maintenance()).paymentCloser(request -> paid);
+    newer.expireOrders();
+    assertAmounts(order, 0, PRICE);
+    assertSettled(order, 0, PRICE);
+    older.deliverEvents();
+  }
+
+  private void olderFollowsANewDeadlineButCannotDeliverItsEvent(OrderingEngine engine) {
+    long order = older.place();
+    Instant tomorrow = clock.instant().plus(Duration.ofDays(1));
+    engine.orders().changeDeadline(OrderId.of(order), tomorrow).orElseThrow();
+    clock.advance(Duration.ofHours(1));
+    older.expireOrders();
+    assertAmounts(order, PRICE, 0);
+    assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("DEADLINE_CHANGED");
+    clock.advance(Duration.ofMinutes(1));
+    newer.deliverEvents();
+  }
+
+  private void olderFollowsANewCouponButCannotReadItsReason(OrderingEngine engine) {
+    long order = newer.place();
+    UserId user = engine.orders().find(OrderId.of(order)).orElseThrow().userId();
+    var campaign = engine.coupons().create(NewCoupon.of(Money.of(300), 1)).orElseThrow();
+    var coupon = engine.coupons().issue(campaign.id(), user).orElseThrow().id();
+    engine.orders().withReason("goodwill").applyCoupon(OrderId.of(order), coupon).orElseThrow();
+    assertAmounts(order, PRICE - 300, 0);
+    assertThat(newer.reasons(order)).containsExactly("goodwill");
+    assertThatThrownBy(() -> older.reasons(order)).hasStackTraceContaining("COUPON_CHANGED");
+    assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("COUPON_CHANGED");
+    older.report(provider.charge(order, PRICE - 300));
+    assertSettled(order, PRICE - 300);
   }
 
   private void runCasesOfAnyRelease() {
