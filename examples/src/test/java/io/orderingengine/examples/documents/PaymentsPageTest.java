@@ -1,10 +1,13 @@
 package io.orderingengine.examples.documents;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -12,17 +15,22 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.CloseRequest;
+import io.orderingengine.payment.CloseResult;
+import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
+import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -49,12 +57,40 @@ final class PaymentsPageTest {
     cart = Checkout.by(shop.user("Ada", 1_000).id()).item(mug.id(), 2).fromBalance(Money.of(1_000));
   }
 
+  private enum Status {
+    OPEN,
+    AUTHORIZED,
+    PROCESSING,
+    PAID,
+    CANCELLED
+  }
+
   /** Imitates a provider that can forget its keys. */
   private static final class Gateway {
     private final Map<String, Money> charges = new HashMap<>();
     private final List<PaymentEvent> refunds = new ArrayList<>();
     private final Map<String, String> refundIdsByKey = new HashMap<>();
     private boolean losesItsResponse;
+    private volatile Status status = Status.OPEN;
+
+    String begin(OrderId order, Money amount) {
+      charge(order, amount);
+      return "card-" + order;
+    }
+
+    Status status(String paymentId) {
+      assertTrue(charges.containsKey(paymentId));
+      return status;
+    }
+
+    Money amount(String paymentId) {
+      return Objects.requireNonNull(charges.get(paymentId));
+    }
+
+    void cancel(String paymentId) {
+      assertNotEquals(Status.PAID, status(paymentId));
+      status = Status.CANCELLED;
+    }
 
     void charge(OrderId order, Money amount) {
       charges.put("card-" + order, amount);
@@ -103,6 +139,78 @@ final class PaymentsPageTest {
     gateway.charge(chosen.id(), chosen.toPay());
     // end::points[]
     assertEquals(Money.of(7_500), chosen.toPay());
+  }
+
+  // tag::closer[]
+  class CardCloser implements PaymentCloser {
+    @Override
+    public CloseResult close(CloseRequest request) {
+      String id = request.paymentId();
+      Status status = gateway.status(id);
+      if (status == Status.PAID) {
+        return CloseResult.paid(List.of(PaymentEvent.received(id, gateway.amount(id))));
+      }
+      if (status == Status.PROCESSING || (status == Status.AUTHORIZED && request.isWanted())) {
+        return CloseResult.inProgress(Duration.ofHours(6)); // keeps the order until then
+      }
+      gateway.cancel(id); // must throw if the customer has paid meanwhile
+      return CloseResult.cancelled();
+    }
+  }
+
+  // end::closer[]
+
+  private OrderId opened() {
+    MaintenanceSettings.of(engine.maintenance()).paymentCloser(new CardCloser());
+    Order order = engine.orders().place(cart).orElseThrow();
+    // tag::open[]
+    String paymentId = gateway.begin(order.id(), order.toPay());
+    engine.payments().open(order.id(), paymentId).orElseThrow();
+    // end::open[]
+    return order.id();
+  }
+
+  private OrderState stateAfterADay(OrderId order) {
+    shop.clock().advance(Duration.ofDays(1));
+    engine.maintenance().runOnce().orElseThrow();
+    return engine.orders().find(order).orElseThrow().state();
+  }
+
+  @Test
+  void aSlowPaymentKeepsItsOrderAndPaysItWithoutAWebhook() {
+    OrderId order = opened();
+    gateway.status = Status.PROCESSING;
+    assertEquals(OrderState.AWAITING_PAYMENT, stateAfterADay(order));
+    gateway.status = Status.AUTHORIZED;
+    assertEquals(OrderState.AWAITING_PAYMENT, stateAfterADay(order));
+    gateway.status = Status.PAID;
+    assertEquals(OrderState.AWAITING_SHIPMENT, stateAfterADay(order));
+  }
+
+  @Test
+  void anAbandonedPaymentIsCancelledBeforeItsOrderExpires() {
+    assertEquals(OrderState.EXPIRED, stateAfterADay(opened()));
+    assertEquals(Status.CANCELLED, gateway.status);
+  }
+
+  @Test
+  void theAuthorizationOfACancelledOrderIsReleased() {
+    OrderId order = opened();
+    gateway.status = Status.AUTHORIZED;
+    engine.orders().cancel(order).orElseThrow();
+    engine.maintenance().runOnce().orElseThrow();
+    assertEquals(Status.CANCELLED, gateway.status);
+  }
+
+  @Test
+  void aCouponIsChosenAfterTheOrder() {
+    Order order = placed();
+    UserId user = order.userId();
+    IssuedCouponId coupon = shop.coupon(engine.users().find(user).orElseThrow(), 500).id();
+    // tag::coupon[]
+    Order cheaper = engine.orders().forUser(user).applyCoupon(order.id(), coupon).orElseThrow();
+    // end::coupon[]
+    assertEquals(Money.of(6_500), cheaper.toPay());
   }
 
   @Test

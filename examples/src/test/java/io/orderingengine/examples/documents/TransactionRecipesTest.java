@@ -42,12 +42,12 @@ final class TransactionRecipesTest {
 
   // tag::change[]
   /** Cancels an order and places a new one, or changes nothing. */
-  Order change(OrderId old, Checkout cart) {
+  Order change(OrderId old, Checkout cart, Money agreed) {
     String key = "change-" + old;
     return jdbi.inTransaction(
         handle -> {
           engine.orders().forUser(cart.userId()).cancel(old, key).orElseThrow();
-          return engine.orders().checkout(cart, key).orElseThrow();
+          return engine.orders().checkout(cart.expectPayment(agreed), key).orElseThrow();
         });
   }
 
@@ -61,7 +61,7 @@ final class TransactionRecipesTest {
     Order old = engine.orders().checkout(mugs).orElseThrow();
 
     Checkout tooMuch = Checkout.by(ada.id()).item(mug.id(), 1).item(cup.id(), 2);
-    assertThatThrownBy(() -> change(old.id(), tooMuch))
+    assertThatThrownBy(() -> change(old.id(), tooMuch, Money.of(10_000)))
         .isInstanceOf(RejectedException.class)
         .hasMessageContaining("has only 1 left");
     assertThat(engine.orders().find(old.id())).contains(old);
@@ -69,15 +69,29 @@ final class TransactionRecipesTest {
     assertThat(shop.balance(ada)).isEqualTo(2_000);
 
     Checkout stolen = Checkout.by(bob.id()).item(mug.id(), 1);
-    assertThatThrownBy(() -> change(old.id(), stolen)).isInstanceOf(RejectedException.class);
+    assertThatThrownBy(() -> change(old.id(), stolen, Money.of(4_000)))
+        .isInstanceOf(RejectedException.class);
     assertThat(engine.orders().find(old.id())).contains(old);
 
     Checkout possible = Checkout.by(ada.id()).item(mug.id(), 1).item(cup.id(), 1);
-    Order changed = change(old.id(), possible);
-    assertThat(change(old.id(), possible)).isEqualTo(changed);
+    Order changed = change(old.id(), possible, Money.of(7_000));
+    assertThat(change(old.id(), possible, Money.of(7_000))).isEqualTo(changed);
     assertThat(engine.orders().find(old.id()).orElseThrow().status())
         .isEqualTo(OrderStatus.CANCELLED);
     assertThat(shop.balance(ada)).isEqualTo(3_000);
+  }
+
+  @Test
+  void aPaidOrderIsNotRepricedWithoutConsent() {
+    ProductOption mug = shop.product("Mug", 4_000, 2);
+    Order old = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 2)).orElseThrow();
+    engine.catalog().compareAndSetPrice(mug.id(), Money.of(4_000), Money.of(5_000)).orElseThrow();
+    Checkout oneMug = Checkout.by(ada.id()).item(mug.id(), 1);
+    assertThatThrownBy(() -> change(old.id(), oneMug, Money.of(4_000)))
+        .isInstanceOfSatisfying(
+            RejectedException.class,
+            e -> assertThat(e.reason().code()).isEqualTo("PAYMENT_AMOUNT_CHANGED"));
+    assertThat(engine.orders().find(old.id())).contains(old);
   }
 
   @Test
@@ -86,8 +100,9 @@ final class TransactionRecipesTest {
     Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1);
     for (int changes = 1; changes <= 20; changes++) {
       OrderId old = engine.orders().checkout(cart).orElseThrow().id();
-      JdbiShop.atOnce(() -> change(old, cart), () -> change(old, cart));
-      OrderId changed = change(old, cart).id();
+      JdbiShop.atOnce(
+          () -> change(old, cart, Money.of(100)), () -> change(old, cart, Money.of(100)));
+      OrderId changed = change(old, cart, Money.of(100)).id();
       assertThat(shop.balance(ada)).isEqualTo(9_900);
       engine.orders().cancel(changed).orElseThrow();
     }
