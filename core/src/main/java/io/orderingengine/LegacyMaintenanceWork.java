@@ -20,10 +20,10 @@ record LegacyMaintenanceWork(OrderingEngine engine) implements MaintenanceWork {
     return run.count(engine.orders().expireUnpaid(ORDERS)) == ORDERS;
   }
 
+  /** Closes nothing: {@code expireUnpaid} does not wait for open payments either. */
   @Override
   public boolean closePayments(PaymentCloser closer, TaskRun run) {
-    throw new UnsupportedOperationException(
-        "this engine cannot close payments: forward its maintenance() to the engine that it wraps");
+    return false;
   }
 
   @Override
