@@ -2,27 +2,33 @@ package io.orderingengine.stripe;
 
 import io.orderingengine.OrderingEngine;
 import jakarta.servlet.Filter;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 import java.util.Currency;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.bind.annotation.RequestMethod;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /** The {@link StripePayments} bean, which the starter uses for refunds, and its endpoint. */
 @AutoConfiguration
+@ConditionalOnProperty(name = "ordering-engine.stripe.enabled", matchIfMissing = true)
 final class StripeAutoConfiguration {
   private static final String PREFIX = "ordering-engine.stripe.";
 
   @Bean
   @ConditionalOnMissingBean
+  @Lazy(false) // the engine needs its payment closer before the jobs start
   StripePayments stripePayments(OrderingEngine engine, Environment settings) {
     var builder =
         StripePayments.builder()
@@ -53,6 +59,7 @@ final class StripeAutoConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+  @ConditionalOnProperty(name = PREFIX + "enabled", matchIfMissing = true)
   static final class Endpoint {
     /**
      * Responds before Spring Security's filters run, so the application's security needs no
@@ -60,21 +67,27 @@ final class StripeAutoConfiguration {
      */
     @Bean
     FilterRegistrationBean<Filter> stripeWebhook(
-        ObjectProvider<StripePayments> stripe, Environment settings) {
-      Filter filter =
-          (request, response, chain) -> {
-            if (request instanceof HttpServletRequest http && http.getMethod().equals("POST")) {
-              String signature = http.getHeader("Stripe-Signature");
-              int status = stripe.getObject().handleWebhook(http.getInputStream(), signature);
-              ((HttpServletResponse) response).setStatus(status);
-            } else {
-              chain.doFilter(request, response);
-            }
-          };
+        ObjectProvider<StripePayments> stripe, Environment settings, ApplicationContext context) {
+      String path = settings.getProperty(PREFIX + "webhook-path", "/stripe/webhook");
+      boolean hasMvc =
+          ClassUtils.isPresent(
+              "org.springframework.web.servlet.DispatcherServlet", Endpoint.class.getClassLoader());
+      Filter filter = new WebhookFilter(stripe::getObject, () -> hasMvc && Mvc.maps(context, path));
       var registration = new FilterRegistrationBean<>(filter);
-      registration.addUrlPatterns(settings.getProperty(PREFIX + "webhook-path", "/stripe/webhook"));
+      registration.addUrlPatterns(path);
       registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 100);
       return registration;
+    }
+  }
+
+  /** Loaded only if the application has Spring MVC. */
+  private static final class Mvc {
+    static boolean maps(ApplicationContext context, String path) {
+      return context.getBeanProvider(RequestMappingHandlerMapping.class).stream()
+          .flatMap(mapping -> mapping.getHandlerMethods().keySet().stream())
+          .filter(info -> info.getPatternValues().contains(path))
+          .map(info -> info.getMethodsCondition().getMethods())
+          .anyMatch(methods -> methods.isEmpty() || methods.contains(RequestMethod.POST));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.orderingengine.stripe;
 
 import com.stripe.StripeClient;
+import com.stripe.exception.PermissionException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.BalanceTransaction;
 import com.stripe.model.Dispute;
@@ -14,16 +15,36 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the current state of a payment from Stripe's API, as ledger events. Thread-safe. */
 record StripeEvents(StripeClient client, StripeCurrency currency) {
   static final String REFUND_KEY = "ordering_engine_refund";
   private static final long PAGE = 100;
   private static final int MAX_ITEMS = 10_000;
+  private static final ThrottledWarning NO_DISPUTES = new ThrottledWarning();
 
-  List<PaymentEvent> of(PaymentIntent intent) throws StripeException {
+  /** A payment's events, and the reason if its disputes are missing from them. */
+  record Report(List<PaymentEvent> events, @Nullable Exception disputeFailure) {
+    /** Throws unless the report is complete, or the API key may not read disputes. */
+    void throwIfRetryHelps() throws StripeException {
+      if (disputeFailure instanceof RuntimeException unchecked) {
+        throw unchecked;
+      }
+      if (disputeFailure instanceof StripeException e && !(e instanceof PermissionException)) {
+        throw e;
+      }
+    }
+  }
+
+  Report read(PaymentIntent intent) throws StripeException {
+    if (!currency.code().equals(intent.getCurrency())) {
+      throw new IllegalStateException(
+          "payment " + intent.getId() + " is in " + intent.getCurrency());
+    }
     if (intent.getAmountReceived() == 0) {
-      return List.of(); // a released authorization can have a refund, which moved no money
+      return new Report(
+          List.of(), null); // a released authorization can have a refund, which moved no money
     }
     List<PaymentEvent> events = new ArrayList<>();
     events.add(
@@ -38,10 +59,15 @@ record StripeEvents(StripeClient client, StripeCurrency currency) {
       }
     }
     var disputes = DisputeListParams.builder().setPaymentIntent(intent.getId()).setLimit(PAGE);
-    for (Dispute dispute : all(client.v1().disputes().list(disputes.build()))) {
-      events.addAll(events(intent.getId(), dispute));
+    try {
+      for (Dispute dispute : all(client.v1().disputes().list(disputes.build()))) {
+        events.addAll(events(intent.getId(), dispute));
+      }
+      return new Report(events, null);
+    } catch (StripeException | RuntimeException e) {
+      NO_DISPUTES.log("cannot list the disputes of payment " + intent.getId() + ": " + e);
+      return new Report(events, e);
     }
-    return events;
   }
 
   static boolean hasFailed(Refund refund) {

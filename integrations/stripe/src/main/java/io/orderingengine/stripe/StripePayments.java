@@ -2,17 +2,21 @@ package io.orderingengine.stripe;
 
 import com.stripe.Stripe;
 import com.stripe.StripeClient;
-import com.stripe.exception.ApiException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.PaymentIntent;
 import com.stripe.model.Refund;
 import com.stripe.net.RequestOptions;
 import com.stripe.param.PaymentIntentCreateParams;
 import com.stripe.param.RefundCreateParams;
+import com.stripe.param.checkout.SessionCreateParams;
+import io.orderingengine.Maintenance;
+import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.CloseRequest;
+import io.orderingengine.payment.CloseResult;
+import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRefusedException;
@@ -20,29 +24,36 @@ import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.payment.UnknownPaymentException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Currency;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects an engine to Stripe. It creates PaymentIntents, records webhook events in the engine's
- * payment ledger, and sends refunds as the engine's {@link RefundHandler}. Spring Boot
- * auto-configures it as a bean. Thread-safe.
+ * Connects an engine to Stripe. It creates Checkout Sessions and PaymentIntents, records webhook
+ * events in the engine's payment ledger, closes the payments of orders that expire, and sends
+ * refunds as the engine's {@link RefundHandler}. Spring Boot auto-configures it as a bean.
+ * Thread-safe.
  */
-public final class StripePayments implements RefundHandler {
-  private final OrderingEngine engine;
+public final class StripePayments implements RefundHandler, PaymentCloser {
+  private static final Logger LOGGER = System.getLogger("io.orderingengine.stripe");
+
   private final StripeClient client;
   private final StripeCurrency currency;
-  private final String shop;
+  private final OrderPayments payments;
   private final StripeEvents events;
   private final RefundErrors errors;
   private final StripeWebhook webhook;
 
-  private StripePayments(OrderingEngine engine, Builder settings, Currency shopCurrency) {
-    this.engine = engine;
+  private StripePayments(
+      OrderingEngine engine, Builder settings, Currency shopCurrency, boolean isCloser) {
     client =
         StripeClient.builder()
             .setApiKey(settings.apiKey)
@@ -52,11 +63,11 @@ public final class StripePayments implements RefundHandler {
             .setMaxNetworkRetries(2)
             .build();
     currency = StripeCurrency.of(shopCurrency);
-    shop = settings.shop;
     events = new StripeEvents(client, currency);
+    payments = new OrderPayments(engine, events, settings.shop, isCloser);
     errors = new RefundErrors(engine);
     boolean isLive = settings.apiKey.startsWith("live_", "sk_".length());
-    webhook = new StripeWebhook(engine, events, settings.webhookSecret, shop, isLive);
+    webhook = new StripeWebhook(engine, events, settings.webhookSecret, settings.shop, isLive);
   }
 
   /** Returns a builder. An API key, a webhook secret and a currency are required. */
@@ -65,10 +76,56 @@ public final class StripePayments implements RefundHandler {
   }
 
   /**
-   * Creates a PaymentIntent for the amount due, or returns an empty optional if nothing is due or
-   * the order is cancelled. If the order has not changed, repeated calls within a day return the
-   * same PaymentIntent. The returned object shows the PaymentIntent's state at creation, not its
-   * current state.
+   * Returns the URL of a Stripe Checkout page for the amount due. A repeated call returns the same
+   * page, unless the amount or the arguments have changed: then the order's earlier payment is
+   * cancelled first.
+   *
+   * @param successUrl where Stripe sends the customer after the payment
+   * @return an empty optional if the customer has nothing to pay: the order is paid or cancelled,
+   *     or its payment is authorized or processing
+   * @throws IllegalArgumentException as {@link #createPaymentIntent(OrderId)} does
+   * @throws StripeException if Stripe rejects the request or cannot be reached; the call is safe to
+   *     retry
+   */
+  public Optional<String> checkoutUrl(OrderId orderId, String successUrl) throws StripeException {
+    return checkoutUrl(orderId, successUrl, params -> {});
+  }
+
+  /**
+   * Returns a URL like {@link #checkoutUrl(OrderId, String)}, with additional parameters.
+   *
+   * @param options sets additional parameters, such as the cancel URL. The mode and the line items
+   *     cannot be overridden
+   */
+  public Optional<String> checkoutUrl(
+      OrderId orderId, String successUrl, Consumer<SessionCreateParams.Builder> options)
+      throws StripeException {
+    var builder = SessionCreateParams.builder().setSuccessUrl(successUrl);
+    options.accept(builder);
+    return payments
+        .start(
+            orderId,
+            order -> PaymentParams.of(builder.build(), price(order), webhook.metadata(order)))
+        .filter(payment -> payment.state() == StripePayment.State.PAYABLE)
+        .map(payment -> Objects.requireNonNull(payment.session()))
+        .map(
+            session ->
+                Objects.requireNonNull(session.getUrl(), "the session's UI mode must be hosted"));
+  }
+
+  private Map<String, Object> price(Order order) {
+    return Map.of(
+        "currency", currency.code(),
+        "unit_amount", currency.toStripe(order.toPay()),
+        "product_data", Map.of("name", "#" + order.id()));
+  }
+
+  /**
+   * Returns the order's PaymentIntent for the amount due, or an empty optional if nothing is due or
+   * the order is cancelled. A repeated call returns the same PaymentIntent in its current state,
+   * unless the amount or the parameters have changed: then the order's earlier payment is cancelled
+   * first. A payment that is authorized or processing is returned as it is, and one that has
+   * succeeded is recorded.
    *
    * @throws IllegalArgumentException if the order does not exist, or the amount due is not a whole
    *     multiple of Stripe's smallest unit for the currency
@@ -82,35 +139,32 @@ public final class StripePayments implements RefundHandler {
   /**
    * Creates a PaymentIntent like {@link #createPaymentIntent(OrderId)}, with additional parameters.
    *
-   * @param options sets additional parameters, such as the email address for the receipt. A
-   *     repeated call must set the same parameters. The amount and the currency cannot be
-   *     overridden
+   * @param options sets additional parameters, such as the email address for the receipt. The
+   *     amount and the currency cannot be overridden. With {@code setConfirm(true)}, each call is
+   *     an attempt to pay the same PaymentIntent
    */
   public Optional<PaymentIntent> createPaymentIntent(
       OrderId orderId, Consumer<PaymentIntentCreateParams.Builder> options) throws StripeException {
-    Order order =
-        engine
-            .orders()
-            .find(orderId)
-            .orElseThrow(() -> new IllegalArgumentException("there is no order " + orderId));
-    if (!order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED) {
-      return Optional.empty();
-    }
     var builder = PaymentIntentCreateParams.builder();
     options.accept(builder);
+    return payments
+        .start(orderId, order -> params(builder, order))
+        .flatMap(payment -> Optional.ofNullable(payment.intent()));
+  }
+
+  private PaymentParams params(PaymentIntentCreateParams.Builder builder, Order order) {
     builder.setAmount(currency.toStripe(order.toPay())).setCurrency(currency.code());
-    var params = builder.putAllMetadata(webhook.metadata(order)).build();
-    String key = shop + "/" + orderId + "/" + order.createdAt() + "/" + order.version();
-    try {
-      return Optional.of(client.v1().paymentIntents().create(params, idempotent(key)));
-    } catch (ApiException e) {
-      // Stripe replays a 500 under its key for a day. A second key is safe unless it charges.
-      if (!Integer.valueOf(500).equals(e.getStatusCode())
-          || Boolean.TRUE.equals(params.getConfirm())) {
-        throw e;
-      }
-      return Optional.of(client.v1().paymentIntents().create(params, idempotent(key + "/2")));
-    }
+    return PaymentParams.of(builder.putAllMetadata(webhook.metadata(order)).build());
+  }
+
+  /**
+   * Closes a PaymentIntent or a Checkout Session. The engine's maintenance calls this method.
+   *
+   * @throws UnknownPaymentException if the id is not one of Stripe's
+   */
+  @Override
+  public CloseResult close(CloseRequest request) throws StripeException {
+    return payments.close(request);
   }
 
   /**
@@ -174,10 +228,9 @@ public final class StripePayments implements RefundHandler {
       errors.throwIfUnknownPayment(paymentId, e);
       throw e;
     }
-    if (!currency.code().equals(intent.getCurrency())) {
-      throw new IllegalStateException("payment " + paymentId + " is in " + intent.getCurrency());
-    }
-    return Optional.of(events.of(intent));
+    StripeEvents.Report report = events.read(intent);
+    report.throwIfRetryHelps();
+    return Optional.of(report.events());
   }
 
   @Override
@@ -243,11 +296,14 @@ public final class StripePayments implements RefundHandler {
     }
 
     /**
-     * Creates the Stripe integration for the given engine. Makes no request to Stripe.
+     * Creates the Stripe integration for the given engine, and sets it as the engine's {@link
+     * PaymentCloser}. Call this method before you start maintenance. Makes no request to Stripe.
      *
-     * @throws IllegalStateException if a setting is missing or malformed
+     * @throws IllegalStateException if a setting is missing or malformed, or stripe-java is older
+     *     than 29.5.0
      */
     public StripePayments build(OrderingEngine engine) {
+      requireV1Services(StripeClient.class);
       require(
           apiKey.matches("[sr]k_(live|test)_\\S+"),
           "the API key to a secret key (sk_...) or a restricted key (rk_...)");
@@ -260,7 +316,34 @@ public final class StripePayments implements RefundHandler {
       if (currency == null) {
         throw new IllegalStateException("for Stripe, set the currency of the shop's amounts");
       }
-      return new StripePayments(engine, this, currency);
+      MaintenanceSettings maintenance = maintenanceOf(engine);
+      var stripe = new StripePayments(engine, this, currency, maintenance != null);
+      if (maintenance != null) {
+        maintenance.paymentCloser(stripe);
+      }
+      return stripe;
+    }
+
+    /** Returns null for a mock, and for a decorator that hides the engine's maintenance. */
+    private static @Nullable MaintenanceSettings maintenanceOf(OrderingEngine engine) {
+      try {
+        Maintenance maintenance = engine.maintenance();
+        if (maintenance.equals(engine.maintenance())) { // the default method returns a new one
+          return MaintenanceSettings.of(maintenance);
+        }
+      } catch (RuntimeException e) {
+        LOGGER.log(Level.DEBUG, "the engine's maintenance has no settings", e);
+      }
+      LOGGER.log(
+          Level.WARNING,
+          "orders will expire without a check of their Stripe payments: forward maintenance() to the engine that yours wraps");
+      return null;
+    }
+
+    static void requireV1Services(Class<?> client) {
+      if (Arrays.stream(client.getMethods()).noneMatch(method -> method.getName().equals("v1"))) {
+        throw new IllegalStateException("for Stripe, use stripe-java 29.5.0 or later");
+      }
     }
 
     private static void require(boolean isValid, String setting) {

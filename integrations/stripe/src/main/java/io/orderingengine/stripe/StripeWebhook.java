@@ -35,17 +35,22 @@ final class StripeWebhook {
   private static final String SHOP = "ordering_engine_shop";
   private static final String ORDER = "ordering_engine_order";
   private static final String PLACED = "ordering_engine_placed";
-  private static final int MAX_BYTES = 1 << 20;
+  static final int MAX_BYTES = 1 << 20;
   private static final Duration LONGEST_TRANSACTION = Duration.ofMinutes(10);
   private static final Pattern TYPES =
       Pattern.compile(
-          "payment_intent\\.succeeded|charge\\.(captured|refund.*|dispute\\..*)|refund\\..*");
+          "payment_intent\\.succeeded|charge\\.(captured|refund.*|dispute\\..*)|refund\\..*"
+              + "|checkout\\.session\\.(completed|async_payment_succeeded)");
+
+  /** An event's type, and the id of its PaymentIntent or, in a thin event, of its own object. */
+  private record Subject(String type, String id) {}
 
   private final OrderingEngine engine;
   private final StripeEvents events;
   private final String secret;
   private final String shop;
   private final boolean isLive;
+  private final ThrottledWarning refused = new ThrottledWarning();
 
   StripeWebhook(
       OrderingEngine engine, StripeEvents events, String secret, String shop, boolean isLive) {
@@ -66,46 +71,79 @@ final class StripeWebhook {
     if (bytes.length > MAX_BYTES) {
       return 413;
     }
-    Optional<String> paymentId;
+    Optional<Subject> subject;
     try {
       String payload = new String(bytes, UTF_8);
       Webhook.Signature.verifyHeader(
           payload, Objects.requireNonNullElse(signature, ""), secret, Webhook.DEFAULT_TOLERANCE);
-      paymentId = paymentId(JsonParser.parseString(payload).getAsJsonObject());
+      subject = subject(JsonParser.parseString(payload).getAsJsonObject());
     } catch (SignatureVerificationException | RuntimeException e) { // such as for the header "t=x"
-      LOGGER.log(Level.DEBUG, "refused a Stripe webhook", e);
+      refused.log("refused a Stripe webhook; check the webhook secret and the clock: " + e);
       return 400;
     }
-    return paymentId.map(this::update).orElse(200);
+    return subject.map(this::update).orElse(200);
   }
 
-  private Optional<String> paymentId(JsonObject event) {
-    String type = event.get("type").getAsString();
-    if (!TYPES.matcher(type).matches() || event.get("livemode").getAsBoolean() != isLive) {
+  private Optional<Subject> subject(JsonObject event) {
+    String type = event.get("type").getAsString().replaceFirst("^v1\\.", "");
+    if (!TYPES.matcher(type).matches()) {
+      LOGGER.log(Level.DEBUG, "a Stripe event of type " + type + " concerns no order");
       return Optional.empty();
     }
-    JsonObject object = event.getAsJsonObject("data").getAsJsonObject("object");
-    return Optional.ofNullable(
-            object.get(type.startsWith("payment_intent.") ? "id" : "payment_intent"))
+    if (event.get("livemode").getAsBoolean() != isLive) {
+      LOGGER.log(Level.INFO, "ignored Stripe event " + event.get("id") + " of the other mode");
+      return Optional.empty();
+    }
+    JsonElement id =
+        event.has("related_object")
+            ? event.getAsJsonObject("related_object").get("id")
+            : event
+                .getAsJsonObject("data")
+                .getAsJsonObject("object")
+                .get(type.startsWith("payment_intent.") ? "id" : "payment_intent");
+    return Optional.ofNullable(id)
         .filter(JsonElement::isJsonPrimitive)
-        .map(JsonElement::getAsString);
+        .map(it -> new Subject(type, it.getAsString()));
   }
 
-  private int update(String paymentId) {
+  private int update(Subject subject) {
     try {
+      String paymentId = paymentId(subject);
+      if (paymentId == null) {
+        return 200;
+      }
       PaymentIntent intent = events.client().v1().paymentIntents().retrieve(paymentId);
       Optional<Order> order = orderOf(intent);
       if (order.isPresent()) {
-        record(order.get().id(), intent);
+        record(order.get().id(), intent, subject.type());
+      } else {
+        LOGGER.log(Level.INFO, "ignored payment " + paymentId + ": it has no order in this shop");
       }
       return 200;
     } catch (StripeException | RuntimeException e) {
       if (e instanceof StripeException refusal && "resource_missing".equals(refusal.getCode())) {
-        return 200; // a payment of another account, such as a connected account
+        LOGGER.log(Level.INFO, "ignored " + subject.id() + " of another Stripe account");
+        return 200;
       }
-      LOGGER.log(Level.WARNING, "payment " + paymentId + " is not recorded; Stripe will retry", e);
+      LOGGER.log(Level.WARNING, subject.id() + " is not fully recorded; Stripe will retry", e);
       return 503;
     }
+  }
+
+  private @Nullable String paymentId(Subject subject) throws StripeException {
+    var api = events.client().v1();
+    String id = subject.id();
+    String type = subject.type();
+    if (id.startsWith("pi_")) {
+      return id;
+    } else if (type.startsWith("checkout.")) {
+      return api.checkout().sessions().retrieve(id).getPaymentIntent();
+    } else if (type.startsWith("charge.dispute.")) {
+      return api.disputes().retrieve(id).getPaymentIntent();
+    } else if (type.contains("refund.")) {
+      return api.refunds().retrieve(id).getPaymentIntent();
+    }
+    return api.charges().retrieve(id).getPaymentIntent();
   }
 
   /** Throws if the transaction that places the order may still be open. */
@@ -137,15 +175,20 @@ final class StripeWebhook {
   }
 
   /** Logs what the ledger can never accept, because a retry would not help. */
-  private void record(OrderId order, PaymentIntent intent) throws StripeException {
+  private void record(OrderId order, PaymentIntent intent, String type) throws StripeException {
     String problem = "payment " + intent.getId() + " of order " + order + " needs an operator: ";
     if (!events.currency().code().equals(intent.getCurrency())) {
       LOGGER.log(Level.ERROR, problem + "its currency is " + intent.getCurrency());
       return;
     }
-    for (PaymentEvent event : events.of(intent)) {
+    StripeEvents.Report report = events.read(intent);
+    for (PaymentEvent event : report.events()) {
       var rejection = engine.payments().record(order, event).rejection();
       rejection.ifPresent(reason -> LOGGER.log(Level.ERROR, problem + reason));
+    }
+    report.throwIfRetryHelps();
+    if (report.disputeFailure() != null && type.startsWith("charge.dispute.")) {
+      throw new IllegalStateException("the API key may not read disputes", report.disputeFailure());
     }
   }
 }

@@ -12,12 +12,19 @@ import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -33,6 +40,13 @@ public final class MockStripe implements AutoCloseable {
   private final Gson gson = new Gson();
   private final HttpServer server;
   private final List<Map<String, Object>> objects = new ArrayList<>(); // newest first
+  private final Map<String, Map<String, Object>> byId = new HashMap<>();
+  private final Map<String, Runnable> hooks = new ConcurrentHashMap<>();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final Deque<Long> lastSecond = new ArrayDeque<>();
+  private volatile long latencyMillis;
+  private int perSecond = Integer.MAX_VALUE;
+  private int limited;
   private final Map<String, Saved> saved = new HashMap<>();
   private final Map<String, Integer> faults = new HashMap<>();
   private String refundStatus = "pending";
@@ -48,6 +62,7 @@ public final class MockStripe implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     server.createContext("/", this::serve);
+    server.setExecutor(threads);
     server.start();
   }
 
@@ -85,7 +100,20 @@ public final class MockStripe implements AutoCloseable {
     String id = prefix + "_" + (objects.size() + 1);
     object.put("id", id);
     object.put(
-        "object", Map.of("pi", "payment_intent", "re", "refund", "dp", "dispute").get(prefix));
+        "object",
+        Map.of(
+                "pi",
+                "payment_intent",
+                "re",
+                "refund",
+                "dp",
+                "dispute",
+                "ch",
+                "charge",
+                "cs",
+                "checkout.session")
+            .get(prefix));
+    byId.put(id, object);
     object.put("created", Instant.now().getEpochSecond());
     objects.add(0, object);
     return id;
@@ -134,17 +162,72 @@ public final class MockStripe implements AutoCloseable {
     losesRefundResponses = true;
   }
 
+  /** Runs an action before the next request whose method and address contain the text. */
+  void before(String request, Runnable action) {
+    hooks.put(request, action);
+  }
+
+  synchronized void forgetKeys() {
+    saved.clear();
+  }
+
+  synchronized void slowDown(long latencyMillis, int perSecond) {
+    this.latencyMillis = latencyMillis;
+    this.perSecond = perSecond;
+  }
+
+  synchronized int limited() {
+    return limited;
+  }
+
+  synchronized Object get(String id, String field) {
+    return find(id).get(field);
+  }
+
+  /** Gives a PaymentIntent a status, as the customer or the bank does. */
+  synchronized void advance(String intent, String status) {
+    set(intent, "status", status);
+    if (status.equals("succeeded")) {
+      set(intent, "amount_received", get(intent, "amount"));
+    }
+  }
+
+  /** Completes the Checkout page at a URL, and returns the id of its new PaymentIntent. */
+  public synchronized String complete(String url, String status) {
+    Map<String, Object> session = find(url.substring(url.lastIndexOf('/') + 1));
+    String price = "line_items[0][price_data]";
+    String intent =
+        add(
+            "pi",
+            Map.of(
+                "amount", Long.valueOf((String) session.get(price + "[unit_amount]")),
+                "currency", session.get(price + "[currency]"),
+                "metadata", nested(session, "payment_intent_data[metadata]["),
+                "amount_received", 0,
+                "of_session", true));
+    advance(intent, status);
+    session.putAll(Map.of("status", "complete", "payment_intent", intent));
+    return intent;
+  }
+
   synchronized int requests() {
     return requests;
   }
 
   private Map<String, Object> find(String id) {
-    return objects.stream().filter(o -> id.equals(o.get("id"))).findAny().orElse(null);
+    return byId.get(id);
   }
 
   private void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
+      String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
+      hooks.keySet().stream()
+          .filter(request::contains)
+          .map(hooks::remove)
+          .filter(Objects::nonNull)
+          .forEach(Runnable::run);
       Response response = respond(exchange);
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(latencyMillis));
       // As for a saved 500. Only a 502 makes the SDK retry, which takes half a second.
       exchange.getResponseHeaders().add("Stripe-Should-Retry", "" + (response.status() == 502));
       byte[] body = response.body().getBytes(UTF_8);
@@ -155,6 +238,13 @@ public final class MockStripe implements AutoCloseable {
 
   private synchronized Response respond(HttpExchange exchange) throws IOException {
     requests++;
+    long now = System.nanoTime();
+    lastSecond.removeIf(time -> now - time > TimeUnit.SECONDS.toNanos(1));
+    if (lastSecond.size() >= perSecond) {
+      limited++;
+      return error(429, "rate_limit");
+    }
+    lastSecond.add(now);
     if (!("Bearer " + API_KEY).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
       return error(401, "api_key_expired");
     }
@@ -178,19 +268,50 @@ public final class MockStripe implements AutoCloseable {
         saved.computeIfAbsent(
             exchange.getRequestHeaders().getFirst("Idempotency-Key"),
             key -> new Saved(params, fault == null ? create(path, params) : error(500, "fault")));
-    return first.params().equals(params) ? first.response() : error(400, "idempotency_key_in_use");
+    return first.params().equals(params) ? first.response() : error(400, "idempotency_error", "");
+  }
+
+  private static Map<String, Object> nested(Map<String, ?> params, String prefix) {
+    Map<String, Object> fields = new HashMap<>();
+    params.forEach(
+        (name, value) -> {
+          if (name.startsWith(prefix)) {
+            fields.put(name.substring(prefix.length(), name.length() - 1), value);
+          }
+        });
+    return fields;
+  }
+
+  /** Confirms or cancels a PaymentIntent, or expires a session, where Stripe allows it. */
+  private Response act(String id, String action, Map<String, String> params) {
+    String status = (String) get(id, "status");
+    boolean isPayable =
+        status.matches("open|requires_(payment_method|confirmation|action)")
+            && get(id, "of_session") == null;
+    if (!isPayable && !(action.equals("cancel") && status.equals("requires_capture"))) {
+      return error(400, "invalid_request_error", "payment_intent_unexpected_state");
+    }
+    if ("pm_declined".equals(params.get("payment_method"))) {
+      return error(402, "card_error", "card_declined");
+    }
+    advance(
+        id, Map.of("confirm", "succeeded", "cancel", "canceled", "expire", "expired").get(action));
+    return ok(find(id));
   }
 
   private Response create(String path, Map<String, String> params) {
+    String[] parts = path.split("/", -1);
+    if (path.matches(".*/(confirm|cancel|expire)")) {
+      return act(parts[parts.length - 2], parts[parts.length - 1], params);
+    }
     Map<String, Object> fields = new HashMap<>(params);
-    Map<String, String> metadata = new HashMap<>();
-    params.forEach(
-        (name, value) -> {
-          if (name.startsWith("metadata[")) {
-            metadata.put(name.substring("metadata[".length(), name.length() - 1), value);
-          }
-        });
-    fields.put("metadata", metadata);
+    fields.put("metadata", nested(params, "metadata["));
+    if (path.equals("/v1/checkout/sessions")) {
+      fields.put("status", "open");
+      String id = add("cs", fields);
+      set(id, "url", url() + "/pay/" + id);
+      return ok(find(id));
+    }
     fields.put("amount", Long.valueOf(params.get("amount")));
     if (path.equals("/v1/refunds")) {
       if (find(params.get("payment_intent")) == null) {
@@ -203,16 +324,20 @@ public final class MockStripe implements AutoCloseable {
       String id = add("re", fields);
       return losesRefundResponses ? error(500, "fault") : ok(find(id));
     }
-    fields.put("amount_received", 0);
+    boolean confirms = "true".equals(params.get("confirm"));
+    if (!confirms && (params.containsKey("return_url") || params.containsKey("off_session"))) {
+      return error(400, "invalid_request_error", "only_with_confirm");
+    }
+    fields.putAll(Map.of("amount_received", 0, "status", "requires_payment_method"));
     String id = add("pi", fields);
     set(id, "client_secret", id + "_secret_mock");
-    return ok(find(id));
+    return confirms ? act(id, "confirm", params) : ok(find(id));
   }
 
   private Response get(String path, Map<String, String> params) {
-    if (path.startsWith("/v1/payment_intents/")) {
-      Map<String, Object> intent = find(path.substring("/v1/payment_intents/".length()));
-      return intent == null ? error(404, "resource_missing") : ok(intent);
+    if (path.matches("/v1/.+/.+")) {
+      Map<String, Object> object = find(path.substring(path.lastIndexOf('/') + 1));
+      return object == null ? error(404, "resource_missing") : ok(object);
     }
     List<Map<String, Object>> all =
         objects.stream()
@@ -238,7 +363,11 @@ public final class MockStripe implements AutoCloseable {
   }
 
   private Response error(int status, String code) {
-    var error = Map.of("type", "api_error", "code", code, "message", "mock error " + status);
+    return error(status, "api_error", code);
+  }
+
+  private Response error(int status, String type, String code) {
+    var error = Map.of("type", type, "code", code, "message", "mock error " + status);
     return new Response(status, gson.toJson(Map.of("error", error)));
   }
 
@@ -256,5 +385,6 @@ public final class MockStripe implements AutoCloseable {
   @Override
   public void close() {
     server.stop(0);
+    threads.shutdownNow();
   }
 }

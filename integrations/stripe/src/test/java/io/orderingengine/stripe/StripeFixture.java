@@ -8,9 +8,11 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.testing.TestShop;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Currency;
 import java.util.List;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 /** A shop in US dollars with one unpaid order of 1,000, and its Stripe account. */
 abstract class StripeFixture {
   static final String SUCCEEDED = "payment_intent.succeeded";
+  static final String PAYABLE = "requires_payment_method";
 
   final MockStripe account = new MockStripe();
   final TestShop shop = TestShop.open();
@@ -66,7 +69,10 @@ abstract class StripeFixture {
   /** Lets Stripe receive an amount for the order, without a webhook. */
   final String charge(long amount) throws Exception {
     String payment = stripe.createPaymentIntent(order).orElseThrow().getId();
-    account.set(payment, "amount_received", amount);
+    if (amount > 0) {
+      account.set(payment, "status", "succeeded");
+      account.set(payment, "amount_received", amount);
+    }
     return payment;
   }
 
@@ -112,6 +118,26 @@ abstract class StripeFixture {
 
   final Order current() {
     return engine.orders().find(order).orElseThrow();
+  }
+
+  /** Returns the statuses of the account's PaymentIntents, newest first. */
+  final List<Object> intents() {
+    return account.all("payment_intent", "status");
+  }
+
+  final void passDeadline() {
+    runMaintenanceAfter(Duration.ofMinutes(61));
+  }
+
+  final void runMaintenanceAfter(Duration time) {
+    shop.clock().advance(time);
+    assertThat(engine.maintenance().runOnce().failures()).isEmpty();
+  }
+
+  final void assertPaidWithoutRefund() {
+    assertThat(current().state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
+    assertThat(engine.payments().pendingRefunds(order)).isEmpty();
+    assertThat(account.all("refund", "id")).isEmpty();
   }
 
   final long due() {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 
@@ -33,6 +34,8 @@ final class StripePaymentsTest extends StripeFixture {
             order, more -> more.setReceiptEmail("ada@example.org").setAmount(1L));
     assertThat(intent.orElseThrow().getReceiptEmail()).isEqualTo("ada@example.org");
     assertThat(account.all("payment_intent", "amount")).containsExactly(700L, 1_000L);
+    assertThat(account.all("payment_intent", "status"))
+        .containsExactly("requires_payment_method", "canceled");
   }
 
   @Test
@@ -61,11 +64,11 @@ final class StripePaymentsTest extends StripeFixture {
   }
 
   @Test
-  void confirmingRequestKeepsItsKey() {
-    account.failNext("POST", 500);
+  void failedConfirmationIsNotRepeated() {
+    account.failNext("/confirm", 500);
     assertThatThrownBy(() -> stripe.createPaymentIntent(order, more -> more.setConfirm(true)))
         .isInstanceOf(ApiException.class);
-    assertThat(account.requests()).isEqualTo(1);
+    assertThat(account.all("payment_intent", "status")).containsExactly("requires_payment_method");
   }
 
   @Test
@@ -180,17 +183,44 @@ final class StripePaymentsTest extends StripeFixture {
     properties.put(prefix + "webhook-secret", MockStripe.SECRET);
     properties.put(prefix + "currency", "usd");
     properties.put(prefix + name, value);
-    try (var context = new AnnotationConfigApplicationContext()) {
-      context
-          .getEnvironment()
-          .getPropertySources()
-          .addFirst(new MapPropertySource("test", properties));
-      context.getBeanFactory().registerSingleton("engine", engine);
-      context.register(StripeAutoConfiguration.class);
+    try (var context = context(properties)) {
       assertThatThrownBy(context::refresh)
           .rootCause()
           .hasMessageStartingWith("set " + prefix + name + " to ");
     }
+  }
+
+  @Test
+  void switchedOffModuleNeedsNoSettings() {
+    try (var context = context(Map.of("ordering-engine.stripe.enabled", "false"))) {
+      context.refresh();
+      assertThat(context.getBeanNamesForType(StripePayments.class)).isEmpty();
+    }
+  }
+
+  @Test
+  void lazyInitializationStillCreatesCloserAtStartup() {
+    try (var context = context(Map.of())) {
+      context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
+      assertThatThrownBy(context::refresh).rootCause().hasMessageContaining("api-key");
+    }
+  }
+
+  @Test
+  void sdkWithoutV1ServicesIsRefused() {
+    assertThatThrownBy(() -> StripePayments.Builder.requireV1Services(Object.class))
+        .hasMessageContaining("29.5.0");
+  }
+
+  private AnnotationConfigApplicationContext context(Map<String, Object> properties) {
+    var context = new AnnotationConfigApplicationContext();
+    context
+        .getEnvironment()
+        .getPropertySources()
+        .addFirst(new MapPropertySource("test", properties));
+    context.getBeanFactory().registerSingleton("engine", engine);
+    context.register(StripeAutoConfiguration.class);
+    return context;
   }
 
   private RefundRequest request(String payment) {

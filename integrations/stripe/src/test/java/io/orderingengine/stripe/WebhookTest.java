@@ -12,6 +12,7 @@ import io.orderingengine.value.Money;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -264,6 +265,83 @@ final class WebhookTest extends StripeFixture {
     assertThat(send(MockStripe.event(SUCCEEDED, payment))).isEqualTo(503);
     deliver(SUCCEEDED, payment);
     assertThat(due()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"403, 200", "503, 503"})
+  void paymentIsRecordedWithoutItsDisputes(int failure, int response) throws Exception {
+    String payment = charge(1_000);
+    account.failNext("disputes", failure);
+    assertThat(send(MockStripe.event(SUCCEEDED, payment))).isEqualTo(response);
+    assertPaidWithoutRefund();
+    account.failNext("disputes", failure);
+    assertThat(send(MockStripe.event("charge.dispute.created", payment))).isEqualTo(503);
+  }
+
+  @Test
+  void keyWithoutDisputePermissionClosesAndRefunds() throws Exception {
+    charge(1_000);
+    account.failNext("disputes", 403);
+    passDeadline();
+    assertPaidWithoutRefund();
+    engine.orders().cancel(order).orElseThrow();
+    account.failNext("disputes", 403);
+    assertThat(shop.runMaintenance().sentRefunds()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "payment_intent.succeeded, pi, payment_intents",
+    "charge.captured, ch, charges",
+    "charge.refunded, ch, charges",
+    "charge.refund.updated, re, refunds",
+    "refund.failed, re, refunds",
+    "charge.dispute.closed, dp, disputes",
+    "checkout.session.completed, cs, sessions"
+  })
+  void thinEventIsRecorded(String type, String prefix, String resource) throws Exception {
+    String payment = charge(1_000);
+    var fields =
+        Map.of(
+            "payment_intent",
+            payment,
+            "amount",
+            1,
+            "status",
+            "failed",
+            "balance_transactions",
+            List.of());
+    String id = prefix.equals("pi") ? payment : account.add(prefix, fields);
+    String body =
+        """
+        {"id": "evt_1", "object": "v2.core.event", "type": "v1.%s", "livemode": true,
+         "related_object": {"id": "%s"}}
+        """
+            .formatted(type, id);
+    account.failNext(resource + "/" + id, 503);
+    assertThat(send(body)).isEqualTo(503);
+    assertThat(send(body)).isEqualTo(200);
+    assertThat(due()).isZero();
+  }
+
+  @Test
+  void wrongSecretIsLoggedOncePerMinute() throws Exception {
+    var logger = java.util.logging.Logger.getLogger("io.orderingengine.stripe");
+    List<String> lines = new ArrayList<>();
+    logger.setFilter(line -> !lines.add(line.getLevel() + " " + line.getMessage()));
+    try {
+      for (int i = 0; i < 3; i++) {
+        assertThat(send("{}", MockStripe.sign("{}", "whsec_other", Instant.now()))).isEqualTo(400);
+      }
+    } finally {
+      logger.setFilter(null);
+    }
+    assertThat(lines)
+        .singleElement()
+        .asString()
+        .startsWith("WARNING")
+        .contains("webhook secret")
+        .doesNotContain("whsec_");
   }
 
   @Test

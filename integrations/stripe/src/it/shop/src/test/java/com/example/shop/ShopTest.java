@@ -49,6 +49,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.view.RedirectView;
 
 /** A shop with Boot's default security, pool and database, in which 40 customers pay at once. */
 final class ShopTest {
@@ -96,6 +97,17 @@ final class ShopTest {
       Order order = engine.orders().place(cart, requestId).orElseThrow();
       return stripe.createPaymentIntent(order.id()).map(PaymentIntent::getClientSecret).orElse("");
       // end::stripeCheckout[]
+    }
+
+    @PostMapping("/checkout")
+    public RedirectView checkout(long user, long option) throws StripeException {
+      Checkout cart = Checkout.by(UserId.of(user)).item(ProductOptionId.of(option), 1);
+      String requestId = "cart-" + user;
+      // tag::stripeCheckoutSession[]
+      Order order = engine.orders().place(cart, requestId).orElseThrow();
+      String orderPage = "https://shop.example/orders/" + order.id();
+      return new RedirectView(stripe.checkoutUrl(order.id(), orderPage).orElse(orderPage));
+      // end::stripeCheckoutSession[]
     }
 
     @PostMapping("/transactional")
@@ -174,6 +186,23 @@ final class ShopTest {
     engine.orders().cancel(cancelled.id(), "cancel" + path).orElseThrow();
     engine.maintenance().runOnce(MaintenanceTask.REFUNDS).orElseThrow();
     assertThat(ACCOUNT.all("refund", "payment_intent")).containsOnlyOnce(payments.get(0));
+  }
+
+  @Test
+  void customerPaysOnCheckoutPage() throws Exception {
+    OrderingEngine engine = context.getBean(OrderingEngine.class);
+    ShopFixtures shop = ShopFixtures.over(engine);
+    HttpClient browser = HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
+    String token = send(browser, request("/csrf").header("Authorization", LOGIN)).body();
+    long mug = shop.product("Mug", 1_000, 1).id().value();
+    String address = "/checkout?option=" + mug + "&user=" + shop.user("Ada", 0).id().value();
+    var response =
+        send(browser, post(address, "").headers("Authorization", LOGIN, "X-CSRF-TOKEN", token));
+    String payment =
+        ACCOUNT.complete(response.headers().firstValue("Location").orElseThrow(), "succeeded");
+    assertThat(webhook("/stripe/webhook", payment, MockStripe.SECRET)).isEqualTo(200);
+    assertThat(engine.orders().findByPaymentReference(payment).orElseThrow().state())
+        .isEqualTo(OrderState.AWAITING_SHIPMENT);
   }
 
   @Test

@@ -1,0 +1,208 @@
+package io.orderingengine.stripe;
+
+import com.stripe.StripeClient;
+import com.stripe.exception.ApiException;
+import com.stripe.exception.InvalidRequestException;
+import com.stripe.exception.StripeException;
+import com.stripe.model.PaymentIntent;
+import com.stripe.net.RequestOptions;
+import com.stripe.param.PaymentIntentConfirmParams;
+import com.stripe.param.PaymentIntentCreateParams;
+import com.stripe.param.PaymentIntentRetrieveParams;
+import com.stripe.param.checkout.SessionCreateParams;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.CloseRequest;
+import io.orderingengine.payment.CloseResult;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.Payments;
+import io.orderingengine.payment.UnknownPaymentException;
+import io.orderingengine.stripe.StripePayment.State;
+import io.orderingengine.value.Outcome;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Starts and closes the payments of orders, so that each order has at most one payable payment.
+ *
+ * <p>A payment is returned only after it was recorded as open, and after every other open payment
+ * of the order has ended at Stripe. Of two concurrent callers, at least one therefore sees the
+ * other's payment, and uses or cancels it. Idempotency keys only avoid needless payments: one that
+ * a crash leaves unrecorded was never confirmed, and no customer has its secret. Thread-safe.
+ *
+ * @param isClosedByEngine false if the engine's maintenance cannot close payments. They are then
+ *     not recorded as open, because they would delay the expiry of their orders
+ */
+record OrderPayments(
+    OrderingEngine engine, StripeEvents events, String shop, boolean isClosedByEngine) {
+  private static final Logger LOGGER = System.getLogger("io.orderingengine.stripe");
+  private static final Duration CHECK_AGAIN_AFTER = Duration.ofHours(1);
+  private static final int MAX_ROUNDS = 10;
+
+  /** Returns the order's payment, payable or in progress, or nothing if no money is needed. */
+  Optional<StripePayment> start(OrderId id, Function<Order, PaymentParams> paramsOf)
+      throws StripeException {
+    Set<String> open = new LinkedHashSet<>();
+    String replaced = "";
+    for (int round = 0; round < MAX_ROUNDS; round++) {
+      open.addAll(openPayments(id)); // before the order is read, so a payment that closes is seen
+      Order order = find(id);
+      if (!order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED) {
+        return Optional.empty();
+      }
+      PaymentParams params = paramsOf.apply(order);
+      if (open.isEmpty()) {
+        String key = shop + "/" + id + "/" + order.createdAt() + "/" + order.version();
+        String created = create(params, key + "/" + params.fingerprint() + "/" + replaced);
+        track(payments -> payments.open(id, created));
+        open.add(created);
+        continue;
+      }
+      List<StripePayment> payments = keepOne(open, params.fingerprint());
+      List<StripePayment> over = payments.stream().filter(OrderPayments::isOver).toList();
+      if (over.isEmpty()) {
+        return Optional.of(finish(payments.get(0), params));
+      }
+      for (StripePayment payment : over) {
+        eventsOf(payment).forEach(event -> engine.payments().record(id, event).orElseThrow());
+        track(all -> all.close(id, payment.id()));
+        open.remove(payment.id());
+        replaced = payment.id();
+      }
+    }
+    throw new IllegalStateException("concurrent calls keep replacing the payment of order " + id);
+  }
+
+  private Order find(OrderId id) {
+    return engine
+        .orders()
+        .find(id)
+        .orElseThrow(() -> new IllegalArgumentException("there is no order " + id));
+  }
+
+  /** Cancels the payable payments, except the first that fits if no other is in progress. */
+  private List<StripePayment> keepOne(Set<String> ids, String fingerprint) throws StripeException {
+    List<StripePayment> payments = new ArrayList<>();
+    StripePayment fitting = null;
+    for (String id : ids) {
+      StripePayment payment = StripePayment.retrieve(events.client(), id);
+      if (payment.state() != State.PAYABLE) {
+        payments.add(payment);
+      } else if (fitting == null && payment.has(fingerprint)) {
+        fitting = payment;
+      } else {
+        payments.add(payment.cancel(events.client()));
+      }
+    }
+    if (fitting != null) {
+      boolean isAlone = payments.stream().allMatch(OrderPayments::isOver);
+      payments.add(isAlone ? fitting : fitting.cancel(events.client()));
+    }
+    return payments;
+  }
+
+  private static boolean isOver(StripePayment payment) {
+    return payment.state() == State.PAID || payment.state() == State.ENDED;
+  }
+
+  private String create(PaymentParams params, String key) throws StripeException {
+    try {
+      return createOnce(params, key);
+    } catch (ApiException e) {
+      if (!Integer.valueOf(500).equals(e.getStatusCode())) {
+        throw e;
+      }
+      return createOnce(params, key + "/2"); // Stripe replays a 500 under its key for a day
+    }
+  }
+
+  private String createOnce(PaymentParams params, String key) throws StripeException {
+    StripeClient client = events.client();
+    var options = RequestOptions.builder().setIdempotencyKey(key).build();
+    if (params.isSession()) {
+      var session = SessionCreateParams.builder().putAllExtraParam(params.create());
+      return client.v1().checkout().sessions().create(session.build(), options).getId();
+    }
+    var intent = PaymentIntentCreateParams.builder().putAllExtraParam(params.create());
+    return client.v1().paymentIntents().create(intent.build(), options).getId();
+  }
+
+  private StripePayment finish(StripePayment payment, PaymentParams params) throws StripeException {
+    Map<String, Object> confirm = params.confirm();
+    if (confirm != null && payment.state() == State.PAYABLE) {
+      return confirm(payment, confirm);
+    }
+    Object expand = params.create().get("expand");
+    if (expand == null || payment.session() != null) {
+      return payment;
+    }
+    var expanded = PaymentIntentRetrieveParams.builder().putExtraParam("expand", expand).build();
+    return StripePayment.of(events.client().v1().paymentIntents().retrieve(payment.id(), expanded));
+  }
+
+  /** Needs no stable idempotency key, because a PaymentIntent succeeds only once. */
+  private StripePayment confirm(StripePayment payment, Map<String, Object> confirm)
+      throws StripeException {
+    try {
+      var attempt = PaymentIntentConfirmParams.builder().putAllExtraParam(confirm).build();
+      PaymentIntent intent = events.client().v1().paymentIntents().confirm(payment.id(), attempt);
+      return StripePayment.of(intent);
+    } catch (InvalidRequestException refusal) {
+      StripePayment current = StripePayment.retrieve(events.client(), payment.id());
+      if (current.state() == State.PAYABLE || current.state() == State.ENDED) {
+        throw refusal;
+      }
+      return current; // a concurrent call has confirmed it
+    }
+  }
+
+  CloseResult close(CloseRequest request) throws StripeException {
+    if (!StripePayment.isStripes(request.paymentId())) {
+      throw new UnknownPaymentException(request.paymentId());
+    }
+    StripePayment payment = StripePayment.retrieve(events.client(), request.paymentId());
+    if (payment.state() == State.PAYABLE
+        || (payment.state() == State.IN_PROGRESS && !request.isWanted())) {
+      payment = payment.cancel(events.client());
+    }
+    return switch (payment.state()) {
+      case PAID -> CloseResult.paid(eventsOf(payment));
+      case ENDED -> CloseResult.cancelled();
+      case PAYABLE, IN_PROGRESS -> CloseResult.inProgress(CHECK_AGAIN_AFTER);
+    };
+  }
+
+  private List<PaymentEvent> eventsOf(StripePayment payment) throws StripeException {
+    PaymentIntent intent = payment.intent();
+    return intent == null ? List.of() : events.read(intent).events();
+  }
+
+  private List<String> openPayments(OrderId id) {
+    try {
+      List<String> all = isClosedByEngine ? engine.payments().openPayments(id) : List.of();
+      return all.stream().filter(StripePayment::isStripes).toList();
+    } catch (UnsupportedOperationException e) {
+      return List.of(); // an application's decorator of the engine
+    }
+  }
+
+  private void track(Function<Payments, Outcome<Order>> change) {
+    try {
+      if (isClosedByEngine) {
+        var unused = change.apply(engine.payments()).orElseThrow();
+      }
+    } catch (UnsupportedOperationException e) {
+      LOGGER.log(Level.DEBUG, "this engine does not record open payments", e);
+    }
+  }
+}

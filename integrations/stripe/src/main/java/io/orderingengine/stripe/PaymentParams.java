@@ -1,0 +1,101 @@
+package io.orderingengine.stripe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.stripe.param.PaymentIntentCreateParams;
+import com.stripe.param.checkout.SessionCreateParams;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parameters of a new PaymentIntent or Checkout Session. Immutable.
+ *
+ * @param fingerprint identifies {@code create}, and is stored in the payment's metadata
+ * @param confirm the parameters of a separate confirmation, or null for none. A payment is never
+ *     confirmed at its creation, because the engine must record it as open first
+ */
+record PaymentParams(
+    boolean isSession,
+    Map<String, Object> create,
+    String fingerprint,
+    @Nullable Map<String, Object> confirm) {
+  static final String FINGERPRINT = "ordering_engine_params";
+
+  /** The parameters that belong to one attempt to pay, or that Stripe takes only with confirm. */
+  private static final List<String> OF_CONFIRMATION =
+      List.of(
+          "confirmation_token",
+          "error_on_requires_action",
+          "expand",
+          "mandate",
+          "mandate_data",
+          "off_session",
+          "payment_method",
+          "payment_method_data",
+          "payment_method_options",
+          "radar_options",
+          "return_url",
+          "use_stripe_sdk");
+
+  static PaymentParams of(PaymentIntentCreateParams params) {
+    Map<String, Object> create = new HashMap<>(params.toMap());
+    if (!Boolean.TRUE.equals(create.remove("confirm"))) {
+      return of(false, create, null);
+    }
+    Map<String, Object> confirm = new HashMap<>(create);
+    confirm.keySet().retainAll(OF_CONFIRMATION);
+    create.keySet().removeAll(confirm.keySet());
+    return of(false, create, confirm);
+  }
+
+  /** Gives the session one line for the amount due, and gives its PaymentIntent the metadata. */
+  static PaymentParams of(
+      SessionCreateParams params, Map<String, Object> price, Map<String, String> metadata) {
+    Map<String, Object> create = new HashMap<>(params.toMap());
+    create.put("mode", "payment");
+    create.put("line_items", List.of(Map.of("quantity", 1, "price_data", price)));
+    Map<String, Object> intent = copy(create.get("payment_intent_data"));
+    addMetadata(intent, metadata);
+    create.put("payment_intent_data", intent);
+    addMetadata(create, metadata);
+    return of(true, create, null);
+  }
+
+  private static PaymentParams of(
+      boolean isSession, Map<String, Object> create, @Nullable Map<String, Object> confirm) {
+    String fingerprint = UUID.nameUUIDFromBytes(canonical(create).getBytes(UTF_8)).toString();
+    addMetadata(create, Map.of(FINGERPRINT, fingerprint));
+    return new PaymentParams(isSession, create, fingerprint, confirm);
+  }
+
+  private static void addMetadata(Map<String, Object> params, Map<String, String> more) {
+    Map<String, Object> metadata = copy(params.get("metadata"));
+    metadata.putAll(more);
+    params.put("metadata", metadata);
+  }
+
+  private static Map<String, Object> copy(@Nullable Object params) {
+    Map<String, Object> sorted = new TreeMap<>();
+    if (params instanceof Map<?, ?> map) {
+      map.forEach((name, value) -> sorted.put(String.valueOf(name), value));
+    }
+    return sorted;
+  }
+
+  /** Returns a text that is the same in every process, whatever the order of a map's entries. */
+  private static String canonical(@Nullable Object value) {
+    if (value instanceof List<?> list) {
+      return list.stream().map(PaymentParams::canonical).toList().toString();
+    }
+    if (value instanceof Map<?, ?>) {
+      Map<String, Object> sorted = copy(value);
+      sorted.replaceAll((name, inner) -> canonical(inner));
+      return sorted.toString();
+    }
+    return String.valueOf(value);
+  }
+}
