@@ -125,6 +125,17 @@ public abstract class CouponChangesContract extends LedgerShopContract {
   }
 
   @Test
+  void storedPointsNeverExceedTheNewAmount() {
+    order = place(900);
+
+    apply(issued(ada, 300));
+
+    assertThat(store.queries().find(Table.ORDERS, order.value()))
+        .extracting(OrderRow::fromBalance)
+        .isEqualTo(700L);
+  }
+
+  @Test
   void paymentOfTheOldAmountIsAnOverpayment() {
     apply(issued(ada, 300));
 

@@ -320,7 +320,8 @@ public final class OrderFacts {
     row.keptAmount = nullIfZero(kept);
     row.deductedAmount = nullIfZero(deducted);
     row.settledAmount = nullIfZero(settled);
-    if (!isPaidFromBalance() && balancePart != chosenBalancePart()) {
+    boolean keepsChoice = isPaidFromBalance() && chosenBalancePart() <= price;
+    if (!keepsChoice && balancePart != chosenBalancePart()) {
       row.chosenBalanceAmount = balancePart;
     }
     return row;
