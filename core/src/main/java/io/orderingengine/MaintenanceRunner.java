@@ -76,9 +76,7 @@ final class MaintenanceRunner implements Maintenance {
     tasks.forEach(this::startThread);
     PaymentCloser closer = settings.paymentCloser;
     if (tasks.containsKey(EXPIRY) && closer != null && paymentClosing == null) {
-      paymentClosing =
-          new TaskLoop(
-              "open-payments", EXPIRY, run -> work.closePayments(closer, run), pause(EXPIRY));
+      paymentClosing = new TaskLoop("open-payments", EXPIRY, closing(closer), pause(EXPIRY));
       paymentClosing.start();
     }
     return handle;
@@ -109,13 +107,12 @@ final class MaintenanceRunner implements Maintenance {
 
   /** Orders without open payments expire before the provider is called, and the others after. */
   private TaskRun.Batch withClosing(TaskRun.Batch expiry, PaymentCloser closer) {
-    return run -> {
-      if (expiry.handle(run)) {
-        return true;
-      }
-      boolean hasMore = work.closePayments(closer, run);
-      return expiry.handle(run) || hasMore;
-    };
+    return run -> expiry.handle(run) || closing(closer).handle(run);
+  }
+
+  /** The grace period ends only after a try, because maintenance itself may have been down. */
+  private TaskRun.Batch closing(PaymentCloser closer) {
+    return run -> work.closePayments(closer, run) || (!run.isStopped() && work.expireOrders(run));
   }
 
   private static MaintenanceReport run(Map<MaintenanceTask, TaskRun.Batch> tasks) {
@@ -157,7 +154,11 @@ final class MaintenanceRunner implements Maintenance {
 
   private Map<MaintenanceTask, TaskRun.Batch> enabled() {
     Map<MaintenanceTask, TaskRun.Batch> tasks = new EnumMap<>(MaintenanceTask.class);
-    tasks.put(EXPIRY, work::expireOrders);
+    tasks.put(
+        EXPIRY,
+        settings.paymentCloser == null
+            ? work::expireOrders
+            : work::expireOrdersWithoutOpenPayments);
     RefundHandler handler = settings.refundHandler;
     if (handler != null) {
       tasks.put(REFUNDS, run -> work.sendRefunds(handler, run));

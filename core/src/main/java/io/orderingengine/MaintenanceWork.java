@@ -18,6 +18,11 @@ interface MaintenanceWork {
 
   boolean expireOrders(TaskRun run);
 
+  /** Expires only orders without open payments, even if the grace period is over. */
+  default boolean expireOrdersWithoutOpenPayments(TaskRun run) {
+    return expireOrders(run);
+  }
+
   boolean closePayments(PaymentCloser closer, TaskRun run);
 
   boolean sendRefunds(RefundHandler handler, TaskRun run);

@@ -38,8 +38,17 @@ record ShopMaintenanceWork(
     implements MaintenanceWork {
   @Override
   public boolean expireOrders(TaskRun run) {
+    return expire(expiry, run);
+  }
+
+  @Override
+  public boolean expireOrdersWithoutOpenPayments(TaskRun run) {
+    return expire(expiry.withEndlessGrace(), run);
+  }
+
+  private boolean expire(OrderExpiry orders, TaskRun run) {
     Set<Long> broken = new LinkedHashSet<>();
-    int expired = run.count(expiry.expire(ORDERS, broken));
+    int expired = run.count(orders.expire(ORDERS, broken));
     if (!broken.isEmpty()) {
       run.failed(new IllegalStateException("these unpaid orders cannot expire: " + broken));
     }

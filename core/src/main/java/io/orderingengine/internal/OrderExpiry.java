@@ -40,6 +40,11 @@ public final class OrderExpiry {
     gateway = calls.gateway();
   }
 
+  /** Returns an expiry for one run, which keeps every order that has open payments. */
+  public OrderExpiry withEndlessGrace() {
+    return new OrderExpiry(calls, Duration.between(Instant.EPOCH, gateway.now()));
+  }
+
   /**
    * Cancels expired orders, and returns their number.
    *

@@ -193,6 +193,31 @@ public abstract class OpenPaymentsContract extends LedgerShopContract {
   }
 
   @Test
+  void providerIsAskedEvenIfMaintenanceResumesAfterTheGracePeriod() {
+    open("c");
+
+    assertThat(stateAfter(DAY.multipliedBy(2), PAID)).isEqualTo(OrderState.AWAITING_SHIPMENT);
+  }
+
+  @Test
+  void paymentCanBeOpenedAfterAnEventThatPrecedesItsReceipt() {
+    engine.payments().record(order, PaymentEvent.refunded("c", "re", Money.of(1))).orElseThrow();
+
+    open("c");
+
+    assertThat(engine.payments().openPayments(order)).containsExactly("c");
+  }
+
+  @Test
+  void paymentThatHasPaidTheOrderIsNotOpened() {
+    received("c", 1_000);
+
+    open("c");
+
+    assertThat(engine.payments().openPayments(order)).isEmpty();
+  }
+
+  @Test
   void engineWithoutACloserKeepsTheOrderForTheGracePeriod() {
     open("c");
     try (OrderingEngine second =

@@ -60,7 +60,7 @@ public final class OpenPayments {
     if (owner != null && !owner.equals(aggregate.id())) {
       return new PaymentOfAnotherOrder(paymentId, owner);
     }
-    if (known != null) {
+    if (known != null || hasPaid(paymentId)) {
       return null;
     }
     if (open.size() == MAX_OPEN) {
@@ -139,12 +139,16 @@ public final class OpenPayments {
    */
   void follow(OrderFacts before) {
     for (OpenPaymentRow row : List.copyOf(open.values())) {
-      if (order.amountDue() == 0 && aggregate.ledger().payment(row.reference()).received() > 0) {
+      if (hasPaid(row.reference())) {
         close(row.reference());
       } else if (!checkAt(before).equals(checkAt(order))) {
         schedule(row, checkAt(order));
       }
     }
+  }
+
+  private boolean hasPaid(String paymentId) {
+    return order.amountDue() == 0 && aggregate.ledger().payment(paymentId).received() > 0;
   }
 
   /** An accepted order, or one that is due again, waits for its money without a deadline. */

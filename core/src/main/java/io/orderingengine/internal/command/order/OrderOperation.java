@@ -93,6 +93,7 @@ public record OrderOperation<T>(
   public static OrderOperation<Order> openPayment(String paymentId) {
     return withoutKey(
         "open payment",
+        true,
         (order, keys) ->
             keys.row(Table.OPEN_PAYMENTS.key(paymentId)).row(Table.OUTSIDE_PAYMENTS.key(paymentId)),
         update -> update.decide(update.openPayments().open(paymentId)));
@@ -102,6 +103,7 @@ public record OrderOperation<T>(
       String kind, Consumer<OpenPayments> change) {
     return withoutKey(
         kind,
+        false,
         (order, keys) -> {},
         update -> {
           change.accept(update.openPayments());
@@ -111,15 +113,19 @@ public record OrderOperation<T>(
 
   public static <T> OrderOperation<T> onOpenPayments(String kind, Function<OpenPayments, T> step) {
     return withoutKey(
-        kind, (order, keys) -> {}, update -> update.accept(step.apply(update.openPayments())));
+        kind,
+        false,
+        (order, keys) -> {},
+        update -> update.accept(step.apply(update.openPayments())));
   }
 
   private static <T> OrderOperation<T> withoutKey(
       String kind,
+      boolean needsLedger,
       BiConsumer<OrderRows, RowKeys.Builder> rows,
       Function<OrderUpdate, Decision<T>> body) {
     return new OrderOperation<>(
-        kind, false, rows, content -> {}, body, (id, tracking, queries) -> null);
+        kind, needsLedger, rows, content -> {}, body, (id, tracking, queries) -> null);
   }
 
   public static OrderOperation<Order> acceptUnpaid() {
