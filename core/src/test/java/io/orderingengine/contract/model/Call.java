@@ -133,6 +133,30 @@ sealed interface Call {
 
   record AcceptUnpaid(long order) implements OnOrder {}
 
+  /** A call that changes an unpaid order, or concerns its open payments. */
+  sealed interface OnUnpaid extends Call {}
+
+  /** Applies a coupon, or removes the order's coupon if {@code issuedCoupon} is null. */
+  record ChangeCoupon(Long user, long order, Long issuedCoupon) implements OnUnpaid {}
+
+  /** The deadline is in seconds from the time of the call. */
+  record ChangeDeadline(long order, long seconds) implements OnUnpaid {}
+
+  record OpenPayment(long order, String reference) implements OnUnpaid {}
+
+  record ClosePayment(long order, String reference) implements OnUnpaid {}
+
+  /** How the provider responds when it is asked to close a payment. */
+  enum Closing {
+    CANCELLED,
+    PAID,
+    IN_PROGRESS,
+    FAILS
+  }
+
+  /** From now on, the engine has a payment closer. A paid payment has this total. */
+  record UseCloser(Closing response, long total) implements OnUnpaid {}
+
   /** The amount is null if the provider does not report it. */
   record Confirm(long order, String reference, Long amount) implements OnLedger {}
 

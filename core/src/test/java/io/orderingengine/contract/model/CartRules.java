@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The model's rules of placing an order, and of what it costs. */
 final class CartRules {
@@ -168,7 +169,7 @@ final class CartRules {
     return expected == null || expected == total ? null : Text.no("TOTAL_CHANGED", expected, total);
   }
 
-  private String checkCoupon(Long id, User user, long goods, long discount) {
+  String checkCoupon(Long id, User user, long goods, long discount) {
     if (id == null) {
       return null;
     }
@@ -196,16 +197,40 @@ final class CartRules {
     order.externalId = c.externalId();
     order.fee = c.fee();
     order.total = total(cart) + c.fee();
-    long goods = goods(cart);
-    long shared = Math.min(c.discount(), goods);
+    order.ownDiscount = c.discount();
+    order.itemDiscounts = cart.entrySet().stream().map(this::ownDiscount).toList();
+    order.items = cart.entrySet().stream().map(this::item).toList();
+    applyDiscounts(order, c.discount());
+    return order;
+  }
+
+  /** Returns the price of each item's units, less the application's discount on that item. */
+  static long[] goods(Order order) {
+    long[] goods = new long[order.items.size()];
+    Arrays.setAll(goods, i -> price(order.items.get(i)) - order.itemDiscounts.get(i));
+    return goods;
+  }
+
+  private static long price(Item item) {
+    return item.unitPrice() * item.quantity();
+  }
+
+  /** Calculates an order's discount and the items' shares from its prices and its coupon. */
+  void applyDiscounts(Order order, long ownDiscount) {
+    long[] byItem = goods(order);
+    long goods = Arrays.stream(byItem).sum();
+    long shared = Math.min(ownDiscount, goods);
     if (order.issued != null) {
       Call.Terms terms = order.issued.coupon.made.terms();
       long rest = model.reduced(goods - shared, order);
       shared += model.discount(discount(terms, rest), goods - shared);
     }
-    order.items = items(cart, shared, goods);
-    order.discount = shared + cart.entrySet().stream().mapToLong(this::ownDiscount).sum();
-    return order;
+    long[] shares = shares(byItem, shared, goods);
+    order.items =
+        IntStream.range(0, shares.length)
+            .mapToObj(i -> order.items.get(i).withShare(shares[i] + order.itemDiscounts.get(i)))
+            .toList();
+    order.discount = shared + order.itemDiscounts.stream().mapToLong(Long::longValue).sum();
   }
 
   private static long discount(Call.Terms terms, long goods) {
@@ -217,14 +242,13 @@ final class CartRules {
   }
 
   /** Largest remainder: shares rounded down, then a unit each to the largest remainders. */
-  private List<Item> items(Map<Long, Wanted> cart, long discount, long goods) {
-    List<Map.Entry<Long, Wanted>> lines = List.copyOf(cart.entrySet());
-    long[] shares = new long[lines.size()];
+  private static long[] shares(long[] byItem, long discount, long goods) {
+    long[] shares = new long[byItem.length];
     List<BigInteger> remainders = new ArrayList<>();
     List<Integer> ranked = new ArrayList<>();
     long left = discount;
     for (int i = 0; i < shares.length; i++) {
-      BigInteger part = times(discount, price(lines.get(i)) - ownDiscount(lines.get(i)));
+      BigInteger part = times(discount, byItem[i]);
       BigInteger[] share = part.divideAndRemainder(BigInteger.valueOf(Math.max(1, goods)));
       shares[i] = share[0].longValueExact();
       remainders.add(share[1]);
@@ -233,10 +257,10 @@ final class CartRules {
     }
     ranked.sort(Comparator.comparing((Integer i) -> remainders.get(i)).reversed());
     ranked.subList(0, (int) left).forEach(i -> shares[i]++);
-    return ranked.stream().sorted().map(i -> item(lines.get(i), shares[i])).toList();
+    return shares;
   }
 
-  private Item item(Map.Entry<Long, Wanted> line, long share) {
+  private Item item(Map.Entry<Long, Wanted> line) {
     Option option = model.rows.options.get(line.getKey());
     Wanted wanted = line.getValue();
     return new Item(
@@ -245,7 +269,7 @@ final class CartRules {
         option.itemName(),
         option.price,
         wanted.units(),
-        share + ownDiscount(line),
+        0,
         wanted.charge());
   }
 

@@ -135,6 +135,7 @@ final class Comparison {
         builder
             .clock(clock)
             .unpaidOrdersExpireAfter(UNPAID_FOR)
+            .openPaymentGracePeriod(ScriptedCloser.GRACE_PERIOD)
             .events(true)
             .bestSellers(true)
             .sharedRefunds(calls.contains(new Call.ShareRefunds()));

@@ -38,6 +38,7 @@ final class EngineSide {
   private final OrderCalls orders;
   private final PaymentCalls payments;
   private final SendingCalls sending;
+  private final UnpaidCalls unpaid;
 
   /**
    * One side of a comparison.
@@ -61,6 +62,7 @@ final class EngineSide {
     orders = new OrderCalls(engine, numbers);
     payments = new PaymentCalls(engine, numbers);
     sending = new SendingCalls(engine, numbers, reasons);
+    unpaid = new UnpaidCalls(engine, clock, numbers);
   }
 
   Numbers numbers() {
@@ -156,8 +158,17 @@ final class EngineSide {
     } else if (call instanceof Call.FindMoney c) {
       return told(payments.money(c));
     } else if (call instanceof Call.Expire c) {
-      int expired = orders.expire(c);
-      return () -> Text.line("expired", expired);
+      return told(unpaid.expire(c));
+    } else if (call instanceof Call.ChangeCoupon c) {
+      return told(unpaid.change(c), this::order);
+    } else if (call instanceof Call.ChangeDeadline c) {
+      return told(unpaid.change(c), this::order);
+    } else if (call instanceof Call.OpenPayment c) {
+      return told(unpaid.open(c), unpaid::openPayments);
+    } else if (call instanceof Call.ClosePayment c) {
+      return told(unpaid.close(c), unpaid::openPayments);
+    } else if (call instanceof Call.UseCloser c) {
+      return told(unpaid.use(c));
     } else if (call instanceof Call.FindByKey c) {
       Optional<Order> found = engine.orders().forUser(user(c.user())).findByKey(c.key());
       return () -> found.map(this::order).orElse(Text.NOTHING);

@@ -44,6 +44,8 @@ record InGroups(EngineSide side, GroupedEngine groups, boolean followsShop, Set<
   private void note(Call call) {
     if (call instanceof Call.OnLedger c) {
       withLedger.add(c.order());
+    } else if (call instanceof Call.OpenPayment c) {
+      withLedger.add(c.order());
     }
   }
 

@@ -30,6 +30,8 @@ class Model {
   private final RefundRules refundRules = new RefundRules(this, paymentRules);
   private final OrderRules orderRules = new OrderRules(this, refundRules, paymentRules);
   private final SendingRules sendingRules = new SendingRules(this, paymentRules);
+  private final UnpaidRules unpaidRules = new UnpaidRules(this, cartRules, paymentRules);
+  private final ClosingRules closingRules = new ClosingRules(this, orderRules, paymentRules);
   private final Map<List<Object>, Used> keys = new HashMap<>();
   final Instant start;
   final Duration unpaidFor;
@@ -60,6 +62,7 @@ class Model {
   final String answer(Call call) {
     String answer = call instanceof Call.OnSending c ? sendingRules.answer(c) : decide(call);
     sendingRules.updatePending();
+    closingRules.followOrders();
     return answer;
   }
 
@@ -129,8 +132,17 @@ class Model {
     } else if (call instanceof Call.ReturnCoupon c) {
       return onOrder("return", null, c.order(), null, orderRules::returnCoupon);
     } else if (call instanceof Call.Expire c) {
-      int max = c.max() == null ? Integer.MAX_VALUE : c.max();
-      return max < 1 ? Text.BAD : orderRules.expire(max);
+      return closingRules.expire(c.max());
+    } else if (call instanceof Call.ChangeCoupon c) {
+      return onOrder("coupon", c.user(), c.order(), null, order -> unpaidRules.change(order, c));
+    } else if (call instanceof Call.ChangeDeadline c) {
+      return onOrder("deadline", null, c.order(), null, order -> unpaidRules.change(order, c));
+    } else if (call instanceof Call.OpenPayment c) {
+      return onOrder("open", null, c.order(), null, order -> closingRules.open(order, c));
+    } else if (call instanceof Call.ClosePayment c) {
+      return onOrder("close", null, c.order(), null, order -> closingRules.close(order, c));
+    } else if (call instanceof Call.UseCloser c) {
+      return closingRules.use(c);
     } else if (call instanceof Call.ShareRefunds) {
       sharesRefunds = true;
       return Text.NOTHING;
@@ -408,6 +420,26 @@ class Model {
 
   boolean isAccepted(Order order) {
     return order.accepted != null;
+  }
+
+  /** Returns the application's discount that stays when an order's coupon changes. */
+  long ownDiscount(Order order) {
+    return order.ownDiscount;
+  }
+
+  /** Refunds the points above an order's new amount. */
+  void refundExcess(Order order, long excess) {
+    refund(order, excess);
+  }
+
+  /** Returns how long open payments keep an overdue order. */
+  Duration gracePeriod() {
+    return ScriptedCloser.GRACE_PERIOD;
+  }
+
+  /** Returns the deadline of an order whose payment is in progress. */
+  Instant postponed(Order order) {
+    return now.plus(ScriptedCloser.CHECK_AGAIN);
   }
 
   /** Returns the number of attempts after which a refund needs an operator. */

@@ -121,6 +121,10 @@ final class ModelRows {
           .add(part(charge, units));
     }
 
+    Item withShare(long newShare) {
+      return new Item(option, counter, name, unitPrice, quantity, newShare, charge);
+    }
+
     private BigInteger part(long amount, long units) {
       return BigInteger.valueOf(amount)
           .multiply(BigInteger.valueOf(units))
@@ -166,6 +170,14 @@ final class ModelRows {
     /** A part of the total. */
     long fee;
 
+    /** The application's discount on the whole order. */
+    long ownDiscount;
+
+    /** The application's discount on each item. */
+    List<Long> itemDiscounts;
+
+    boolean isExpired;
+
     /** What the balance paid when the order was placed, if the rest is paid later. */
     Long prepaid;
 
@@ -205,6 +217,10 @@ final class ModelRows {
 
     Back back(Item item) {
       return back.getOrDefault(item.option().id, Back.NONE);
+    }
+
+    boolean awaitsPayment() {
+      return is("PLACED") && accepted == null;
     }
 
     /** Whether it can still be paid from the balance. */

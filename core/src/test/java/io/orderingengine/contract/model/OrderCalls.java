@@ -1,6 +1,5 @@
 package io.orderingengine.contract.model;
 
-import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.model.Numbers.Kind;
@@ -131,12 +130,6 @@ final class OrderCalls {
 
   Outcome<Order> returnCoupon(Call.ReturnCoupon c) {
     return engine.orders().returnCoupon(id(c.order()));
-  }
-
-  int expire(Call.Expire c) {
-    return c.max() == null
-        ? engine.maintenance().runOnce(MaintenanceTask.EXPIRY).expiredOrders()
-        : engine.orders().expireUnpaid(c.max());
   }
 
   private OrderId id(long number) {

@@ -4,6 +4,7 @@ import io.orderingengine.contract.model.ModelRows.Item;
 import io.orderingengine.contract.model.ModelRows.Order;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The model's rules of orders that were placed. */
 final class OrderRules {
@@ -161,20 +162,22 @@ final class OrderRules {
   }
 
   /** The oldest first. Those stay whose money does not fit into the balance. */
-  String expire(int max) {
+  int expire(int max, Predicate<Order> mayExpire) {
     List<Order> over =
         model.rows.orders.values().stream()
             .filter(order -> order.status.equals("PLACED") && !order.isOpen(model))
+            .filter(mayExpire)
             .sorted(Comparator.comparing(order -> order.expires))
             .toList();
     int expired = 0;
     for (Order order : over) {
       if (expired < max && !RefundRules.isTooMuch(order, refunds.rest(order))) {
         undo(order, "CANCELLED");
+        order.isExpired = true;
         model.write("ORDER_EXPIRED", order);
         expired++;
       }
     }
-    return Text.line("expired", expired);
+    return expired;
   }
 }

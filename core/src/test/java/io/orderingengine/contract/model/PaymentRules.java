@@ -41,7 +41,7 @@ final class PaymentRules {
         .mapToLong(payment -> payment.isRefused ? Math.min(0, held(payment)) : held(payment));
   }
 
-  private long held(Order order) {
+  long held(Order order) {
     return shares(order).sum();
   }
 
@@ -81,7 +81,7 @@ final class PaymentRules {
   }
 
   /** Returns whether all units or all money were refunded, in the engine or in a dashboard. */
-  private boolean isRefunded(Order order) {
+  boolean isRefunded(Order order) {
     long returned = model.returned(order);
     long points = order.amount() - order.outside() - (returned - model.outside(order, returned));
     boolean holdsNothing = kept(order) + order.settled + points <= 0;

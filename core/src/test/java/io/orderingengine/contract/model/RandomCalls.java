@@ -69,18 +69,30 @@ final class RandomCalls {
     isAboutMoney = random.nextBoolean();
   }
 
-  /** Every eighth sequence is about sending refunds, and every third has shared refunds. */
+  /** What most calls of a sequence are about. */
+  enum Topic {
+    ANYTHING,
+    SENDING,
+    UNPAID;
+
+    static Topic of(long seed) {
+      return seed % 8 == 0 ? SENDING : seed % 8 == 4 ? UNPAID : ANYTHING;
+    }
+  }
+
+  /** Every third sequence has shared refunds. */
   static List<Call> of(long seed) {
     var random = new RandomCalls(seed);
-    List<Call> calls = isSending(seed) ? RandomSending.of(random.random) : random.sequence();
+    List<Call> calls =
+        switch (Topic.of(seed)) {
+          case ANYTHING -> random.sequence();
+          case SENDING -> RandomSending.of(random.random);
+          case UNPAID -> RandomUnpaid.of(random.random, random::placed, random::aboutMoney);
+        };
     if (seed % 3 == 0) {
       calls.add(0, new Call.ShareRefunds());
     }
     return calls;
-  }
-
-  static boolean isSending(long seed) {
-    return seed % 8 == 0;
   }
 
   private List<Call> sequence() {

@@ -44,6 +44,7 @@ final class References {
         || call instanceof FindMoney
         || call instanceof Repaid
         || call instanceof Call.OnSending
+        || call instanceof Call.OnUnpaid
         || call instanceof PassTime
         || call instanceof Rename
         || call instanceof Limit

@@ -68,7 +68,7 @@ final class ScriptedProvider implements RefundHandler {
     }
   }
 
-  private static RuntimeException withoutStackTrace(RuntimeException failure) {
+  static RuntimeException withoutStackTrace(RuntimeException failure) {
     failure.setStackTrace(new StackTraceElement[0]);
     return failure;
   }

@@ -1,0 +1,151 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.contract.model.Call.Closing;
+import io.orderingengine.contract.model.ModelRows.Order;
+import io.orderingengine.payment.PaymentEvent;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The model's rules of open payments, and of the expiry that waits for them. */
+final class ClosingRules {
+  private final Model model;
+  private final OrderRules orders;
+  private final PaymentRules payments;
+  private final Map<String, Begun> begun = new LinkedHashMap<>();
+  private Call.UseCloser closer;
+
+  /** A payment that was opened. */
+  private static final class Begun {
+    Order order;
+    String reference;
+    boolean isOpen = true;
+
+    /** The next check of a payment in progress that its order no longer needs. */
+    Instant checkAt = Instant.MIN;
+  }
+
+  ClosingRules(Model model, OrderRules orders, PaymentRules payments) {
+    this.model = model;
+    this.orders = orders;
+    this.payments = payments;
+  }
+
+  String use(Call.UseCloser c) {
+    closer = c;
+    return Text.NOTHING;
+  }
+
+  String open(Order order, Call.OpenPayment c) {
+    Begun known = begun.get(c.reference());
+    Ledger paid = model.rows.paid.get(c.reference());
+    Order owner = known != null ? known.order : paid != null ? paid.order : order;
+    if (owner != order) {
+      return Text.no("PAYMENT_OF_ANOTHER_ORDER", c.reference(), owner.id);
+    }
+    if (known == null) {
+      var payment = new Begun();
+      payment.order = order;
+      payment.reference = c.reference();
+      begun.put(c.reference(), payment);
+      followOrders();
+    }
+    return listed(order);
+  }
+
+  String close(Order order, Call.ClosePayment c) {
+    open(order).stream()
+        .filter(payment -> payment.reference.equals(c.reference()))
+        .forEach(payment -> payment.isOpen = false);
+    return listed(order);
+  }
+
+  private String listed(Order order) {
+    return Text.line("open", order.id, open(order).stream().map(each -> each.reference).toList());
+  }
+
+  private List<Begun> open(Order order) {
+    return begun.values().stream().filter(each -> each.isOpen && each.order == order).toList();
+  }
+
+  /** Closes the payments that have paid their order. */
+  void followOrders() {
+    for (Begun payment : begun.values()) {
+      Ledger paid = model.rows.paid.get(payment.reference);
+      if (payments.due(payment.order) == 0 && paid != null && paid.order == payment.order) {
+        payment.isOpen &= paid.received == 0;
+      }
+      if (needsMoney(payment.order)) {
+        payment.checkAt = Instant.MIN;
+      }
+    }
+  }
+
+  private boolean needsMoney(Order order) {
+    return !order.is("CANCELLED") && payments.due(order) > 0;
+  }
+
+  /** Expires orders through maintenance if {@code max} is null, and otherwise without waiting. */
+  String expire(Integer max) {
+    if (max != null) {
+      return max < 1 ? Text.BAD : Text.line("expired", orders.expire(max, any -> true), List.of());
+    }
+    List<String> requests = closer == null ? List.of() : askProvider();
+    followOrders();
+    int expired = orders.expire(Integer.MAX_VALUE, this::mayExpire);
+    if (closer != null && ScriptedCloser.canFail(closer)) {
+      model.now = model.now.plus(ScriptedCloser.LONGEST_BACKOFF);
+    }
+    return Text.line("expired", expired, requests);
+  }
+
+  private boolean mayExpire(Order order) {
+    return open(order).isEmpty() || model.isOver(order.expires.plus(model.gracePeriod()));
+  }
+
+  private List<String> askProvider() {
+    List<String> requests = new ArrayList<>();
+    for (Order order : model.rows.orders.values()) {
+      Closing response = ScriptedCloser.response(closer, open(order).size());
+      for (Begun payment : open(order).stream().filter(this::isDue).toList()) {
+        requests.add(Text.line("close", order.id, payment.reference, order.awaitsPayment()));
+        respond(payment, response);
+      }
+    }
+    return requests.stream().sorted().toList();
+  }
+
+  private boolean isDue(Begun payment) {
+    Order order = payment.order;
+    return needsMoney(order)
+        ? order.awaitsPayment() && model.isOver(order.expires)
+        : model.isOver(payment.checkAt);
+  }
+
+  private void respond(Begun payment, Closing response) {
+    switch (response) {
+      case CANCELLED -> payment.isOpen = false;
+      case PAID -> payment.isOpen = !record(payment);
+      case IN_PROGRESS -> postpone(payment);
+      case FAILS -> {}
+    }
+  }
+
+  private boolean record(Begun payment) {
+    String id = payment.reference;
+    var receipt =
+        new Call.RecordEvent(payment.order.id, PaymentEvent.Type.RECEIVED, id, id, closer.total());
+    return payments.record(receipt).startsWith("order");
+  }
+
+  private void postpone(Begun payment) {
+    if (payment.order.awaitsPayment()) {
+      payment.order.expires = model.postponed(payment.order);
+      payment.order.restate(model);
+    } else {
+      payment.checkAt = model.now.plus(ScriptedCloser.CHECK_AGAIN);
+    }
+  }
+}

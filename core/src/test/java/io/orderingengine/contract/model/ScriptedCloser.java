@@ -1,0 +1,60 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.contract.model.Call.Closing;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.CloseRequest;
+import io.orderingengine.payment.CloseResult;
+import io.orderingengine.payment.PaymentCloser;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.value.Money;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** A payment closer for one run of maintenance, which responds as it is told. Thread-safe. */
+final class ScriptedCloser implements PaymentCloser {
+  static final Duration GRACE_PERIOD = Duration.ofHours(3);
+  static final Duration CHECK_AGAIN = Duration.ofHours(4);
+
+  /** The backoff is not specified, so this time passes after each run that can fail. */
+  static final Duration LONGEST_BACKOFF = Duration.ofHours(1);
+
+  final Queue<CloseRequest> requests = new ConcurrentLinkedQueue<>();
+
+  private final Call.UseCloser script;
+  private final Map<OrderId, Integer> openPayments;
+
+  ScriptedCloser(Call.UseCloser script, Map<OrderId, Integer> openPayments) {
+    this.script = script;
+    this.openPayments = openPayments;
+  }
+
+  /** A paid payment fails if the engine cannot record it. */
+  static boolean canFail(Call.UseCloser script) {
+    return script.response() == Closing.FAILS || script.response() == Closing.PAID;
+  }
+
+  /**
+   * Returns the response for an order. Several payments of one order are closed in any sequence, so
+   * they get only responses for which the sequence does not matter.
+   */
+  static Closing response(Call.UseCloser script, int openPayments) {
+    boolean isScripted = openPayments == 1 || script.response() == Closing.FAILS;
+    return isScripted ? script.response() : Closing.CANCELLED;
+  }
+
+  @Override
+  public CloseResult close(CloseRequest request) {
+    requests.add(request);
+    return switch (response(script, openPayments.getOrDefault(request.orderId(), 0))) {
+      case CANCELLED -> CloseResult.cancelled();
+      case PAID ->
+          CloseResult.paid(
+              List.of(PaymentEvent.received(request.paymentId(), Money.of(script.total()))));
+      case IN_PROGRESS -> CloseResult.inProgress(CHECK_AGAIN);
+      case FAILS -> throw ScriptedProvider.withoutStackTrace(new IllegalStateException("down"));
+    };
+  }
+}

@@ -1,0 +1,106 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.contract.model.ModelRows.Issued;
+import io.orderingengine.contract.model.ModelRows.Order;
+import java.time.Instant;
+import java.util.Arrays;
+
+/** The model's rules of changing the coupon or the deadline of an order that awaits payment. */
+final class UnpaidRules {
+  private final Model model;
+  private final CartRules carts;
+  private final PaymentRules payments;
+
+  UnpaidRules(Model model, CartRules carts, PaymentRules payments) {
+    this.model = model;
+    this.carts = carts;
+    this.payments = payments;
+  }
+
+  String change(Order order, Call.ChangeDeadline c) {
+    if (!order.awaitsPayment()) {
+      return notAwaitingPayment(order);
+    }
+    Instant deadline = model.now.plusSeconds(c.seconds());
+    if (!deadline.equals(order.expires)) {
+      order.expires = deadline;
+      emitChange(order);
+    }
+    return Text.line("order", order.id);
+  }
+
+  String change(Order order, Call.ChangeCoupon c) {
+    if (isRepeat(order, c.issuedCoupon())) {
+      return Text.line("order", order.id);
+    }
+    String rejection = check(order, c.issuedCoupon());
+    if (rejection != null) {
+      return rejection;
+    }
+    long before = order.amount();
+    replace(order, model.rows.issued.get(c.issuedCoupon()));
+    if (order.amount() != before) {
+      order.modified = model.modified(order.modified);
+    }
+    long excess = order.prepaid() - order.amount();
+    if (excess > 0) {
+      order.prepaid = order.amount() == 0 ? null : (Long) order.amount();
+      model.refundExcess(order, excess);
+    }
+    emitChange(order);
+    return payments.isCovered(order) ? payments.paid(order, null) : Text.line("order", order.id);
+  }
+
+  /** A coupon can make the order paid, so its repeat is accepted for a paid order too. */
+  private static boolean isRepeat(Order order, Long coupon) {
+    return coupon == null
+        ? order.issued == null && order.awaitsPayment()
+        : order.issued != null && order.issued.id == coupon && !order.is("CANCELLED");
+  }
+
+  private String check(Order order, Long coupon) {
+    if (!order.awaitsPayment()) {
+      return notAwaitingPayment(order);
+    } else if (model.isOver(order.expires)) {
+      return Text.no("NOT_PAYABLE", order.id, order.status, 0);
+    } else if (payments.held(order) > 0) {
+      return Text.no("COUPON_NOT_CHANGEABLE", order.id, "PARTLY_PAID");
+    }
+    long goods = Arrays.stream(CartRules.goods(order)).sum();
+    return carts.checkCoupon(coupon, order.user, goods, order.ownDiscount);
+  }
+
+  private void replace(Order order, Issued coupon) {
+    if (order.issued != null) {
+      model.giveBack(order.issued);
+    }
+    order.issued = coupon;
+    if (coupon != null) {
+      coupon.used = true;
+      coupon.usedAt = model.now;
+    }
+    carts.applyDiscounts(order, model.ownDiscount(order));
+  }
+
+  private void emitChange(Order order) {
+    order.restate(model);
+    model.writeEvent("ORDER_MONEY_CHANGED", order, payments.due(order));
+  }
+
+  private String notAwaitingPayment(Order order) {
+    return Text.no("NOT_AWAITING_PAYMENT", order.id, state(order));
+  }
+
+  private String state(Order order) {
+    if (order.is("CANCELLED")) {
+      return order.isExpired ? "EXPIRED" : "CANCELLED";
+    } else if (order.is("PAID") && payments.due(order) > 0) {
+      return "PAYMENT_REVERSED";
+    } else if (payments.isRefunded(order)) {
+      return "REFUNDED";
+    } else if (order.shippedAt == null) {
+      return "AWAITING_SHIPMENT";
+    }
+    return order.is("PAID") ? "SHIPPED" : "SHIPPED_UNPAID";
+  }
+}
