@@ -5,14 +5,17 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
@@ -275,12 +278,26 @@ public final class Scheduler {
     return latch.getCount() == 0;
   }
 
+  /** Ignores the limit, because no history has that many tasks. */
+  public static ExecutorService newFixedThreadPool(int limit, ThreadFactory threads) {
+    return newCachedThreadPool(threads);
+  }
+
   /** Threads of the process that asks for them, which end with their work. */
   public static ExecutorService newCachedThreadPool(ThreadFactory threads) {
     return new AbstractExecutorService() {
       @Override
       public void execute(Runnable work) {
         start(threads.newThread(work));
+      }
+
+      @Override
+      public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> work) {
+        List<Future<T>> futures = work.stream().map(this::submit).toList();
+        while (!futures.stream().allMatch(Future::isDone)) {
+          sleep(TimeUnit.MILLISECONDS.toNanos(20));
+        }
+        return futures;
       }
 
       @Override

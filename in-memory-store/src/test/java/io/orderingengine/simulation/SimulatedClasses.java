@@ -31,6 +31,8 @@ final class SimulatedClasses extends ClassLoader {
           "java/util/concurrent/locks/ReentrantLock.lock()V",
           "java/util/concurrent/CountDownLatch.await(JLjava/util/concurrent/TimeUnit;)Z",
           "java/util/concurrent/TimeUnit.sleep(J)V",
+          "java/util/concurrent/Executors.newFixedThreadPool"
+              + "(ILjava/util/concurrent/ThreadFactory;)Ljava/util/concurrent/ExecutorService;",
           "java/util/concurrent/Executors.newCachedThreadPool"
               + "(Ljava/util/concurrent/ThreadFactory;)Ljava/util/concurrent/ExecutorService;");
 

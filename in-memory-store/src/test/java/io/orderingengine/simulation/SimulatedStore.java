@@ -43,7 +43,11 @@ final class SimulatedStore extends ForwardingStore {
     /** An update writes what was computed from an old row. */
     FORGETS_GUARDS,
     /** A repayment is written after the commit of its cause. */
-    REPAYS_LATER
+    REPAYS_LATER,
+    /** An update of an issued coupon is written whatever its row holds now. */
+    UNGUARDED_COUPONS,
+    /** An order's row does not count its open payments, so the expiry does not wait for them. */
+    HIDES_OPEN_PAYMENTS
   }
 
   SimulatedStore(
@@ -139,7 +143,9 @@ final class SimulatedStore extends ForwardingStore {
     if (bug == PlantedBug.REPAYS_LATER) {
       return changes.withoutInserts(Table.REPAYMENTS);
     }
-    if (bug != PlantedBug.FORGETS_GUARDS) {
+    if (bug != PlantedBug.FORGETS_GUARDS
+        && bug != PlantedBug.UNGUARDED_COUPONS
+        && bug != PlantedBug.HIDES_OPEN_PAYMENTS) {
       return changes;
     }
     var bent = Changes.builder();
@@ -160,8 +166,21 @@ final class SimulatedStore extends ForwardingStore {
   private <R extends Row> void update(Table<R> table, Changes changes, Changes.Builder bent) {
     for (Update<R> update : changes.updates(table)) {
       R present = store().queries().find(table, update.before().id());
-      bent.update(table, present == null ? update.before() : present, update.after());
+      boolean isUnguarded =
+          bug == PlantedBug.FORGETS_GUARDS
+              || (bug == PlantedBug.UNGUARDED_COUPONS && table.equals(Table.ISSUED_COUPONS));
+      R before = isUnguarded && present != null ? present : update.before();
+      bent.update(table, before, written(table, update.after()));
     }
+  }
+
+  private <R> R written(Table<R> table, R row) {
+    return bug != PlantedBug.HIDES_OPEN_PAYMENTS
+        ? row
+        : table.row(
+            table.columns().stream()
+                .map(column -> column.name().equals("open_payments") ? null : column.get(row))
+                .toArray());
   }
 
   @Override

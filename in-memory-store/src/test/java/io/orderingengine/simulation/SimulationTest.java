@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SimulationTest {
   private static final int SEEDS = 200;
   private static final int REPAYMENT_SEEDS = 100;
+  private static final int UNPAID_SEEDS = 25;
   private static final long MAX_CLIENTS = 5;
   private static final long MAX_CALLS = 6;
 
@@ -129,6 +130,38 @@ class SimulationTest {
                 .mapToObj(
                     seed -> Map.of("seed", "" + seed, "provider", provider.name(), setting, value))
                 .anyMatch(settings -> repayments.apply(settings).get(0).contains(fault)))
+        .as("a history reports '%s'", fault)
+        .isTrue();
+  }
+
+  private final Function<Map<String, String>, List<String>> unpaid =
+      simulated(UnpaidSimulation.class);
+
+  /** A single seed prints its history. */
+  @Test
+  void noPaidOrderExpiresAndNoCouponIsUsedTwice() {
+    long from = Long.getLong("unpaid.from", 1);
+    long seeds = Long.getLong("unpaid.seeds", UNPAID_SEEDS);
+    LongStream.range(from, from + seeds)
+        .parallel()
+        .forEach(
+            seed -> {
+              List<String> run = unpaid.apply(Map.of("seed", "" + seed));
+              if (seeds == 1) {
+                System.out.println(run.get(1));
+              }
+              assertThat(run.get(0)).as("-Dunpaid.from=%d -Dunpaid.seeds=1", seed).isEmpty();
+            });
+  }
+
+  @Tag("everything")
+  @ParameterizedTest
+  @CsvSource({"UNGUARDED_COUPONS, a coupon is", "HIDES_OPEN_PAYMENTS, 'paid, but expired'"})
+  void aPlantedBugOfUnpaidOrdersIsFound(PlantedBug bug, String fault) {
+    assertThat(
+            LongStream.rangeClosed(1, 200)
+                .mapToObj(seed -> Map.of("seed", "" + seed, "bug", bug.name()))
+                .anyMatch(settings -> unpaid.apply(settings).get(0).contains(fault)))
         .as("a history reports '%s'", fault)
         .isTrue();
   }

@@ -1,0 +1,210 @@
+package io.orderingengine.simulation;
+
+import io.orderingengine.MaintenanceTask;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.simulation.PaymentPages.Page;
+import io.orderingengine.simulation.PaymentPages.State;
+import io.orderingengine.simulation.SimulatedStore.PlantedBug;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Orders that compete for three coupons, change their deadlines and have several open payments,
+ * while several engines expire them. Half of the webhooks never arrive. No history reaches the
+ * grace period, so no order may expire that its customer has paid; see {@link UnpaidChecker}.
+ */
+public final class UnpaidSimulation implements Function<Map<String, String>, List<String>> {
+  static final long POINTS = 20;
+  static final long OWN_DISCOUNT = 3;
+
+  private static final long BALANCE = 1_000;
+  private static final int ORDERS = 3;
+  private static final int COMMANDS_PER_RUN = 50;
+  private static final Duration CLOCK_SKEW = Duration.ofMillis(300);
+
+  /**
+   * Runs a history.
+   *
+   * @param settings the "seed", and optionally a {@link PlantedBug} as "bug"
+   * @return what is wrong, or an empty text; and the history
+   */
+  @Override
+  public List<String> apply(Map<String, String> settings) {
+    var run = new Run(settings);
+    run.servers.run(run::live);
+    return List.of(run.servers.wrong.toString(), run.servers.history.toString());
+  }
+
+  /** One history. */
+  private static final class Run {
+    private final PaymentPages provider = new PaymentPages();
+    private final Map<IssuedCouponId, Long> discounts = new LinkedHashMap<>();
+    private final List<OrderId> orders = new ArrayList<>();
+    private final Servers servers;
+    private final Random random;
+    private UserId customer;
+    private Checkout cart;
+    private int activities;
+
+    Run(Map<String, String> settings) {
+      servers =
+          new Servers(
+              Long.parseLong(settings.get("seed")),
+              PlantedBug.valueOf(settings.getOrDefault("bug", PlantedBug.NONE.name())),
+              CLOCK_SKEW,
+              engine -> engine.repayments(true).paymentCloser(provider));
+      random = servers.random;
+    }
+
+    private void live() {
+      servers.ask("open", this::openShop);
+      servers.beginFaults();
+      for (int i = 0; i < ORDERS; i++) {
+        String key = "c" + i;
+        startActivity(() -> buy(key));
+      }
+      startActivity(() -> IntStream.range(0, 5).forEach(i -> maintain()));
+      while (activities > 0) {
+        maintain();
+      }
+      end();
+    }
+
+    private void openShop(OrderingEngine engine) {
+      NewUser ada = NewUser.named("Ada").openingBalance(Money.of(BALANCE));
+      customer = engine.users().register(ada).orElseThrow().id();
+      NewProduct mugs = NewProduct.named("Mug", Money.of(50), 1_000);
+      ProductOptionId mug = engine.catalog().add(mugs).orElseThrow().options().get(0).id();
+      cart =
+          Checkout.by(customer)
+              .item(mug, 2)
+              .addDiscount(Money.of(OWN_DISCOUNT))
+              .fromBalance(Money.of(POINTS));
+      for (long discount : List.of(10L, 30L, 90L)) {
+        CouponId coupon =
+            engine.coupons().create(NewCoupon.of(Money.of(discount), 1)).orElseThrow().id();
+        discounts.put(engine.coupons().issue(coupon, customer).orElseThrow().id(), discount);
+      }
+    }
+
+    private void startActivity(Runnable activity) {
+      activities++;
+      servers.start(
+          () -> {
+            activity.run();
+            activities--;
+          });
+    }
+
+    /**
+     * Pauses so briefly that commands overlap, or for about the time that an order stays unpaid.
+     */
+    private void pause() {
+      Scheduler.sleep(
+          1 + random.nextLong(random.nextBoolean() ? 100_000 : Servers.UNPAID_FOR.toNanos()));
+    }
+
+    private Order ask(String name, Function<OrderingEngine, Order> call) {
+      Order[] result = {null};
+      servers.ask(name, engine -> result[0] = call.apply(engine));
+      return result[0];
+    }
+
+    private void buy(String key) {
+      OrderId order = ask(key, engine -> engine.orders().place(cart, key).orElseThrow()).id();
+      orders.add(order);
+      for (int i = random.nextInt(3); i > 0; i--) {
+        String paymentId = key + "-" + i;
+        startActivity(() -> pay(order, paymentId));
+      }
+      for (int i = random.nextInt(5); i > 0; i--) {
+        change(order);
+        pause();
+      }
+    }
+
+    private void change(OrderId order) {
+      int kind = random.nextInt(10);
+      IssuedCouponId coupon = List.copyOf(discounts.keySet()).get(random.nextInt(5) / 2);
+      Instant deadline = servers.clock.instant().plusMillis(random.nextInt(3_000) - 500L);
+      servers.ask(
+          "change " + order,
+          engine ->
+              servers.history.tell(
+                  switch (kind) {
+                    case 0 -> engine.orders().cancel(order);
+                    case 1, 2 -> engine.orders().changeDeadline(order, deadline);
+                    case 3 -> engine.orders().removeCoupon(order);
+                    case 4, 5 -> engine.orders().forUser(customer).applyCoupon(order, coupon);
+                    default -> engine.orders().applyCoupon(order, coupon);
+                  }));
+    }
+
+    /** The customer sees the payment page only if the order still awaits payment. */
+    private void pay(OrderId order, String id) {
+      pause();
+      Money due = ask(id, engine -> engine.orders().find(order).orElseThrow()).toPay();
+      if (!due.isPositive()) {
+        return;
+      }
+      Page page = provider.begin(order, id, due);
+      Order opened = ask(id, engine -> engine.payments().open(order, id).orElseThrow());
+      pause();
+      if (opened.awaitsPayment() && page.state == State.PAYABLE && random.nextInt(4) > 0) {
+        page.state = State.PROCESSING;
+        IntStream.range(0, random.nextInt(3) * 4).forEach(i -> pause());
+        page.state = random.nextInt(6) == 0 ? State.CANCELLED : State.PAID;
+        servers.history.tell("provider: " + id + " " + page.state);
+        if (random.nextBoolean()) {
+          deliverWebhook(page);
+        }
+      }
+    }
+
+    private void deliverWebhook(Page page) {
+      if (page.state == State.PAID) {
+        ask("webhook", engine -> engine.payments().record(page.order, page.receipt).orElseThrow());
+      }
+    }
+
+    private void maintain() {
+      pause();
+      servers.ask(
+          "expiry",
+          COMMANDS_PER_RUN,
+          engine -> {
+            engine.maintenance().runOnce(MaintenanceTask.EXPIRY);
+            Scheduler.letOthersRun(); // a run reports the end of its process as a failure
+          });
+    }
+
+    private void end() {
+      OrderingEngine last = servers.endFaults();
+      provider.isReliable = true;
+      for (int i = 0; i < 3; i++) {
+        Scheduler.sleep(Duration.ofHours(2).toNanos());
+        maintain();
+      }
+      long spent = BALANCE - last.balances().find(customer).orElseThrow().amount().amount();
+      new UnpaidChecker(last, provider, discounts, servers.wrong).check(orders, spent);
+    }
+  }
+}
