@@ -61,6 +61,7 @@ class IntegrationsApiTest {
     String members =
         String.join("\n", lines)
             .replaceAll("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])", "")
+            .replaceAll(",(?=\\S)", ", ")
             .replace("public ", "")
             .replace("abstract ", "");
     return name + "\n" + members + "\n";
