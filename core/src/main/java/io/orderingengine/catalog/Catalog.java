@@ -116,7 +116,7 @@ public interface Catalog {
   /**
    * Sets the stock on hand, for example after a stock count. The stock on hand includes the units
    * reserved by unshipped orders; the remaining units are available for sale. The application must
-   * record shipments, because units stay reserved until their order is shipped.
+   * record shipments, because units stay reserved until they are shipped.
    *
    * <p>It is safe to set the stock on hand while orders are being placed or cancelled. Two callers
    * can also safely set the same count at the same time.
@@ -131,6 +131,27 @@ public interface Catalog {
    * @param units 0 to {@link NewProductOption#MAX_STOCK}
    */
   default Outcome<StockLevel> setStockOnHand(ProductOptionId id, long units) {
+    throw new UnsupportedOperationException("this Catalog does not support stock levels");
+  }
+
+  /**
+   * Sets the stock on hand from a count that was made earlier, such as one that a warehouse system
+   * sends. The engine allows for the shipments, returns and adjustments that were recorded since. A
+   * shipment at exactly {@code countedAt} counts as later.
+   *
+   * <p>A count that is not newer than the option's last one, or that is older than the option,
+   * changes nothing. So counts may arrive late, twice and in any order. A count without a time, and
+   * {@link #compareAndSetStock}, count as made when they are called.
+   *
+   * <p>Rejections: {@link ProductOptionNotFound}; {@link CountTooOld}, if the count is more than
+   * seven days old.
+   *
+   * @param units 0 to {@link NewProductOption#MAX_STOCK}
+   * @param countedAt when the shelf held these units; at most five minutes ahead of the engine's
+   *     clock
+   * @return the current stock level, also if the count was ignored
+   */
+  default Outcome<StockLevel> setStockOnHand(ProductOptionId id, long units, Instant countedAt) {
     throw new UnsupportedOperationException("this Catalog does not support stock levels");
   }
 

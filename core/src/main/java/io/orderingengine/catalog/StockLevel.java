@@ -7,8 +7,7 @@ package io.orderingengine.catalog;
  * @param optionId the option
  * @param onHand the units physically in stock, including reserved units. The value is negative if
  *     more units were shipped than counted; the next stock count corrects it
- * @param reserved the units in orders that have not been shipped or cancelled, whether paid or
- *     unpaid
+ * @param reserved the units that orders have left to ship, whether paid or unpaid
  * @param available the units available for sale, equal to the option's {@linkplain
  *     ProductOption#stock stock}
  * @param shortage the reserved units that were missing at the last {@linkplain

@@ -49,7 +49,10 @@ public enum EventType {
   ORDER_CANCELLED,
   /** An order was cancelled because it was not paid in time. */
   ORDER_EXPIRED,
-  /** An order was shipped. */
+  /**
+   * An order was shipped, or its last units were, or its unshipped rest was refunded. After a
+   * voided shipment, an order can have this event again.
+   */
   ORDER_SHIPPED,
   /** A user's name or email address was changed. */
   USER_CHANGED,
@@ -72,5 +75,11 @@ public enum EventType {
    */
   ORDER_MONEY_CHANGED,
   /** An order was accepted without payment and can be shipped; the amount is its payment amount. */
-  ORDER_ACCEPTED
+  ORDER_ACCEPTED,
+  /** Some units of an order were shipped, and others remain; the amount is the shipment's id. */
+  ORDER_PARTLY_SHIPPED,
+  /**
+   * A shipment was voided, so its units are left to ship again; the amount is the shipment's id.
+   */
+  ORDER_SHIPMENT_VOIDED
 }

@@ -9,7 +9,6 @@ import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductNotFound;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.check.Require;
@@ -19,7 +18,6 @@ import io.orderingengine.internal.command.catalog.AddOption;
 import io.orderingengine.internal.command.catalog.AddProduct;
 import io.orderingengine.internal.command.catalog.AdjustStock;
 import io.orderingengine.internal.command.catalog.ChangePrice;
-import io.orderingengine.internal.command.catalog.CountStock;
 import io.orderingengine.internal.command.catalog.LimitOptions;
 import io.orderingengine.internal.command.catalog.RenameOption;
 import io.orderingengine.internal.command.catalog.RenameProduct;
@@ -31,6 +29,7 @@ import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
+import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StoreQueries;
@@ -226,27 +225,14 @@ public final class EngineCatalog implements Catalog {
     return gateway.run(counted(id, units, Require.notNegative("expected", expected)));
   }
 
-  /**
-   * Counts again if a cancellation restocked units just before the count stored a shortage. No
-   * guard notices that, but from then on the shortage guards each cancellation.
-   */
   @Override
   public Outcome<StockLevel> setStockOnHand(ProductOptionId id, long units) {
-    Require.present("id", id);
-    Require.within(0, NewProductOption.MAX_STOCK, "units", units);
-    Outcome<StockLevel> first = count(id, units);
-    return first instanceof Outcome.Accepted<StockLevel> counted
-            && Math.min(counted.value().available(), counted.value().shortage()) > 0
-        ? count(id, units)
-        : first;
+    return new StockCounts(gateway, reason).count(id, units, null);
   }
 
-  private Outcome<StockLevel> count(ProductOptionId id, long units) {
-    Deadline deadline = gateway.deadline();
-    return gateway
-        .readLatest(queries -> Optional.ofNullable(queries.stock(id.value())), deadline)
-        .map(known -> gateway.run(new CountStock(known, units, reason), deadline))
-        .orElseGet(() -> Outcome.rejected(new ProductOptionNotFound(id)));
+  @Override
+  public Outcome<StockLevel> setStockOnHand(ProductOptionId id, long units, Instant countedAt) {
+    return new StockCounts(gateway, reason).count(id, units, Require.time("countedAt", countedAt));
   }
 
   @Override
@@ -264,7 +250,7 @@ public final class EngineCatalog implements Catalog {
   @Override
   public Page<StockEntry> stockHistory(ProductOptionId id, PageRequest request) {
     Require.present("id", id);
-    return gateway.page(
+    return gateway.pageOf(
         request,
         (queries, keyset) ->
             keyset.page(
@@ -272,10 +258,17 @@ public final class EngineCatalog implements Catalog {
                     queries.stockAdjustments(id.value(), keyset).stream(),
                     queries.orderItems(id.value(), keyset).stream())),
         CommandGateway::position,
-        row ->
-            row instanceof OrderItemRow item
-                ? FromRows.stockEntry(item)
-                : FromRows.stockEntry((StockAdjustmentRow) row));
+        rows ->
+            rows.stream()
+                .filter(row -> !Stock.isOnlyWriteOff(row))
+                .map(EngineCatalog::stockEntry)
+                .toList());
+  }
+
+  private static StockEntry stockEntry(Row row) {
+    return row instanceof OrderItemRow item
+        ? FromRows.stockEntry(item)
+        : FromRows.stockEntry((StockAdjustmentRow) row);
   }
 
   @Override

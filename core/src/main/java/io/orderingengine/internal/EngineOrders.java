@@ -3,8 +3,10 @@ package io.orderingengine.internal;
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.order.ChangeOptions;
 import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.internal.command.order.OrderViews;
 import io.orderingengine.internal.command.order.PlaceOrder;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
@@ -13,8 +15,10 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.Shipment;
 import io.orderingengine.order.UserOrders;
 import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
@@ -170,6 +174,28 @@ public final class EngineOrders extends OrderAccess implements Orders {
   @Override
   public Outcome<Order> ship(OrderId orderId) {
     return calls.run(orderId, OrderOperation.ship());
+  }
+
+  @Override
+  public Outcome<Shipment> ship(OrderId orderId, NewShipment shipment, String key) {
+    return calls.run(orderId, OrderOperation.ship(Require.present("shipment", shipment)), key);
+  }
+
+  @Override
+  public Outcome<Order> voidShipment(OrderId orderId, long shipmentId) {
+    return calls.run(orderId, OrderOperation.voidShipment(shipmentId));
+  }
+
+  @Override
+  public List<Shipment> shipments(OrderId orderId) {
+    long id = Require.present("orderId", orderId).value();
+    return gateway.read(
+        queries -> {
+          OrderRows order = queries.order(id);
+          return order == null
+              ? List.of()
+              : OrderViews.shipments(order.shipmentItems(queries::shipmentItems));
+        });
   }
 
   @Override

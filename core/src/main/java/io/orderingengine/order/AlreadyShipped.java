@@ -4,10 +4,10 @@ import io.orderingengine.value.Rejection;
 import java.time.Instant;
 
 /**
- * The order cannot be cancelled, because it was shipped.
+ * The order cannot be cancelled, because it was shipped in full or in part.
  *
  * @param orderId the order
- * @param shippedAt when the order was shipped
+ * @param shippedAt when its first units were shipped
  */
 public record AlreadyShipped(OrderId orderId, Instant shippedAt) implements Rejection {
   @Override

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param name the brand, product name and option at the time of the order, such as {@code Acme Mug,
  *     red}; null if the order was placed by an earlier version that did not store names
  * @param charge the total extra charge on the item, such as tax
+ * @param shipped the number of units that were shipped, including any that came back
+ * @param toShip the number of units that are left to ship; zero if the order is cancelled
  */
 public record OrderItem(
     long id,
@@ -28,13 +30,45 @@ public record OrderItem(
     long refunded,
     Money refundedAmount,
     @Nullable String name,
-    Money charge) {
+    Money charge,
+    long shipped,
+    long toShip) {
   /**
    * Creates an item. If {@code charge} is null, as in JSON written by an earlier version, the
    * charge is zero.
    */
   public OrderItem {
     charge = Objects.requireNonNullElse(charge, Money.ZERO);
+  }
+
+  /**
+   * Creates an item that is not shipped.
+   *
+   * @deprecated Use the canonical constructor, which also takes {@code shipped} and {@code toShip}.
+   */
+  @Deprecated
+  public OrderItem(
+      long id,
+      ProductOptionId optionId,
+      Money unitPrice,
+      long quantity,
+      Money discountShare,
+      long refunded,
+      Money refundedAmount,
+      @Nullable String name,
+      Money charge) {
+    this(
+        id,
+        optionId,
+        unitPrice,
+        quantity,
+        discountShare,
+        refunded,
+        refundedAmount,
+        name,
+        charge,
+        0,
+        quantity - refunded);
   }
 
   /**

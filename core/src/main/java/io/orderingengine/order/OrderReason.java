@@ -25,7 +25,7 @@ public record OrderReason(long version, Change change, String text, Instant crea
     PAYMENT,
     /** The order was accepted for shipment before payment. */
     ACCEPTED,
-    /** The order was shipped. */
+    /** The order was shipped in full or in part. */
     SHIPPED,
     /** The order was refunded in full or in part. */
     REFUNDED,
@@ -34,6 +34,8 @@ public record OrderReason(long version, Change change, String text, Instant crea
     /** The order was cancelled. */
     CANCELLED,
     /** The coupon of the unpaid order was applied, replaced or removed. */
-    COUPON_CHANGED
+    COUPON_CHANGED,
+    /** A shipment was voided. */
+    SHIPMENT_VOIDED
   }
 }

@@ -12,7 +12,8 @@ public enum OrderState {
    */
   AWAITING_PAYMENT,
   /**
-   * The order is paid or {@linkplain Orders#acceptUnpaid accepted unpaid}, and is ready to ship.
+   * The order is paid or {@linkplain Orders#acceptUnpaid accepted unpaid}, and has units left to
+   * ship.
    */
   AWAITING_SHIPMENT,
   /** The order was shipped but is not paid yet, as with an invoice or cash on delivery. */

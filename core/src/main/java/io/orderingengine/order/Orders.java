@@ -226,8 +226,12 @@ public interface Orders {
    * unpaid} and is not paid yet, the refund reduces the {@linkplain Order#toPay amount due}
    * instead. The order becomes paid when nothing is due.
    *
+   * <p>If an item is partly shipped, say whether the units come {@linkplain
+   * ReturnedItem#fromCustomer from the customer} or will {@linkplain ReturnedItem#neverShipped
+   * never ship}. Refunding the last unshipped units completes a partly shipped order.
+   *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
-   * NotRefundable}, {@link TooManyReturned}, {@link AmountOutOfRange}.
+   * NotRefundable}, {@link TooManyReturned}, {@link AmbiguousReturn}, {@link AmountOutOfRange}.
    *
    * @param items the units to refund; must not be empty
    */
@@ -257,9 +261,9 @@ public interface Orders {
   Outcome<Refund> refund(OrderId orderId, Money amount, String key);
 
   /**
-   * Cancels a paid or unpaid order. Restocks the units, restores the coupon, and refunds any
-   * payment that is not refunded yet. A refund through the provider becomes a pending refund in
-   * {@code engine.payments()}.
+   * Cancels a paid or unpaid order, unless any unit was shipped. Restocks the units, restores the
+   * coupon, and refunds any payment that is not refunded yet. A refund through the provider becomes
+   * a pending refund in {@code engine.payments()}.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotCancellable}, {@link AlreadyShipped}, {@link AmountOutOfRange}.
@@ -301,14 +305,49 @@ public interface Orders {
   Outcome<Order> acceptUnpaid(OrderId orderId);
 
   /**
-   * Marks an order as shipped. The order must be paid or {@linkplain #acceptUnpaid accepted
-   * unpaid}. A paid order cannot be cancelled after shipment; use {@link #refundItems} for returns.
-   * Repeating the call changes nothing.
+   * Ships everything that an order has left to ship. The order must be paid or {@linkplain
+   * #acceptUnpaid accepted unpaid}. A paid order cannot be cancelled after shipment; use {@link
+   * #refundItems} for returns. Repeating the call changes nothing.
    *
    * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
    * NotShippable}.
    */
   Outcome<Order> ship(OrderId orderId);
+
+  /**
+   * Ships some units of an order. The order stays {@linkplain OrderState#AWAITING_SHIPMENT awaiting
+   * shipment}, and its other units stay reserved, until nothing is left to ship. It can no longer
+   * be cancelled: to end a backorder, refund the units that will {@linkplain
+   * ReturnedItem#neverShipped never ship}.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
+   * NotShippable}, {@link TooManyShipped}.
+   *
+   * @param key an idempotency key, so that a retry does not ship further units
+   */
+  default Outcome<Shipment> ship(OrderId orderId, NewShipment shipment, String key) {
+    throw new UnsupportedOperationException("these orders have no shipments");
+  }
+
+  /**
+   * Returns an order's shipments, including voided ones, oldest first. An order that was shipped in
+   * one call of {@link #ship(OrderId)}, or by an earlier version, has one shipment.
+   */
+  default List<Shipment> shipments(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders have no shipments");
+  }
+
+  /**
+   * Voids a shipment that was recorded by mistake and never left the warehouse. Its units are
+   * reserved and left to ship again. If a stock count has put them on sale meanwhile, they are
+   * taken off sale. Repeating the call changes nothing.
+   *
+   * <p>Rejections, in the order in which they are checked: {@link OrderNotFound}, {@link
+   * ShipmentNotFound}, {@link ShipmentNotVoidable}.
+   */
+  default Outcome<Order> voidShipment(OrderId orderId, long shipmentId) {
+    throw new UnsupportedOperationException("these orders have no shipments");
+  }
 
   /**
    * Cancels an order that was shipped unpaid, for example because the customer refused the parcel.
@@ -426,7 +465,7 @@ public interface Orders {
    * units. Use it when the units are missing or damaged. For refunds, each {@link ReturnedItem}
    * specifies whether to restock.
    *
-   * <p>If the order was not shipped and one of its product options has a {@linkplain
+   * <p>If the units were not shipped and their product option has a {@linkplain
    * io.orderingengine.catalog.StockLevel#shortage shortage}, the engine assumes that the order's
    * units are the missing ones, and reduces the shortage by that quantity. If the order's units are
    * a separate loss, count the stock again.

@@ -4,6 +4,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.check.Require;
 import io.orderingengine.value.Money;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The units of one order item to refund. Immutable.
@@ -12,14 +13,33 @@ import java.util.Objects;
  * @param quantity the number of units, at least 1
  * @param restocked whether the units are returned to stock
  * @param kept the amount that the shop withholds from the refund for these units
+ * @param origin where the units are, or null if the order leaves only one possibility
  */
-public record ReturnedItem(ProductOptionId optionId, long quantity, boolean restocked, Money kept) {
+public record ReturnedItem(
+    ProductOptionId optionId,
+    long quantity,
+    boolean restocked,
+    Money kept,
+    @Nullable Origin origin) {
+  /** Where refunded units are. */
+  public enum Origin {
+    /** The units were shipped. */
+    FROM_CUSTOMER,
+    /** The units were not shipped, and never will be. */
+    NEVER_SHIPPED
+  }
+
   /** Creates and validates a returned item. If {@code kept} is null, nothing is withheld. */
   public ReturnedItem {
     Require.present("optionId", optionId);
     Require.within(1, Checkout.MAX_QUANTITY, "quantity", quantity);
     kept = Objects.requireNonNullElse(kept, Money.ZERO);
     Require.notNegative("kept", kept.amount());
+  }
+
+  /** Creates a returned item without an origin. */
+  public ReturnedItem(ProductOptionId optionId, long quantity, boolean restocked, Money kept) {
+    this(optionId, quantity, restocked, kept, null);
   }
 
   /**
@@ -51,6 +71,21 @@ public record ReturnedItem(ProductOptionId optionId, long quantity, boolean rest
    *     these units
    */
   public ReturnedItem keep(Money amount) {
-    return new ReturnedItem(optionId, quantity, restocked, Require.present("amount", amount));
+    return new ReturnedItem(
+        optionId, quantity, restocked, Require.present("amount", amount), origin);
+  }
+
+  /**
+   * Returns a copy for units that were shipped. This matters only if the item is partly shipped.
+   */
+  public ReturnedItem fromCustomer() {
+    return new ReturnedItem(optionId, quantity, restocked, kept, Origin.FROM_CUSTOMER);
+  }
+
+  /**
+   * Returns a copy for units that will never ship. This matters only if the item is partly shipped.
+   */
+  public ReturnedItem neverShipped() {
+    return new ReturnedItem(optionId, quantity, restocked, kept, Origin.NEVER_SHIPPED);
   }
 }

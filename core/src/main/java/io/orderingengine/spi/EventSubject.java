@@ -39,7 +39,9 @@ public final class EventSubject {
           ORDER_EXPIRED,
           ORDER_SHIPPED,
           ORDER_MONEY_CHANGED,
-          ORDER_ACCEPTED ->
+          ORDER_ACCEPTED,
+          ORDER_PARTLY_SHIPPED,
+          ORDER_SHIPMENT_VOIDED ->
           0;
     };
   }

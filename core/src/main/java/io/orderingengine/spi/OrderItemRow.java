@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param charge an additional charge on the item, such as tax, or null
  * @param ownDiscount the application's discount on this item alone, or null if there is none or
  *     {@link OrderRow#ownDiscount} is null
+ * @param shipped the units in the item's {@link ShipmentItemRow}s that are not voided, or null if
+ *     it has no such rows
+ * @param returned the refunded units that had been shipped, or null if that was never stored
  */
 public record OrderItemRow(
     long id,
@@ -32,7 +35,9 @@ public record OrderItemRow(
     @Nullable String name,
     @Nullable Long customerLimitId,
     @Nullable Long charge,
-    @Nullable Long ownDiscount)
+    @Nullable Long ownDiscount,
+    @Column(STATE) @Nullable Long shipped,
+    @Column(STATE) @Nullable Long returned)
     implements Row {
   /**
    * Creates an item with the columns of schema version 6.
@@ -68,6 +73,8 @@ public record OrderItemRow(
         name,
         customerLimitId,
         charge,
+        null,
+        null,
         null);
   }
 
@@ -159,15 +166,60 @@ public record OrderItemRow(
    * Returns a copy with {@code units} more units refunded and {@code toStock} more units restocked.
    */
   public OrderItemRow refund(long units, long toStock, Instant at) {
-    return with(discountShare, refunded + units, restocked + toStock, at);
+    return with(discountShare, refunded + units, restocked + toStock, shipped, returned, at);
   }
 
   /** Returns a copy with the given share of the order's discounts. */
   public OrderItemRow withDiscountShare(long share, Instant at) {
-    return with(share, refunded, restocked, at);
+    return with(share, refunded, restocked, shipped, returned, at);
   }
 
-  private OrderItemRow with(long discountShare, long refunded, long restocked, Instant at) {
+  /** Returns a copy with the given values of {@link #shipped} and {@link #returned}. */
+  public OrderItemRow withShipping(@Nullable Long shipped, @Nullable Long returned, Instant at) {
+    return with(discountShare, refunded, restocked, shipped, returned, at);
+  }
+
+  /**
+   * Returns the units that are neither shipped nor refunded.
+   *
+   * @param shippedAt the order's {@link OrderRow#shippedAt}
+   */
+  public long unitsToShip(@Nullable Instant shippedAt) {
+    return quantity - unitsShipped(shippedAt) - (refunded - unitsReturned(shippedAt));
+  }
+
+  /**
+   * Returns the units that were shipped, including those that came back.
+   *
+   * @param shippedAt the order's {@link OrderRow#shippedAt}
+   */
+  public long unitsShipped(@Nullable Instant shippedAt) {
+    return shippedAt == null ? inShipments() : quantity - refunded + unitsReturned(shippedAt);
+  }
+
+  /**
+   * Returns the refunded units that had been shipped. Earlier versions did not store that number:
+   * all of their refunds count as returns unless the item last changed before the order was
+   * shipped.
+   *
+   * @param shippedAt the order's {@link OrderRow#shippedAt}
+   */
+  public long unitsReturned(@Nullable Instant shippedAt) {
+    long assumed = shippedAt == null || modifiedAt.isBefore(shippedAt) ? 0 : refunded;
+    return Math.max(returned == null ? assumed : returned, refunded - (quantity - inShipments()));
+  }
+
+  private long inShipments() {
+    return shipped == null ? 0 : shipped;
+  }
+
+  private OrderItemRow with(
+      long discountShare,
+      long refunded,
+      long restocked,
+      @Nullable Long shipped,
+      @Nullable Long returned,
+      Instant at) {
     return new OrderItemRow(
         id,
         orderId,
@@ -182,6 +234,8 @@ public record OrderItemRow(
         name,
         customerLimitId,
         charge,
-        ownDiscount);
+        ownDiscount,
+        shipped,
+        returned);
   }
 }

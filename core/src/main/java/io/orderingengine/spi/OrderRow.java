@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param issuedCouponId the issued coupon that the order uses, or null; cleared when the coupon is
  *     restored after a return
  * @param version incremented with each change of the order, its items or its payment
- * @param shippedAt when the order was shipped, or null
+ * @param shippedAt when the last units were shipped, or null while any are left to ship
  * @param feeAmount the order-level fee, which is included in the total, or null
  * @param expiresAt the payment deadline, or null if the order was paid at checkout; ignored once
  *     {@code acceptedAt} is set

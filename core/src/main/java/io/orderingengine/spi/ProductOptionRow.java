@@ -20,11 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param onSharedSale obsolete and always false
  * @param limitOptionId the id under which purchases are counted if several options share one
  *     purchase limit, otherwise null. The value is the id of one of those options
- * @param countedAt the time of the last stock count, or null. A count corrects the stock by a
- *     delta, so the guard on this column prevents two concurrent counts from correcting it twice
+ * @param countedAt the time of the last stock count, or null
  * @param shortage the number of units that unshipped orders need but that were missing at the last
  *     stock count, or null if none were missing. Returned and new units first reduce the shortage;
  *     only the remainder is added to the stock
+ * @param countVersion incremented by each count, write-off and voided shipment, or null before the
+ *     first. A count corrects the stock by a delta, which each of these invalidates
  */
 public record ProductOptionRow(
     long id,
@@ -42,7 +43,8 @@ public record ProductOptionRow(
     @Column(value = STATE, isRetired = true) boolean onSharedSale,
     @Column(STATE) @Nullable Long limitOptionId,
     @Column(STATE) @Nullable Instant countedAt,
-    @Column(STATE) @Nullable Long shortage)
+    @Column(STATE) @Nullable Long shortage,
+    @Column(STATE) @Nullable Long countVersion)
     implements Row {
   /**
    * Creates a row. For compatibility with earlier versions, the option is on sale if {@code
@@ -52,6 +54,49 @@ public record ProductOptionRow(
     onSale |= onLimitedSale || onSharedSale;
     onLimitedSale = false;
     onSharedSale = false;
+  }
+
+  /**
+   * Creates an option with the columns of schema version 6.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
+  public ProductOptionRow(
+      long id,
+      long productId,
+      String optionValue,
+      long price,
+      long stock,
+      boolean onSale,
+      @Nullable String externalId,
+      Instant createdAt,
+      Instant modifiedAt,
+      @Nullable String itemName,
+      @Nullable Long perCustomer,
+      boolean onLimitedSale,
+      boolean onSharedSale,
+      @Nullable Long limitOptionId,
+      @Nullable Instant countedAt,
+      @Nullable Long shortage) {
+    this(
+        id,
+        productId,
+        optionValue,
+        price,
+        stock,
+        onSale,
+        externalId,
+        createdAt,
+        modifiedAt,
+        itemName,
+        perCustomer,
+        onLimitedSale,
+        onSharedSale,
+        limitOptionId,
+        countedAt,
+        shortage,
+        null);
   }
 
   /**
@@ -250,6 +295,28 @@ public record ProductOptionRow(
     return with(optionValue, price, Math.addExact(stock, units), itemName, countedAt, at);
   }
 
+  /** Returns a copy with the next {@code countVersion} and the given time of the last count. */
+  public ProductOptionRow withCount(@Nullable Instant lastCountedAt) {
+    return new ProductOptionRow(
+        id,
+        productId,
+        optionValue,
+        price,
+        stock,
+        onSale,
+        externalId,
+        createdAt,
+        modifiedAt,
+        itemName,
+        perCustomer,
+        false,
+        false,
+        limitOptionId,
+        lastCountedAt,
+        shortage,
+        countVersion == null ? 1 : countVersion + 1);
+  }
+
   /** Returns a copy with a new {@code countedAt}, which is always later than the previous value. */
   public ProductOptionRow counted(Instant at) {
     Instant last = countedAt == null ? Instant.MIN : countedAt;
@@ -275,7 +342,8 @@ public record ProductOptionRow(
         false,
         limitOptionId,
         countedAt,
-        units == 0 ? null : (Long) units);
+        units == 0 ? null : (Long) units,
+        countVersion);
   }
 
   /** Returns a copy with the given price. */
@@ -316,7 +384,8 @@ public record ProductOptionRow(
         false,
         limitOptionId,
         countedAt,
-        shortage);
+        shortage,
+        countVersion);
   }
 
   /** Returns a copy with the given {@code onSale} flag. */
@@ -353,6 +422,7 @@ public record ProductOptionRow(
         false,
         limitOptionId,
         countedAt,
-        shortage);
+        shortage,
+        countVersion);
   }
 }

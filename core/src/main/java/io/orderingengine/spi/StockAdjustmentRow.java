@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param units the difference, positive or negative
  * @param orderId the order whose units were returned, or null
  * @param reason the reason for a manual change, or null
+ * @param shelfUnits the change of the units on hand, which a count from an earlier time has not
+ *     seen: a manual adjustment, a return from a customer, or, if negative with an {@code orderId},
+ *     reserved units that were written off. Null for any other row
  */
 public record StockAdjustmentRow(
     long id,
@@ -20,8 +23,25 @@ public record StockAdjustmentRow(
     long units,
     Instant createdAt,
     @Nullable Long orderId,
-    @Nullable String reason)
+    @Nullable String reason,
+    @Nullable Long shelfUnits)
     implements Row {
+  /**
+   * Creates an adjustment with the columns of schema version 6.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
+  public StockAdjustmentRow(
+      long id,
+      long productDetailId,
+      long units,
+      Instant createdAt,
+      @Nullable Long orderId,
+      @Nullable String reason) {
+    this(id, productDetailId, units, createdAt, orderId, reason, null);
+  }
+
   /**
    * Creates an adjustment without an order or a reason.
    *

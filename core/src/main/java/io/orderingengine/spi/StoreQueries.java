@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -190,6 +191,31 @@ public interface StoreQueries {
       throw new StoreConflictException("option " + optionId + " changed while it was read");
     }
     return option == null ? null : new StockRows(option, reserved);
+  }
+
+  /**
+   * Returns an option with its reserved units and its movements since a time. The default
+   * implementation loads all orders.
+   *
+   * @throws StoreConflictException if the engine should retry the query
+   */
+  default @Nullable StockMovements stockSince(long optionId, Instant since) {
+    StockRows stock = stock(optionId);
+    StockMovements movements = stock == null ? null : StockMovements.scan(this, stock, since);
+    if (!Objects.equals(stock, stock(optionId))) {
+      throw new StoreConflictException("option " + optionId + " changed while it was read");
+    }
+    return movements;
+  }
+
+  /**
+   * Returns an order's {@code shipment_item} rows, ordered by id. The default implementation loads
+   * the whole table.
+   */
+  default List<ShipmentItemRow> shipmentItems(long orderId) {
+    return chunk(Table.SHIPMENT_ITEMS, 0, Integer.MAX_VALUE).stream()
+        .filter(row -> row.orderId() == orderId)
+        .toList();
   }
 
   /**

@@ -93,9 +93,13 @@ public final class Table<R> {
   public static final Table<OpenPaymentRow> OPEN_PAYMENTS =
       new Table<>(21, "open_payment", OpenPaymentRow.class);
 
+  /** The items of shipments. */
+  public static final Table<ShipmentItemRow> SHIPMENT_ITEMS =
+      new Table<>(22, "shipment_item", ShipmentItemRow.class);
+
   /** Used idempotency keys. This is the only table whose rows have no id. */
   public static final Table<CommandKeyRow> COMMAND_KEYS =
-      new Table<>(22, "command_key", CommandKeyRow.class);
+      new Table<>(23, "command_key", CommandKeyRow.class);
 
   /** All tables whose rows have an id, parent tables before their child tables. */
   public static final List<Table<? extends Row>> WITH_ID =
@@ -121,7 +125,8 @@ public final class Table<R> {
           OUTSIDE_PAYMENTS,
           SETTINGS,
           ORDER_REASONS,
-          OPEN_PAYMENTS);
+          OPEN_PAYMENTS,
+          SHIPMENT_ITEMS);
 
   /** All tables, indexed by {@link #ordinal}. */
   public static final List<Table<?>> ALL =

@@ -198,6 +198,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class Parcels extends ParcelsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class RefundSending extends RefundSendingContract {
     @Override
     protected StoreFixture newFixture() {

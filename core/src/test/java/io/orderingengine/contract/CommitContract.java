@@ -10,6 +10,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.EventType;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.BalanceRow;
@@ -219,6 +220,7 @@ public abstract class CommitContract extends StoreContract {
         engine.orders().place(cart(ada, option, 1).externalId("o"), "k").orElseThrow().id();
     engine.payments().open(order, "card").orElseThrow();
     receive(engine, order, "card", 10);
+    engine.orders().ship(order, NewShipment.ofRest(), "parcel").orElseThrow();
     List<ReturnedItem> returned = List.of(ReturnedItem.discarded(option, 1));
     engine.orders().withReason("broken").refundItems(order, returned).orElseThrow();
     owe(order);

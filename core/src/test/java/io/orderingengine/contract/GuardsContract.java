@@ -9,6 +9,7 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.Changes;
@@ -51,6 +52,8 @@ public abstract class GuardsContract extends StoreContract {
     Checkout cart = cart(ada, mug.onlyOption().id(), 1).coupon(issued);
     OrderId order = engine.orders().place(cart).orElseThrow().id();
     engine.payments().open(order, "open").orElseThrow();
+    engine.orders().acceptUnpaid(order).orElseThrow();
+    engine.orders().ship(order, NewShipment.ofRest(), "parcel").orElseThrow();
     owe(order);
     delayEvents();
   }

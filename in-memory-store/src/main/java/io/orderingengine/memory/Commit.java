@@ -20,6 +20,7 @@ import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.SalesRow;
+import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.Table;
@@ -202,6 +203,9 @@ final class Commit {
     }
     if (row instanceof OpenPaymentRow payment) {
       return payment.orderId();
+    }
+    if (row instanceof ShipmentItemRow item) {
+      return item.orderId();
     }
     if (row instanceof OrderReasonRow reason) {
       return reason.orderId();

@@ -22,7 +22,9 @@ import io.orderingengine.spi.ProductRows;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.SalesRow;
+import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.StockAdjustmentRow;
+import io.orderingengine.spi.StockMovements;
 import io.orderingengine.spi.StockRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -196,6 +198,21 @@ final class InMemoryQueries implements StoreQueries {
 
   private @Nullable StockRows stockByScan(long optionId) {
     return StoreQueries.super.stock(optionId);
+  }
+
+  @Override
+  public @Nullable StockMovements stockSince(long optionId, Instant since) {
+    return reading.<@Nullable StockMovements>read(
+        () -> new InMemoryQueries(tables, Supplier::get).stockSinceByScan(optionId, since));
+  }
+
+  private @Nullable StockMovements stockSinceByScan(long optionId, Instant since) {
+    return StoreQueries.super.stockSince(optionId, since);
+  }
+
+  @Override
+  public List<ShipmentItemRow> shipmentItems(long orderId) {
+    return reading.read(() -> tables.timeline(orderId).rows(Table.SHIPMENT_ITEMS, tables.rows()));
   }
 
   @Override

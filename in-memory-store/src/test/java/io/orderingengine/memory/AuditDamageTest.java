@@ -17,6 +17,7 @@ import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
+import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TableColumn;
@@ -54,6 +55,8 @@ class AuditDamageTest {
           entry("product_details.price", SETTING),
           entry("product_details.on_sale", SETTING),
           entry("product_details.per_customer", SETTING),
+          entry("product_details.count_version", NO_AMOUNT),
+          entry("stock_adjustment.shelf_units", "stored once, and used only by later counts"),
           entry("order.version", NO_AMOUNT),
           entry("order.is_expired", NO_AMOUNT),
           entry("repayment.attempts", NO_AMOUNT));
@@ -98,6 +101,16 @@ class AuditDamageTest {
               "order_item.own_discount",
               "unused if the order has no own discount, and not stored twice beside a coupon",
               damage -> !hasOnlyOwnDiscounts(((OrderItemRow) damage.row()).orderId())),
+          new Excuse(
+              "order_item.returned",
+              "no total is stored, so any part of the refunded units is possible",
+              damage ->
+                  damage.after() == null
+                      || (Long) damage.after() <= ((OrderItemRow) damage.row()).refunded()),
+          new Excuse(
+              "shipment_item.quantity",
+              "a voided shipment does not count",
+              damage -> ((ShipmentItemRow) damage.row()).voidedAt() != null),
           new Excuse(
               "order.is_shared",
               "matters only once a refund is split",
@@ -177,6 +190,18 @@ class AuditDamageTest {
         .filteredOn(damage -> damage.before() != null && hasCancelledOrder(damage.row().id()))
         .isNotEmpty()
         .allMatch(damage -> isReported(damage.with(null)));
+  }
+
+  @Test
+  void shipmentOfAnotherItemOrderOrOptionIsReported() {
+    ShipmentItemRow row = rows(Table.SHIPMENT_ITEMS).get(0);
+
+    assertThat(Table.SHIPMENT_ITEMS.columns())
+        .filteredOn(
+            column ->
+                Set.of("order_id", "order_item_id", "product_detail_id").contains(column.name()))
+        .hasSize(3)
+        .allMatch(column -> isReported(new Damage<>(Table.SHIPMENT_ITEMS, column, row, 987_654L)));
   }
 
   @Test

@@ -15,7 +15,7 @@ record Damage<R extends Row>(Table<R> table, TableColumn<R> field, R row, @Nulla
 
   /** The times and texts that decide whether a row counts. */
   private static final Set<String> DECIDING =
-      Set.of("done_at", "failed_at", "paid_at", "used_at", "check_at", "kind");
+      Set.of("done_at", "failed_at", "paid_at", "used_at", "check_at", "voided_at", "kind");
 
   private static final Instant LATER = Instant.parse("2027-01-01T00:00:00Z");
 

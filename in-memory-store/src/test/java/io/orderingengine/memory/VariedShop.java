@@ -14,9 +14,11 @@ import io.orderingengine.contract.SettableClock;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.Shipment;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.NewUser;
@@ -58,6 +60,7 @@ final class VariedShop {
     shop.reversePayments();
     shop.useDeprecatedCalls();
     shop.countStock();
+    shop.shipParcels();
     return store;
   }
 
@@ -174,6 +177,15 @@ final class VariedShop {
     record(matched, refunded("matched", "re_5", Money.of(100)));
     paid("untyped");
     engine.repayments().returned("untyped", "re_6", Money.of(200)).orElseThrow();
+  }
+
+  private void shipParcels() {
+    ProductOptionId plate = option(10);
+    OrderId order = orders.checkout(Checkout.by(ada).item(plate, 5)).orElseThrow().id();
+    orders.ship(order, NewShipment.of(plate, 2), "first").orElseThrow();
+    Shipment mistake = orders.ship(order, NewShipment.of(plate, 1), "second").orElseThrow();
+    orders.voidShipment(order, mistake.id()).orElseThrow();
+    orders.refundItems(order, List.of(ReturnedItem.toStock(plate, 1).fromCustomer())).orElseThrow();
   }
 
   private void countStock() {

@@ -1,4 +1,4 @@
--- Open payments, the application's own discounts, and the part of a refund that the customer already had.
+-- Open payments, shipments, the application's own discounts, and the part of a refund that the customer already had.
 -- It only adds, so processes of version 6 keep running.
 
 ALTER TABLE ${prefix}order
@@ -6,10 +6,18 @@ ALTER TABLE ${prefix}order
   ADD COLUMN IF NOT EXISTS open_payments BIGINT;
 
 ALTER TABLE ${prefix}order_item
-  ADD COLUMN IF NOT EXISTS own_discount BIGINT;
+  ADD COLUMN IF NOT EXISTS own_discount BIGINT,
+  ADD COLUMN IF NOT EXISTS shipped BIGINT,
+  ADD COLUMN IF NOT EXISTS returned BIGINT;
 
 ALTER TABLE ${prefix}refund
   ADD COLUMN IF NOT EXISTS returned_amount BIGINT;
+
+ALTER TABLE ${prefix}product_details
+  ADD COLUMN IF NOT EXISTS count_version BIGINT;
+
+ALTER TABLE ${prefix}stock_adjustment
+  ADD COLUMN IF NOT EXISTS shelf_units BIGINT;
 
 CREATE TABLE IF NOT EXISTS ${prefix}open_payment (
   id BIGINT NOT NULL,
@@ -23,6 +31,23 @@ CREATE TABLE IF NOT EXISTS ${prefix}open_payment (
   INDEX ${prefix}open_payment_check_at (check_at, id),
   CONSTRAINT ${prefix}open_payment_reference_key UNIQUE (reference),
   CONSTRAINT ${prefix}open_payment_order_id_fk FOREIGN KEY (order_id) REFERENCES ${prefix}order (id)
+) ENGINE = InnoDB, CHARACTER SET = utf8mb4, COLLATE = utf8mb4_nopad_bin;
+
+CREATE TABLE IF NOT EXISTS ${prefix}shipment_item (
+  id BIGINT NOT NULL,
+  shipment_id BIGINT NOT NULL,
+  order_id BIGINT NOT NULL,
+  order_item_id BIGINT NOT NULL,
+  product_detail_id BIGINT NOT NULL,
+  quantity BIGINT NOT NULL,
+  reference VARCHAR(255),
+  created_at DATETIME(6) NOT NULL,
+  voided_at DATETIME(6),
+  CONSTRAINT ${prefix}shipment_item_pk PRIMARY KEY (id),
+  INDEX ${prefix}shipment_item_order_id (order_id, id),
+  INDEX ${prefix}shipment_item_option (product_detail_id, created_at),
+  CONSTRAINT ${prefix}shipment_item_order_id_fk FOREIGN KEY (order_id) REFERENCES ${prefix}order (id),
+  CONSTRAINT ${prefix}shipment_item_quantity_check CHECK (quantity > 0)
 ) ENGINE = InnoDB, CHARACTER SET = utf8mb4, COLLATE = utf8mb4_nopad_bin;
 
 INSERT IGNORE INTO ${prefix}schema_version (version, installed_at) VALUES (-7, UTC_TIMESTAMP(6));

@@ -1,4 +1,4 @@
--- Open payments, the application's own discounts, and the part of a refund that the customer already had.
+-- Open payments, shipments, the application's own discounts, and the part of a refund that the customer already had.
 -- It only adds, so processes of version 6 keep running.
 
 ALTER TABLE ${prefix}order
@@ -6,10 +6,18 @@ ALTER TABLE ${prefix}order
   ADD COLUMN IF NOT EXISTS open_payments BIGINT;
 
 ALTER TABLE ${prefix}order_item
-  ADD COLUMN IF NOT EXISTS own_discount BIGINT;
+  ADD COLUMN IF NOT EXISTS own_discount BIGINT,
+  ADD COLUMN IF NOT EXISTS shipped BIGINT,
+  ADD COLUMN IF NOT EXISTS returned BIGINT;
 
 ALTER TABLE ${prefix}refund
   ADD COLUMN IF NOT EXISTS returned_amount BIGINT;
+
+ALTER TABLE ${prefix}product_details
+  ADD COLUMN IF NOT EXISTS count_version BIGINT;
+
+ALTER TABLE ${prefix}stock_adjustment
+  ADD COLUMN IF NOT EXISTS shelf_units BIGINT;
 
 CREATE TABLE IF NOT EXISTS ${prefix}open_payment (
   id BIGINT NOT NULL,
@@ -24,6 +32,25 @@ CREATE TABLE IF NOT EXISTS ${prefix}open_payment (
 );
 CREATE INDEX IF NOT EXISTS ${prefix}open_payment_order_id ON ${prefix}open_payment (order_id, id);
 CREATE INDEX IF NOT EXISTS ${prefix}open_payment_check_at ON ${prefix}open_payment (check_at, id);
+
+CREATE TABLE IF NOT EXISTS ${prefix}shipment_item (
+  id BIGINT NOT NULL,
+  shipment_id BIGINT NOT NULL,
+  order_id BIGINT NOT NULL,
+  order_item_id BIGINT NOT NULL,
+  product_detail_id BIGINT NOT NULL,
+  quantity BIGINT NOT NULL,
+  reference VARCHAR(255),
+  created_at TIMESTAMP(6) WITH TIME ZONE NOT NULL,
+  voided_at TIMESTAMP(6) WITH TIME ZONE,
+  CONSTRAINT ${prefix}shipment_item_pk PRIMARY KEY (id),
+  CONSTRAINT ${prefix}shipment_item_order_id_fk FOREIGN KEY (order_id) REFERENCES ${prefix}order (id),
+  CONSTRAINT ${prefix}shipment_item_quantity_check CHECK (quantity > 0)
+);
+CREATE INDEX IF NOT EXISTS ${prefix}shipment_item_order_id ON ${prefix}shipment_item (order_id, id);
+CREATE INDEX IF NOT EXISTS ${prefix}shipment_item_option ON ${prefix}shipment_item (product_detail_id, created_at);
+
+CREATE INDEX IF NOT EXISTS ${prefix}order_shipped_at ON ${prefix}order (shipped_at) WHERE shipped_at IS NOT NULL;
 
 INSERT INTO ${prefix}schema_version (version, installed_at)
 SELECT -7, CURRENT_TIMESTAMP WHERE NOT EXISTS (SELECT 1 FROM ${prefix}schema_version WHERE version = -7);

@@ -15,9 +15,14 @@ import io.orderingengine.value.PageRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -59,6 +64,9 @@ class OrderQueryBenchmark {
       SELECT id, id, CASE state WHEN 'PLACED' THEN 'PENDING' WHEN 'SHIPPED' THEN 'PAID' ELSE state END, 1000, placed, placed FROM plan;
       """;
 
+  /** When the last order was shipped. */
+  private static final Instant END = Instant.parse("2026-03-01T00:00:00Z").plusSeconds(995_000);
+
   private static final int PAGE = 50;
   private static final int WARM_UP = 12;
   private static final int RUNS = 9;
@@ -68,8 +76,16 @@ class OrderQueryBenchmark {
   void query(EachDatabase kind) throws IOException {
     try (var pool = new HikariDataSource()) {
       pool.setDataSource(filled(kind));
-      try (var engine = OrderingEngine.builder().store(JdbiStore.of(pool).build()).build()) {
+      try (var engine =
+          OrderingEngine.builder()
+              .store(JdbiStore.of(pool).build())
+              .clock(Clock.fixed(END, ZoneOffset.UTC))
+              .build()) {
         System.out.printf("%s: median and longest of %s runs, in ms%n", kind, RUNS);
+        measureShipping(engine);
+        if (Boolean.getBoolean("query.shipping-only")) {
+          return;
+        }
         measureCoupons("before the update: ", engine.orders());
         SchemaSuite.execute(pool, documentedUpdate());
         analyze(kind, pool);
@@ -107,6 +123,32 @@ class OrderQueryBenchmark {
     return page.substring(start, page.indexOf("```", start));
   }
 
+  /** Each count is a microsecond newer than the last, so that none is ignored. */
+  private static void measureShipping(OrderingEngine engine) {
+    ProductOptionId frequent = ProductOptionId.of(1);
+    pages("to ship", engine.orders(), OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT));
+    time("stock level", () -> engine.catalog().stockLevel(frequent).orElseThrow());
+    var counts = new AtomicLong();
+    for (Duration age : List.of(Duration.ofDays(1), Duration.ofHours(1), Duration.ofMinutes(10))) {
+      time(
+          "count from " + age + " ago",
+          () -> {
+            Instant countedAt = END.minus(age).plusNanos(1_000 * counts.incrementAndGet());
+            return engine
+                .catalog()
+                .setStockOnHand(frequent, 100_000 + counts.get(), countedAt)
+                .orElseThrow();
+          });
+    }
+    time(
+        "count without a time",
+        () ->
+            engine
+                .catalog()
+                .setStockOnHand(frequent, 100_000 + counts.incrementAndGet())
+                .orElseThrow());
+  }
+
   private static void measureCoupons(String prefix, Orders orders) {
     for (int coupon = 1; coupon <= 4; coupon++) {
       pages(prefix + "coupon " + coupon, orders, OrderQuery.all().withCoupon(CouponId.of(coupon)));
@@ -131,7 +173,7 @@ class OrderQueryBenchmark {
     pages("one day", orders, all.placedSince(day).placedBefore(day.plusSeconds(86_400)));
     pages("holders of coupon 1", page -> engine.coupons().holders(CouponId.of(1), page));
     time("count to ship, up to 1,000", () -> orders.count(toShip, 1_000));
-    time("stock level", () -> engine.catalog().stockLevel(ProductOptionId.of(1)).orElseThrow());
+
     assertThat(orders.count(all.withCoupon(CouponId.of(3)), 1_000)).isEqualTo(65);
     assertThat(orders.count(toShip, 10_000)).isBetween(4_000, 5_000);
   }

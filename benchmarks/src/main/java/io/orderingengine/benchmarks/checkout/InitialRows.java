@@ -152,7 +152,9 @@ record InitialRows(int users, int skus, int issued, int orders) {
       long id = id(sku);
       changes
           .insert(Table.PRODUCT_OPTIONS, sku(sku, product, STOCK))
-          .insert(Table.STOCK_ADJUSTMENTS, new StockAdjustmentRow(id, id, STOCK, TIME, null, null));
+          .insert(
+              Table.STOCK_ADJUSTMENTS,
+              new StockAdjustmentRow(id, id, STOCK, TIME, null, null, /* shelfUnits= */ null));
     }
   }
 
@@ -244,7 +246,9 @@ record InitialRows(int users, int skus, int issued, int orders) {
                 null,
                 null,
                 null,
-                /* ownDiscount= */ null))
+                /* ownDiscount= */ null,
+                /* shipped= */ null,
+                /* returned= */ null))
         .insert(
             Table.PAYMENTS, new PaymentRow(id, id, PaymentStatus.PAID, 0, TIME, null, TIME, TIME))
         .insert(

@@ -28,7 +28,7 @@ public final class Audit {
   private static final int MAX_DRIFTS = 1_000;
 
   /** The number of tables to read; items and payments are read with their orders. */
-  private static final int WALKS = 13;
+  private static final int WALKS = 14;
 
   private final StoreQueries queries;
   private final long lastId;
@@ -36,6 +36,7 @@ public final class Audit {
   private final Comparisons comparisons = new Comparisons();
   private final AuditRules rules = new AuditRules(comparisons);
   private final SumComparison shortage = comparisons.of("shortage of option");
+  private final ShipmentRules shipments = new ShipmentRules(comparisons);
   private final LedgerRules ledgers;
   private final ReturnRules returns;
   private int walks;
@@ -80,6 +81,7 @@ public final class Audit {
     eachRow(Table.OUTSIDE_PAYMENTS, ledgers::payment);
     eachRow(Table.REPAYMENTS, ledgers::entry);
     eachRow(Table.OPEN_PAYMENTS, rules::openPayment);
+    eachRow(Table.SHIPMENT_ITEMS, shipments::shipmentItem);
     var shortages = new Shortages(shortage);
     each(Table.STOCK_ADJUSTMENTS, ORDERS, chunk -> adjustments(chunk, shortages));
     each(Table.ORDERS, ORDERS, chunk -> orders(chunk, shortages));
@@ -107,6 +109,7 @@ public final class Audit {
     chunk.forEach(order -> rules.whole.expected(order.id(), 1));
     List<OrderRows> whole = queries.orderChunk(chunk.get(0).id() - 1, chunk.size());
     whole.forEach(rules::order);
+    whole.forEach(shipments::order);
     whole.forEach(shortages::order);
     ledgers.orders(whole);
     rows += whole.stream().mapToLong(order -> order.items().size() + 1).sum();

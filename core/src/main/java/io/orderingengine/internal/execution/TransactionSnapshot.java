@@ -19,6 +19,7 @@ final class TransactionSnapshot {
           Table.ORDER_ITEMS,
           Table.PAYMENTS,
           Table.OPEN_PAYMENTS,
+          Table.SHIPMENT_ITEMS,
           Table.OUTSIDE_PAYMENTS,
           Table.REPAYMENTS);
 

@@ -12,6 +12,7 @@ import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.SalesRow;
+import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.math.BigInteger;
@@ -60,12 +61,19 @@ final class StoreLines {
     ModelRows.addSales(sales, lines);
   }
 
+  /** A write-off without a stock change is no entry of the history. */
+  private static boolean onlyServesLaterCounts(Row row) {
+    return row instanceof StockAdjustmentRow entry && entry.units() == 0 && entry.orderId() != null;
+  }
+
   private <R extends Row> void add(Table<R> table, Function<R, String> line) {
     long after = 0;
     List<R> chunk;
     do {
       chunk = queries.chunk(table, after, CHUNK);
-      chunk.forEach(row -> lines.add(line.apply(row)));
+      chunk.stream()
+          .filter(row -> !onlyServesLaterCounts(row))
+          .forEach(row -> lines.add(line.apply(row)));
       after = chunk.isEmpty() ? after : chunk.get(chunk.size() - 1).id();
     } while (chunk.size() == CHUNK);
   }
@@ -338,6 +346,8 @@ final class StoreLines {
           ORDER_CANCELLED,
           ORDER_EXPIRED,
           ORDER_SHIPPED,
+          ORDER_PARTLY_SHIPPED,
+          ORDER_SHIPMENT_VOIDED,
           ORDER_MONEY_CHANGED,
           ORDER_ACCEPTED ->
           Kind.ORDER;

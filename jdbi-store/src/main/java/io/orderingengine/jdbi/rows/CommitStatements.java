@@ -44,7 +44,8 @@ public final class CommitStatements {
           Table.REFUNDS,
           Table.REPAYMENTS,
           Table.OUTSIDE_PAYMENTS,
-          Table.OPEN_PAYMENTS);
+          Table.OPEN_PAYMENTS,
+          Table.SHIPMENT_ITEMS);
 
   /** The tables with a unique key that commands compete for, whose rows reference no new row. */
   private static final List<Table<?>> CONTESTED =

@@ -23,7 +23,9 @@ import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.SalesRow;
+import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.StockAdjustmentRow;
+import io.orderingengine.spi.StockMovements;
 import io.orderingengine.spi.StockRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -50,6 +52,7 @@ public final class RowQueries implements StoreQueries {
   private final String products;
   private final String orders;
   private final OrderBatches batches;
+  private final StockSums stock;
 
   /** The clause that ends each SELECT, also a nested one. */
   private final String lock;
@@ -68,6 +71,7 @@ public final class RowQueries implements StoreQueries {
     this.runner = runner;
     batches = new OrderBatches(runner, tables);
     database = tables.database();
+    stock = new StockSums(database, table -> mapping(table).name, lock);
     mappings =
         Table.ALL.stream()
             .<TableMapping<?>>map(table -> new TableMapping<>(table, tables))
@@ -265,24 +269,43 @@ public final class RowQueries implements StoreQueries {
 
   @Override
   public @Nullable StockRows stock(long optionId) {
-    TableMapping<ProductOptionRow> options = mapping(Table.PRODUCT_OPTIONS);
-    String sql =
-        """
-        SELECT (SELECT COALESCE(SUM(i.quantity - i.refunded), 0) FROM %s AS o%s \
-        WHERE o.status IN ('PLACED', 'PAID') AND o.shipped_at IS NULL \
-        AND i.product_detail_id = ?%s), %s%s WHERE t.id = ?%s"""
-            .formatted(
-                mapping(Table.ORDERS).name,
-                join(Table.ORDER_ITEMS, "i", "order_id", "o.id"),
-                lock,
-                options.select("t"),
-                from(options),
-                database.fresh());
     return first(
         list(
-            sql,
+            withOption(stock.reserved()),
             List.of(optionId, optionId),
-            (results, context) -> new StockRows(options.read(results, 2), results.getLong(1))));
+            (results, context) ->
+                new StockRows(
+                    mapping(Table.PRODUCT_OPTIONS).read(results, 2), results.getLong(1))));
+  }
+
+  @Override
+  public @Nullable StockMovements stockSince(long optionId, Instant since) {
+    String sums =
+        String.join(", ", stock.reserved(), stock.shipped(), stock.adjusted(), stock.writtenOff());
+    return first(
+        list(
+            withOption(sums),
+            List.of(
+                optionId, optionId, since, optionId, since, optionId, since, since, optionId, since,
+                optionId),
+            (results, context) ->
+                new StockMovements(
+                    new StockRows(
+                        mapping(Table.PRODUCT_OPTIONS).read(results, 5), results.getLong(1)),
+                    results.getLong(2),
+                    results.getLong(3),
+                    results.getLong(4))));
+  }
+
+  private String withOption(String sums) {
+    TableMapping<ProductOptionRow> options = mapping(Table.PRODUCT_OPTIONS);
+    return "SELECT %s, %s%s WHERE t.id = ?%s"
+        .formatted(sums, options.select("t"), from(options), database.fresh());
+  }
+
+  @Override
+  public List<ShipmentItemRow> shipmentItems(long orderId) {
+    return rows(Table.SHIPMENT_ITEMS, RowSelection.with("order_id", "?", orderId));
   }
 
   @Override

@@ -58,9 +58,10 @@ public record AdjustStock(
       return unchanged(row, context);
     }
     var stock = new Stock(row.id(), context);
-    long added = stock.add(isCounted ? more + Stock.shortage(row) : more, null, reason);
+    long added =
+        isCounted ? stock.correct(more + Stock.shortage(row), reason) : stock.adjust(more, reason);
     if (isCounted) {
-      stock.markCounted();
+      stock.markCounted(context.now());
     }
     context.emit(EventType.STOCK_ADJUSTED, row.id(), 0, added);
     return context.acceptAndRead(this, row.id());

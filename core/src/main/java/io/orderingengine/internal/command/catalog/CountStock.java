@@ -1,5 +1,7 @@
 package io.orderingengine.internal.command.catalog;
 
+import io.orderingengine.catalog.CountTooOld;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Content;
@@ -8,24 +10,37 @@ import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowKeys;
-import io.orderingengine.spi.StockRows;
+import io.orderingengine.spi.StockMovements;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets the units on hand. Orders and cancellations move units between the stock and the reserved
- * units, and leave their sum as it is. So the difference between the count and the sum in one
- * snapshot stays right, whatever is sold meanwhile. Only another count invalidates it.
+ * Sets the units on hand to what was counted at some time. Orders and cancellations only move units
+ * between the stock and the reserved units, and later shipments and adjustments change the books as
+ * they change the shelf. So the correction that one snapshot gives stays right, whatever is sold
+ * meanwhile. Other counts, write-offs and voided shipments invalidate it: they change the option's
+ * count version.
  *
- * @param known the option and its reserved units in that snapshot
+ * @param known the option in that snapshot, with its movements since {@code since}
+ * @param countedAt when the shelf was counted, or null for a count that always applies
  */
-public record CountStock(StockRows known, long units, @Nullable String reason)
+public record CountStock(
+    StockMovements known,
+    Instant since,
+    long units,
+    @Nullable Instant countedAt,
+    @Nullable String reason)
     implements RepeatableCommand<StockLevel> {
-  private long id() {
-    return known.option().id();
+  /** The age of the oldest count. It bounds the shipments that a count reads. */
+  public static final Duration MAX_AGE = Duration.ofDays(7);
+
+  private ProductOptionRow seen() {
+    return known.stock().option();
   }
 
   @Override
@@ -35,12 +50,12 @@ public record CountStock(StockRows known, long units, @Nullable String reason)
 
   @Override
   public void describe(Content content) {
-    content.number(id()).number(units);
+    content.number(seen().id()).number(units);
   }
 
   @Override
   public RowKeys keys() {
-    return RowKeys.builder().row(Table.PRODUCT_OPTIONS, id()).build();
+    return RowKeys.builder().row(Table.PRODUCT_OPTIONS, seen().id()).build();
   }
 
   @Override
@@ -50,20 +65,66 @@ public record CountStock(StockRows known, long units, @Nullable String reason)
 
   @Override
   public Decision<StockLevel> decide(DecisionContext context) {
-    var stock = new Stock(id(), context);
+    var stock = new Stock(seen().id(), context);
     ProductOptionRow row = stock.row();
-    if (!Objects.equals(row.countedAt(), known.option().countedAt())) {
+    if (!Objects.equals(row.countedAt(), seen().countedAt())
+        || !Objects.equals(row.countVersion(), seen().countVersion())) {
       return new Decision.More<>(
-          queries -> new CountStock(visible(queries.stock(id())), units, reason));
+          queries ->
+              new CountStock(
+                  visible(queries.stockSince(row.id(), since)), since, units, countedAt, reason));
     }
-    long difference = units - Stock.onHand(known);
-    if (difference == 0 && Math.min(row.stock(), Stock.shortage(row)) == 0) {
-      context.guard(Table.PRODUCT_OPTIONS, row);
+    if (countedAt == null) {
+      // A shipment with the same time came first, so the count must be dated after it.
+      Instant now = context.now();
+      apply(
+          units - Stock.onHand(known.stock()),
+          known.shipped() > 0 && !now.isAfter(since) ? now.plus(1, ChronoUnit.MICROS) : now,
+          stock);
+    } else if (!isNewer(countedAt, row)) {
+      correct(0, stock);
+    } else if (countedAt.isBefore(since)) {
+      return Decision.reject(new CountTooOld(ProductOptionId.of(row.id()), countedAt));
     } else {
-      context.emit(EventType.STOCK_ADJUSTED, id(), 0, stock.add(difference, null, reason));
-      stock.markCounted();
+      apply(correction(), countedAt, stock);
     }
-    return context.acceptAndRead(this, id());
+    return context.acceptAndRead(this, row.id());
+  }
+
+  /** The opening stock is the first count. */
+  private static boolean isNewer(Instant countedAt, ProductOptionRow row) {
+    return row.countedAt() == null
+        ? !countedAt.isBefore(row.createdAt())
+        : countedAt.isAfter(row.countedAt());
+  }
+
+  /**
+   * Units that were written off since the count come off the available ones only: if the count
+   * leaves a shortage, they are the missing units.
+   */
+  private long correction() {
+    long unreserved = units - known.shipped() + known.adjusted() - known.stock().reserved();
+    long net = unreserved > 0 ? Math.max(0, unreserved - known.writtenOff()) : unreserved;
+    return net - (seen().stock() - Stock.shortage(seen()));
+  }
+
+  private void apply(long difference, Instant at, Stock stock) {
+    correct(difference, stock);
+    if (difference != 0 || !at.equals(seen().countedAt())) {
+      stock.markCounted(at);
+    }
+  }
+
+  /** Even without a difference, available units cover a shortage. */
+  private void correct(long difference, Stock stock) {
+    ProductOptionRow row = stock.row();
+    if (difference == 0 && Math.min(row.stock(), Stock.shortage(row)) == 0) {
+      stock.context().guard(Table.PRODUCT_OPTIONS, row);
+    } else {
+      stock
+          .context()
+          .emit(EventType.STOCK_ADJUSTED, row.id(), 0, stock.correct(difference, reason));
+    }
   }
 
   @Override

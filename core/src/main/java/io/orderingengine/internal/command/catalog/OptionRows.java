@@ -57,12 +57,19 @@ final class OptionRows {
             /* onSharedSale= */ false,
             /* limitOptionId= */ null,
             /* countedAt= */ null,
-            /* shortage= */ null);
+            /* shortage= */ null,
+            /* countVersion= */ null);
     context.insert(Table.PRODUCT_OPTIONS, row);
     context.insert(
         Table.STOCK_ADJUSTMENTS,
         new StockAdjustmentRow(
-            context.nextId(), id, stock, now, /* orderId= */ null, /* reason= */ null));
+            context.nextId(),
+            id,
+            stock,
+            now,
+            /* orderId= */ null,
+            /* reason= */ null,
+            /* shelfUnits= */ null));
     context.emit(EventType.OPTION_ADDED, id, 0, stock);
     return row;
   }

@@ -13,6 +13,7 @@ import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.SettingRow;
+import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.Comparator;
@@ -27,7 +28,11 @@ import org.jspecify.annotations.Nullable;
  * @param openPayments the payments that were open
  */
 public record KnownOrder(
-    OrderRows rows, boolean hasLedger, StoredLedger ledger, List<OpenPaymentRow> openPayments) {
+    OrderRows rows,
+    boolean hasLedger,
+    StoredLedger ledger,
+    List<OpenPaymentRow> openPayments,
+    List<ShipmentItemRow> shipmentItems) {
   /**
    * Reads the ledger of an order that may hold provider money.
    *
@@ -47,7 +52,12 @@ public record KnownOrder(
       OrderRows rows, @Nullable List<OutsidePaymentRow> payments, StoreQueries queries) {
     StoredLedger ledger =
         payments == null ? StoredLedger.EMPTY : StoredLedger.read(rows, payments, queries);
-    return new KnownOrder(rows, payments != null, ledger, openPayments(rows.order(), queries));
+    return new KnownOrder(
+        rows,
+        payments != null,
+        ledger,
+        openPayments(rows.order(), queries),
+        rows.hasShipmentItems() ? queries.shipmentItems(rows.order().id()) : List.of());
   }
 
   /** Returns an order's open payments, oldest first. */
@@ -76,6 +86,9 @@ public record KnownOrder(
   RowKeys.Builder name(RowKeys.Builder keys) {
     keys.row(Table.ORDERS, rows.order().id()).row(Table.PAYMENTS, rows.payment().id());
     keys.rows(Table.ORDER_ITEMS, RowIds.of(rows.items(), OrderItemRow::id));
+    if (!shipmentItems.isEmpty()) {
+      keys.rows(Table.SHIPMENT_ITEMS, RowIds.of(shipmentItems, ShipmentItemRow::id));
+    }
     if (!openPayments.isEmpty()) {
       keys.rows(Table.OPEN_PAYMENTS, RowIds.of(openPayments, OpenPaymentRow::id));
     }
@@ -97,7 +110,13 @@ public record KnownOrder(
         && Objects.equals(order.openPayments(), rows.order().openPayments())
         && openPayments.stream()
             .allMatch(row -> context.get(Table.OPEN_PAYMENTS, row.id()).checkAt() != null)
+        && areShipmentsCurrent(order, context)
         && isLedgerCurrent(order, context);
+  }
+
+  /** Each shipment gives the order a new version. */
+  private boolean areShipmentsCurrent(OrderRow order, DecisionContext context) {
+    return order.version() == rows.order().version() || !current(context).hasShipmentItems();
   }
 
   /**

@@ -8,6 +8,7 @@ import io.orderingengine.internal.command.ledger.ProviderEvents;
 import io.orderingengine.internal.command.ledger.RefundAttempts;
 import io.orderingengine.order.AlreadyAccepted;
 import io.orderingengine.order.AlreadyShipped;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NotAwaitingPayment;
 import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.NotPayable;
@@ -22,11 +23,13 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PaymentOfAnotherOrder;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -41,18 +44,24 @@ public final class OrderAggregate {
   private final OrderFacts before;
   private final OrderFacts order;
   private final PaymentLedger ledger;
+  private final Shipments shipments;
   private OrderChange change = OrderChange.MONEY;
 
   /** The payment whose event is being recorded, or null. */
   private @Nullable String reportedPayment;
 
   OrderAggregate(
-      OrderRows rows, PaymentLedger ledger, ChangeOptions options, DecisionContext context) {
+      OrderRows rows,
+      PaymentLedger ledger,
+      List<ShipmentItemRow> shipped,
+      ChangeOptions options,
+      DecisionContext context) {
     this.ledger = ledger;
     this.options = options;
     this.context = context;
     before = new OrderFacts(rows, ledger);
     order = new OrderFacts(rows, ledger);
+    shipments = new Shipments(order, shipped, context);
   }
 
   public OrderId id() {
@@ -200,25 +209,54 @@ public final class OrderAggregate {
     return null;
   }
 
-  /** Ships the order. One whose money was refunded can be shipped too, as a gift. */
+  /** Ships everything that is left. */
   @Nullable Rejection ship() {
     if (order.shippedAt != null) {
       return null;
     }
-    if (!order.isConfirmed() || order.isDueAgain() || order.unreturnedUnits() == 0) {
+    if (!isShippable()) {
       return new NotShippable(id(), order.status);
     }
-    order.shippedAt = context.now();
+    shipments.shipRest();
     change = OrderChange.SHIPPED;
     return null;
+  }
+
+  @Nullable Rejection ship(NewShipment shipment) {
+    Rejection rejection =
+        isShippable() ? shipments.ship(shipment) : new NotShippable(id(), order.status);
+    change = order.shippedAt == null ? OrderChange.PARTLY_SHIPPED : OrderChange.SHIPPED;
+    return rejection;
+  }
+
+  /** An order whose money was refunded can be shipped too, as a gift. */
+  private boolean isShippable() {
+    return order.isConfirmed()
+        && !order.isDueAgain()
+        && order.shippedAt == null
+        && order.unreturnedUnits() > 0;
+  }
+
+  @Nullable Rejection voidShipment(long shipmentId) {
+    Rejection rejection = shipments.voidShipment(shipmentId);
+    if (!shipments.changed().isEmpty()) {
+      change = OrderChange.SHIPMENT_VOIDED;
+    }
+    return rejection;
+  }
+
+  /** Returns the rows of the shipment that the operation has made or voided. */
+  List<ShipmentItemRow> changedShipment() {
+    return shipments.changed();
   }
 
   @Nullable Rejection cancel() {
     if (order.status == OrderStatus.CANCELLED) {
       return new NotCancellable(id(), order.status);
     }
-    if (order.shippedAt != null) {
-      return new AlreadyShipped(id(), order.shippedAt);
+    Instant shippedAt = shipments.firstShippedAt();
+    if (shippedAt != null) {
+      return new AlreadyShipped(id(), shippedAt);
     }
     close(OrderChange.CANCELLED);
     return null;
@@ -285,11 +323,11 @@ public final class OrderAggregate {
     if (!order.isConfirmed()) {
       return new NotRefundable(id(), order.status);
     }
-    Rejection tooMany = units.checkQuantities(order);
-    if (tooMany != null) {
-      return tooMany;
+    Rejection rejection = units.takeBack(order, context);
+    if (rejection != null) {
+      return rejection;
     }
-    order.items = units.takeBack(order, context);
+    shipments.completeIfNothingRemains();
     order.kept += Math.min(units.kept(before.items), newlyRefunded());
     grantRefund();
     return null;

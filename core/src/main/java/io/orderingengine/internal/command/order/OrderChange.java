@@ -19,6 +19,8 @@ enum OrderChange {
   POSTPONED(null, null, OrderReason.Change.PAYMENT),
   ACCEPTED(EventType.ORDER_ACCEPTED, null, OrderReason.Change.ACCEPTED),
   SHIPPED(EventType.ORDER_SHIPPED, null, OrderReason.Change.SHIPPED),
+  PARTLY_SHIPPED(EventType.ORDER_PARTLY_SHIPPED, null, OrderReason.Change.SHIPPED),
+  SHIPMENT_VOIDED(EventType.ORDER_SHIPMENT_VOIDED, null, OrderReason.Change.SHIPMENT_VOIDED),
   REFUNDED(EventType.ORDER_REFUNDED, null, OrderReason.Change.REFUNDED),
   COUPON_RETURNED(
       EventType.ORDER_REFUNDED, EventSubtype.COUPON_RETURNED, OrderReason.Change.COUPON_RETURNED),

@@ -246,7 +246,9 @@ final class OrderDraft {
               option.itemName(),
               limit,
               charge,
-              /* ownDiscount= */ paid ? null : OrderFacts.nullIfZero(discounts.ofItem(i)));
+              /* ownDiscount= */ paid ? null : OrderFacts.nullIfZero(discounts.ofItem(i)),
+              /* shipped= */ null,
+              /* returned= */ null);
       items.add(item);
       context.insert(Table.ORDER_ITEMS, item);
       context.update(Table.PRODUCT_OPTIONS, option, option.plus(-wanted.quantity(), now));

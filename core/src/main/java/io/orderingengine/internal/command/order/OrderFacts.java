@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command.order;
 
+import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
@@ -9,6 +10,7 @@ import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
@@ -196,6 +198,12 @@ public final class OrderFacts {
       sum += item.refundFor(item.refunded());
     }
     return sum;
+  }
+
+  /** Updates one item. */
+  void replace(OrderItemRow item, OrderItemRow after, DecisionContext context) {
+    context.update(Table.ORDER_ITEMS, item, after);
+    items = items.stream().map(each -> each.id() == item.id() ? after : each).toList();
   }
 
   long unreturnedUnits() {

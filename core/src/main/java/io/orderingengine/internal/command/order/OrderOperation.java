@@ -5,13 +5,16 @@ import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.ledger.AttemptResults;
 import io.orderingengine.internal.command.ledger.RefundAttempts;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.Shipment;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
@@ -134,6 +137,37 @@ public record OrderOperation<T>(
 
   public static OrderOperation<Order> ship() {
     return of("ship", (order, keys) -> {}, OrderAggregate::ship);
+  }
+
+  public static OrderOperation<Shipment> ship(NewShipment shipment) {
+    return new OrderOperation<>(
+        "ship items",
+        false,
+        (order, keys) -> {},
+        content -> {
+          content.text(shipment.reference());
+          Shipments.byOption(shipment)
+              .forEach((option, units) -> content.number(option).number(units));
+        },
+        update -> update.decideShipment(update.order().ship(shipment)),
+        (id, tracking, queries) -> readShipment(id, queries));
+  }
+
+  private static @Nullable Shipment readShipment(long id, StoreQueries queries) {
+    ShipmentItemRow first = queries.find(Table.SHIPMENT_ITEMS, id);
+    return first == null
+        ? null
+        : OrderViews.shipments(queries.shipmentItems(first.orderId())).stream()
+            .filter(shipment -> shipment.id() == id)
+            .findAny()
+            .orElse(null);
+  }
+
+  public static OrderOperation<Order> voidShipment(long shipmentId) {
+    return of(
+        "void shipment",
+        (order, keys) -> ReturnedUnits.name(order.items(), keys),
+        order -> order.voidShipment(shipmentId));
   }
 
   public static OrderOperation<Order> returnCoupon() {

@@ -5,6 +5,7 @@ import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.ledger.LedgerRows;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Refund;
+import io.orderingengine.order.Shipment;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.SettingRow;
@@ -32,7 +33,13 @@ public final class OrderUpdate {
     this.tracking = tracking;
     OrderRows rows = known.current(context);
     ledgerRows = known.loadLedger(rows, context);
-    order = new OrderAggregate(rows, ledgerRows.ledger(), options, context);
+    order =
+        new OrderAggregate(
+            rows,
+            ledgerRows.ledger(),
+            rows.shipmentItems(id -> known.shipmentItems()),
+            options,
+            context);
     openPayments =
         new OpenPayments(
             order,
@@ -96,6 +103,15 @@ public final class OrderUpdate {
         rows ->
             context.accept(
                 OrderViews.refund(writer.insertRefund(id), rows.payment(), hidesToReturn()), id));
+  }
+
+  /** Rejects the command, or saves the order and returns its new shipment. */
+  Decision<Shipment> decideShipment(@Nullable Rejection rejection) {
+    if (rejection != null) {
+      return Decision.reject(rejection);
+    }
+    Shipment shipment = OrderViews.shipments(order.changedShipment()).get(0);
+    return save(rows -> context.accept(shipment, shipment.id()));
   }
 
   /** Saves the order, and accepts the command with another result. */

@@ -8,17 +8,23 @@ import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Payment;
 import io.orderingengine.order.Refund;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.order.ShipmentItem;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.RefundRow;
+import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the rows of orders and refunds to what the API returns. */
@@ -45,7 +51,7 @@ public final class OrderViews {
     OrderRow row = order.rows.order();
     PaymentRow payment = order.rows.payment();
     OrderItem[] items = new OrderItem[order.items.size()];
-    Arrays.setAll(items, i -> item(order.items.get(i)));
+    Arrays.setAll(items, i -> item(order.items.get(i), order));
     return new Order(
         OrderId.of(row.id()),
         UserId.of(row.userId()),
@@ -83,7 +89,7 @@ public final class OrderViews {
         : 0;
   }
 
-  private static OrderItem item(OrderItemRow row) {
+  private static OrderItem item(OrderItemRow row, OrderFacts order) {
     return new OrderItem(
         row.id(),
         ProductOptionId.of(row.productDetailId()),
@@ -93,7 +99,37 @@ public final class OrderViews {
         row.refunded(),
         Money.of(row.refundFor(row.refunded())),
         row.name(),
-        money(row.charge()));
+        money(row.charge()),
+        row.unitsShipped(order.shippedAt),
+        order.rows.reserved(row));
+  }
+
+  /** Returns the shipments that these rows belong to, oldest first. */
+  public static List<Shipment> shipments(List<ShipmentItemRow> rows) {
+    return rows.stream()
+        .collect(
+            Collectors.groupingBy(
+                ShipmentItemRow::shipmentId, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(OrderViews::shipment)
+        .sorted(Comparator.comparing(Shipment::createdAt))
+        .toList();
+  }
+
+  private static Shipment shipment(List<ShipmentItemRow> rows) {
+    ShipmentItemRow first = rows.get(0);
+    List<ShipmentItem> items =
+        rows.stream()
+            .map(row -> new ShipmentItem(ProductOptionId.of(row.productDetailId()), row.quantity()))
+            .toList();
+    return new Shipment(
+        first.shipmentId(),
+        OrderId.of(first.orderId()),
+        items,
+        first.reference(),
+        first.createdAt(),
+        first.voidedAt());
   }
 
   static Refund refund(RefundRow row, PaymentRow payment, boolean hidesToReturn) {

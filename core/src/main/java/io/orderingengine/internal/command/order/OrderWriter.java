@@ -1,6 +1,7 @@
 package io.orderingengine.internal.command.order;
 
 import io.orderingengine.balance.InsufficientBalance;
+import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
@@ -19,6 +20,8 @@ import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -99,22 +102,43 @@ final class OrderWriter {
         || aggregate.ledger().payment(order.paymentId).available() == order.held;
   }
 
-  /** Returns the last version: a change that leaves nothing due has two events, and versions. */
+  private record Event(EventType type, @Nullable EventSubtype subtype, long amount) {}
+
+  /**
+   * Returns the last version. A change that completes a payment or shipment has several events,
+   * each with its own.
+   */
   private OrderRow emitEvents(OrderRow next) {
-    OrderChange change = aggregate.change();
-    boolean hasBecomePaid = order.status == OrderStatus.PAID && before.status == OrderStatus.PLACED;
     OrderRow last = next;
-    if (change.event != null && !(change == OrderChange.MONEY && hasBecomePaid)) {
-      context.emit(change.event, change.subtype, next, eventAmount(change));
-      last = hasBecomePaid ? row(next.version() + 1, next.modifiedAt()) : next;
-    }
-    if (hasBecomePaid) {
-      context.emit(EventType.ORDER_PAID, null, last, order.payable());
+    long version = next.version();
+    for (Event event : events()) {
+      last = version == next.version() ? next : row(version, next.modifiedAt());
+      context.emit(event.type, event.subtype, last, event.amount);
+      version++;
     }
     return last;
   }
 
+  private List<Event> events() {
+    OrderChange change = aggregate.change();
+    boolean hasBecomePaid = order.status == OrderStatus.PAID && before.status == OrderStatus.PLACED;
+    List<Event> events = new ArrayList<>();
+    if (change.event != null && !(change == OrderChange.MONEY && hasBecomePaid)) {
+      events.add(new Event(change.event, change.subtype, eventAmount(change)));
+    }
+    if (change.isRefund() && before.shippedAt == null && order.shippedAt != null) {
+      events.add(new Event(EventType.ORDER_SHIPPED, null, order.price));
+    }
+    if (hasBecomePaid) {
+      events.add(new Event(EventType.ORDER_PAID, null, order.payable()));
+    }
+    return events;
+  }
+
   private long eventAmount(OrderChange change) {
+    if (change == OrderChange.PARTLY_SHIPPED || change == OrderChange.SHIPMENT_VOIDED) {
+      return aggregate.changedShipment().get(0).shipmentId();
+    }
     if (change.isRefund()) {
       return aggregate.newlyRefunded();
     }
@@ -126,7 +150,8 @@ final class OrderWriter {
    */
   private @Nullable Rejection saveBalance() {
     long taken = order.takenFromBalance() - before.takenFromBalance();
-    boolean isRefund = order.status != before.status || !order.items.equals(before.items);
+    boolean isRefund =
+        order.status != before.status || order.unreturnedUnits() != before.unreturnedUnits();
     if (taken == 0 && !(isRefund && before.isPaidFromBalance())) {
       return null;
     }

@@ -4,8 +4,10 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.catalog.Stock;
+import io.orderingengine.order.AmbiguousReturn;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.ReturnedItem.Origin;
 import io.orderingengine.order.TooManyReturned;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;
@@ -13,28 +15,42 @@ import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Rejection;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Units of an order that come back: to stock, to the customer's limits, and out of the best
- * sellers.
+ * Units of an order that are refunded or cancelled: they go back to the stock, to the customer's
+ * limits, and out of the best sellers.
  */
 final class ReturnedUnits {
   private final List<ReturnedItem> lines;
-  private final Map<Long, Units> byOption = new LinkedHashMap<>();
+  private final Map<Group, Units> groups = new LinkedHashMap<>();
 
-  /** Units of one option: all, and those that go back into stock. */
+  private record Group(long option, @Nullable Origin origin) {
+    static final Comparator<Group> ORDER =
+        Comparator.comparingLong(Group::option)
+            .thenComparing(Group::origin, Comparator.nullsLast(Comparator.naturalOrder()));
+  }
+
+  /** Some units: all, and those that go back into stock. */
   private record Units(long all, long toStock) {
-    static final Units NONE = new Units(0, 0);
-
     Units plus(Units other) {
       return new Units(all + other.all, toStock + other.toStock);
+    }
+
+    Units minus(Units other) {
+      return new Units(all - other.all, toStock - other.toStock);
+    }
+
+    Units atMost(long units) {
+      return new Units(Math.min(all, units), Math.min(toStock, units));
     }
   }
 
@@ -42,13 +58,17 @@ final class ReturnedUnits {
     this.lines = lines;
     for (ReturnedItem line : lines) {
       var units = new Units(line.quantity(), line.restocked() ? line.quantity() : 0);
-      byOption.merge(line.optionId().value(), units, Units::plus);
+      groups.merge(new Group(line.optionId().value(), line.origin()), units, Units::plus);
     }
   }
 
   void describe(Content content) {
-    new TreeMap<>(byOption)
-        .forEach((option, units) -> content.number(option).number(units.all).number(units.toStock));
+    for (Group group : groups.keySet().stream().sorted(Group.ORDER).toList()) {
+      content.number(group.option).number(units(group).all).number(units(group).toStock);
+      if (group.origin != null) {
+        content.text(group.origin.name());
+      }
+    }
     long kept =
         lines.stream()
             .mapToLong(line -> line.kept().amount())
@@ -58,11 +78,14 @@ final class ReturnedUnits {
     }
   }
 
+  private Units units(Group group) {
+    return Objects.requireNonNull(groups.get(group));
+  }
+
   void name(OrderRows order, RowKeys.Builder keys) {
+    Set<Long> options = groups.keySet().stream().map(Group::option).collect(Collectors.toSet());
     name(
-        order.items().stream()
-            .filter(item -> byOption.containsKey(item.productDetailId()))
-            .toList(),
+        order.items().stream().filter(item -> options.contains(item.productDetailId())).toList(),
         keys);
   }
 
@@ -72,41 +95,87 @@ final class ReturnedUnits {
     CustomerLimits.name(items, keys);
   }
 
-  /** Rejects more units than the order has left. Imported orders may repeat an option. */
-  @Nullable Rejection checkQuantities(OrderFacts order) {
-    for (Map.Entry<Long, Units> returned : byOption.entrySet()) {
-      long option = returned.getKey();
-      long units = returned.getValue().all;
-      long left =
-          order.items.stream()
-              .filter(item -> item.productDetailId() == option)
-              .mapToLong(ReturnedUnits::left)
-              .sum();
-      if (units > left) {
-        return new TooManyReturned(OrderId.of(order.id()), ProductOptionId.of(option), units, left);
+  /** Refunds the units of the order's items. Those whose origin is given come first. */
+  @Nullable Rejection takeBack(OrderFacts order, DecisionContext context) {
+    Comparator<Group> withOriginFirst = Comparator.comparing(group -> group.origin == null);
+    for (Group group : groups.keySet().stream().sorted(withOriginFirst).toList()) {
+      Rejection rejection = check(order, group);
+      if (rejection != null) {
+        return rejection;
+      }
+      Units rest = units(group);
+      for (Origin origin : Origin.values()) {
+        if (group.origin == null || group.origin == origin) {
+          rest = takeBack(order, new Group(group.option, origin), rest, context);
+        }
       }
     }
     return null;
   }
 
-  /** Returns the items after the return. */
-  List<OrderItemRow> takeBack(OrderFacts order, DecisionContext context) {
-    List<OrderItemRow> items = order.items;
-    Map<Long, Units> rest = new HashMap<>(byOption);
-    List<OrderItemRow> after = new ArrayList<>(items);
-    for (int i = 0; i < items.size(); i++) {
-      OrderItemRow item = items.get(i);
-      Units wanted = rest.getOrDefault(item.productDetailId(), Units.NONE);
-      long units = Math.min(wanted.all, left(item));
-      long toStock = Math.min(wanted.toStock, units);
-      if (units > 0) {
-        rest.put(item.productDetailId(), wanted.plus(new Units(-units, -toStock)));
-        after.set(i, item.refund(units, toStock, context.now()));
-        context.update(Table.ORDER_ITEMS, item, after.get(i));
-        release(order, item, new Units(units, toStock), context);
+  private @Nullable Rejection check(OrderFacts order, Group group) {
+    Units units = units(group);
+    long withCustomer =
+        group.origin == Origin.NEVER_SHIPPED
+            ? 0
+            : available(order, group.option, Origin.FROM_CUSTOMER);
+    long toShip =
+        group.origin == Origin.FROM_CUSTOMER
+            ? 0
+            : available(order, group.option, Origin.NEVER_SHIPPED);
+    OrderId orderId = OrderId.of(order.id());
+    ProductOptionId optionId = ProductOptionId.of(group.option);
+    if (units.all > withCustomer + toShip) {
+      return new TooManyReturned(orderId, optionId, units.all, withCustomer + toShip);
+    }
+    boolean areAllAlike =
+        units.all == withCustomer + toShip && (units.toStock == 0 || units.toStock == units.all);
+    return withCustomer == 0 || toShip == 0 || areAllAlike
+        ? null
+        : new AmbiguousReturn(orderId, optionId, withCustomer, toShip);
+  }
+
+  private static long available(OrderFacts order, long option, Origin origin) {
+    return itemsOf(order, option).stream().mapToLong(item -> available(order, item, origin)).sum();
+  }
+
+  private static long available(OrderFacts order, OrderItemRow item, Origin origin) {
+    long toShip = item.unitsToShip(order.shippedAt);
+    return origin == Origin.NEVER_SHIPPED ? toShip : left(item) - toShip;
+  }
+
+  /** Imported orders may have several items of one option. */
+  private static List<OrderItemRow> itemsOf(OrderFacts order, long option) {
+    return order.items.stream().filter(item -> item.productDetailId() == option).toList();
+  }
+
+  /** Returns the units that are left over. */
+  private static Units takeBack(
+      OrderFacts order, Group group, Units wanted, DecisionContext context) {
+    Origin origin = Objects.requireNonNull(group.origin);
+    Units rest = wanted;
+    for (OrderItemRow item : itemsOf(order, group.option)) {
+      Units units = rest.atMost(available(order, item, origin));
+      if (units.all > 0) {
+        rest = rest.minus(units);
+        OrderItemRow after = item.refund(units.all, units.toStock, context.now());
+        if (origin == Origin.FROM_CUSTOMER) {
+          after =
+              after.withShipping(
+                  item.shipped(), item.unitsReturned(order.shippedAt) + units.all, context.now());
+        }
+        order.replace(item, after, context);
+        var stock = new Stock(item.productDetailId(), context);
+        if (origin == Origin.FROM_CUSTOMER) {
+          stock.restock(units.toStock, units.toStock, order.id());
+        } else {
+          stock.writeOff(units.all - units.toStock, order.id());
+          stock.restock(units.toStock, 0, order.id());
+        }
+        unsell(item, units.all, stock);
       }
     }
-    return after;
+    return rest;
   }
 
   /** Returns what the shop keeps: of each line, at most what its own units are worth. */
@@ -139,26 +208,23 @@ final class ReturnedUnits {
     return item.quantity() - item.refunded();
   }
 
-  /** Releases all units of a cancelled order that were not returned before. */
+  /** Releases all units of a cancelled order that were not refunded before. */
   static void releaseAll(OrderFacts order, ChangeOptions options, DecisionContext context) {
     for (OrderItemRow item : order.items) {
       long units = left(item);
-      release(order, item, new Units(units, options.restocks() ? units : 0), context);
-      if (!options.restocks()) {
-        new Stock(item.productDetailId(), context).writeOff(units, order.id(), options.reason());
+      long reserved = order.rows.reserved(item);
+      var stock = new Stock(item.productDetailId(), context);
+      if (options.restocks()) {
+        stock.restock(units, units - reserved, order.id());
+      } else {
+        stock.discard(units, reserved, order.id(), options.reason());
       }
+      unsell(item, units, stock);
     }
   }
 
-  private static void release(
-      OrderFacts order, OrderItemRow item, Units returned, DecisionContext context) {
-    long units = returned.all;
-    Stock stock = new Stock(item.productDetailId(), context);
-    stock.cancelShortage(Math.min(order.rows.reserved(item), units - returned.toStock));
-    if (returned.toStock > 0) {
-      stock.add(returned.toStock, order.id(), null);
-    }
-    CustomerLimits.giveBack(item, units, context);
-    context.countSold(stock.row().productId(), -units, item.createdAt());
+  private static void unsell(OrderItemRow item, long units, Stock stock) {
+    CustomerLimits.giveBack(item, units, stock.context());
+    stock.context().countSold(stock.row().productId(), -units, item.createdAt());
   }
 }

@@ -116,7 +116,8 @@ final class CatalogCopy {
             false,
             null,
             null,
-            null));
+            null,
+            /* countVersion= */ null));
   }
 
   /** Returns the number of units that are available for sale. */
@@ -174,7 +175,8 @@ final class CatalogCopy {
             false,
             null,
             null,
-            null));
+            null,
+            /* countVersion= */ null));
   }
 
   /** Counts the units of an order for the best sellers. */
@@ -192,6 +194,12 @@ final class CatalogCopy {
             writer.add(
                 Table.STOCK_ADJUSTMENTS,
                 new StockAdjustmentRow(
-                    id, id, option.row.stock() + option.sold, option.row.createdAt(), null, null)));
+                    id,
+                    id,
+                    option.row.stock() + option.sold,
+                    option.row.createdAt(),
+                    null,
+                    null,
+                    /* shelfUnits= */ null)));
   }
 }

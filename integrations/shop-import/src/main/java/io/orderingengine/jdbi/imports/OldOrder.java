@@ -182,7 +182,9 @@ final class OldOrder {
               item.name() == null ? option.itemName() : item.name(),
               null,
               charge == 0 ? null : (Long) charge,
-              /* ownDiscount= */ null));
+              /* ownDiscount= */ null,
+              /* shipped= */ null,
+              /* returned= */ null));
     }
     return rows;
   }

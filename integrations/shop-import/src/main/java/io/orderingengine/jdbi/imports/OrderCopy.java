@@ -113,7 +113,13 @@ final class OrderCopy {
         others.insert(
             Table.STOCK_ADJUSTMENTS,
             new StockAdjustmentRow(
-                ids.next(), item.productDetailId(), item.quantity(), item.modifiedAt(), id, null));
+                ids.next(),
+                item.productDetailId(),
+                item.quantity(),
+                item.modifiedAt(),
+                id,
+                null,
+                /* shelfUnits= */ null));
       }
     }
   }

@@ -1,0 +1,56 @@
+package io.orderingengine.internal;
+
+import io.orderingengine.catalog.NewProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductOptionNotFound;
+import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.check.Require;
+import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.internal.command.catalog.CountStock;
+import io.orderingengine.internal.execution.Deadline;
+import io.orderingengine.value.Outcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks up what a stock count needs, and runs it.
+ *
+ * @param reason for the stock history, or null
+ */
+record StockCounts(CommandGateway gateway, @Nullable String reason) {
+  private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
+
+  /**
+   * A cancellation may restock units just before the count stores a shortage. No guard notices
+   * that, so a second, outdated count lets those units cover the shortage. From then on the
+   * shortage guards each cancellation.
+   */
+  Outcome<StockLevel> count(ProductOptionId id, long units, @Nullable Instant countedAt) {
+    Require.present("id", id);
+    Require.within(0, NewProductOption.MAX_STOCK, "units", units);
+    Instant now = gateway.now();
+    if (countedAt != null && countedAt.isAfter(now.plus(CLOCK_SKEW))) {
+      throw new InvalidArgumentException(
+          "countedAt", countedAt, "must not be in the future, but was " + countedAt + " at " + now);
+    }
+    boolean isRecent = countedAt != null && !countedAt.isBefore(now.minus(CountStock.MAX_AGE));
+    Outcome<StockLevel> first =
+        run(id, units, countedAt, isRecent ? Objects.requireNonNull(countedAt) : now);
+    return first instanceof Outcome.Accepted<StockLevel> counted
+            && Math.min(counted.value().available(), counted.value().shortage()) > 0
+        ? run(id, units, Instant.EPOCH, now)
+        : first;
+  }
+
+  private Outcome<StockLevel> run(
+      ProductOptionId id, long units, @Nullable Instant countedAt, Instant since) {
+    Deadline deadline = gateway.deadline();
+    return gateway
+        .readLatest(queries -> Optional.ofNullable(queries.stockSince(id.value(), since)), deadline)
+        .map(known -> gateway.run(new CountStock(known, since, units, countedAt, reason), deadline))
+        .orElseGet(() -> Outcome.rejected(new ProductOptionNotFound(id)));
+  }
+}

@@ -1,0 +1,52 @@
+package io.orderingengine.order;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.check.Require;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The units of an order to {@linkplain Orders#ship(OrderId, NewShipment, String) ship} in one
+ * parcel. Immutable.
+ *
+ * <pre>{@code
+ * NewShipment.of(mug, 1).item(plate, 2).reference("1Z999AA10123456784")
+ * }</pre>
+ *
+ * @param items the units, or an empty list for everything that is left to ship
+ * @param reference a reference such as a tracking number, 1 to 255 characters, or null
+ */
+public record NewShipment(List<ShipmentItem> items, @Nullable String reference) {
+  /** Creates and validates a shipment. */
+  public NewShipment {
+    Require.within(0, Checkout.MAX_ITEMS, "items", Require.present("items", items).size());
+    items.forEach(item -> Require.present("items", item));
+    items = List.copyOf(items);
+    if (reference != null) {
+      Require.text("reference", reference, Require.TEXT);
+    }
+  }
+
+  /** Returns a shipment of some units of one option. */
+  public static NewShipment of(ProductOptionId optionId, long quantity) {
+    return new NewShipment(List.of(new ShipmentItem(optionId, quantity)), null);
+  }
+
+  /** Returns a shipment of everything that is left to ship. */
+  public static NewShipment ofRest() {
+    return new NewShipment(List.of(), null);
+  }
+
+  /** Returns a copy that ships the units named so far, and these. */
+  public NewShipment item(ProductOptionId optionId, long quantity) {
+    List<ShipmentItem> more = new ArrayList<>(items);
+    more.add(new ShipmentItem(optionId, quantity));
+    return new NewShipment(more, reference);
+  }
+
+  /** Returns a copy with a reference, such as a tracking number. */
+  public NewShipment reference(String reference) {
+    return new NewShipment(items, Require.present("reference", reference));
+  }
+}
