@@ -119,6 +119,30 @@ class ExistingShopTest {
   }
 
   @OnEachDatabase
+  void suggestedSelectRunsWithReservedNames(EachDatabase kind) {
+    DataSource database = kind.newDatabase();
+    String renames =
+        """
+        ALTER TABLE orders RENAME TO "order";
+        ALTER TABLE "order" ADD "limit" BIGINT;
+        UPDATE "order" SET "limit" = id;
+        """;
+    boolean isInnoDb = kind == EachDatabase.MARIADB || kind.isMySql();
+    run(kind, database, TABLES + ROWS + renames.replace('"', isInnoDb ? '`' : '"'));
+    ShopImport shop = ShopImport.from(database);
+    String literal =
+        Pattern.compile("select\\(Table.ORDERS, \"((?:[^\"\\\\]|\\\\.)*)\"\\)")
+            .matcher(shop.check().toString())
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group(1);
+    String select = literal.translateEscapes().replace("…", "external_id");
+    assertThat(shop.select(Table.ORDERS, select).check().toString())
+        .startsWith("Every row can be copied.");
+  }
+
+  @OnEachDatabase
   void omittedColumnsAreJudgedByTheirValues(EachDatabase kind) {
     DataSource database = kind.newDatabase();
     String script =

@@ -9,17 +9,24 @@ import io.orderingengine.spi.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies products with their options. All options stay in memory during an import, because order
  * items need their names, and the stock history needs the number of units sold.
  */
 final class CatalogCopy {
+  /** The reason by which the audit recognizes a shortage in the stock history. */
+  private static final String SHORTAGE = "shortage";
+
   private final OldShop shop;
   private final Vocabulary.Reader words;
   private final RowWriter writer;
   private final NewIds ids;
+  private final OpenUnits inStock;
+  private final OpenUnits found;
   private final Map<Long, Option> options = new TreeMap<>();
 
   /** The start of the period that counts for best sellers, about two months ago. */
@@ -35,7 +42,19 @@ final class CatalogCopy {
     }
   }
 
-  CatalogCopy(OldShop shop, Vocabulary.Reader words, RowWriter writer, NewIds ids) {
+  /**
+   * @param inStock the units to subtract from the stock, which an earlier pass has found
+   * @param found receives the units of this pass
+   */
+  CatalogCopy(
+      OldShop shop,
+      Vocabulary.Reader words,
+      RowWriter writer,
+      NewIds ids,
+      OpenUnits inStock,
+      OpenUnits found) {
+    this.inStock = inStock;
+    this.found = found;
     this.shop = shop;
     this.words = words;
     this.writer = writer;
@@ -98,6 +117,11 @@ final class CatalogCopy {
     if (stock < 0 || !option.has("stock")) {
       option.report(option.has("stock") ? Problem.STOCK_BELOW_ZERO : Problem.NO_STOCK, "stock");
     }
+    long available = Math.max(0, stock) - inStock.of(option.id());
+    if (available < 0) {
+      option.report(Problem.STOCK_SHORT, "stock");
+    }
+    Instant modifiedAt = option.time("modified_at", "created_at");
     String value = option.name("option_value");
     add(
         new ProductOptionRow(
@@ -105,27 +129,27 @@ final class CatalogCopy {
             product.id(),
             value,
             Math.max(0, price),
-            Math.max(0, stock),
+            Math.max(0, available),
             isForSale && hasPrice && price >= 0,
             option.text("external_id"),
             option.time("created_at", "modified_at"),
-            option.time("modified_at", "created_at"),
+            modifiedAt,
             product.itemName(value),
             null,
             false,
             false,
             null,
-            null,
-            null,
+            /* countedAt= */ available < 0 ? modifiedAt : null,
+            /* shortage= */ available < 0 ? Long.valueOf(-available) : null,
             /* countVersion= */ null));
   }
 
   /** Returns the number of units that are available for sale. */
-  private static long stock(OldRow option) {
+  private long stock(OldRow option) {
     if (option.has("available_stock")) {
       return option.count("available_stock");
     }
-    if (option.count("reserved_stock") != 0) {
+    if (option.count("reserved_stock") != 0 && inStock.of(option.id()) == 0) {
       option.report(Problem.STOCK_RESERVED, "reserved_stock");
     }
     return option.count("stock");
@@ -179,8 +203,9 @@ final class CatalogCopy {
             /* countVersion= */ null));
   }
 
-  /** Counts the units of an order for the best sellers. */
-  void addSale(Option option, long units, Instant at, Changes.Builder others) {
+  /** Counts the unrefunded units of a live order's item, also for the best sellers. */
+  void addSale(OldOrder order, Option option, long units, Instant at, Changes.Builder others) {
+    found.add(order, option.row.id(), units);
     if (units > 0 && at.isAfter(recent)) {
       String sold = option.row.productId() + ":" + units;
       others.insert(Table.SALES, new SalesRow(ids.next(), sold, SalesRow.periodOf(at)));
@@ -189,17 +214,30 @@ final class CatalogCopy {
 
   /** Adds an opening stock adjustment for each option: its current stock plus the units sold. */
   void addStocks() {
-    options.forEach(
-        (id, option) ->
-            writer.add(
-                Table.STOCK_ADJUSTMENTS,
-                new StockAdjustmentRow(
-                    id,
-                    id,
-                    option.row.stock() + option.sold,
-                    option.row.createdAt(),
-                    null,
-                    null,
-                    /* shelfUnits= */ null)));
+    options.values().forEach(this::addStock);
+  }
+
+  private void addStock(Option option) {
+    ProductOptionRow row = option.row;
+    long shortage = Objects.requireNonNullElse(row.shortage(), 0L);
+    Changes.Builder others = Changes.builder();
+    if (shortage > 0) {
+      others.insert(Table.STOCK_ADJUSTMENTS, adjustment(ids.next(), row, shortage, SHORTAGE));
+    }
+    StockAdjustmentRow opening =
+        adjustment(row.id(), row, row.stock() - shortage + option.sold, null);
+    writer.add(Table.STOCK_ADJUSTMENTS, opening, others.build(), 0);
+  }
+
+  private static StockAdjustmentRow adjustment(
+      long id, ProductOptionRow option, long units, @Nullable String reason) {
+    return new StockAdjustmentRow(
+        id,
+        option.id(),
+        units,
+        option.createdAt(),
+        /* orderId= */ null,
+        reason,
+        /* shelfUnits= */ null);
   }
 }

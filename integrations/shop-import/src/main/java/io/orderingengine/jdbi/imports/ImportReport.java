@@ -20,6 +20,7 @@ public final class ImportReport {
 
   private final Map<String, Long> rows;
   private final Map<String, Long> words;
+  private final List<String> warning;
   private final List<String> assumptions;
   private final List<Findings.Kind> kinds;
   private final @Nullable AuditReport audit;
@@ -27,16 +28,19 @@ public final class ImportReport {
   /**
    * @param rows the number of rows read from each table
    * @param words how each status value was interpreted, and how often it occurred
+   * @param warning the lines to show at the top, if any
    * @param kinds the findings by cause, in display order
    */
   ImportReport(
       Map<String, Long> rows,
       Map<String, Long> words,
+      List<String> warning,
       List<String> assumptions,
       List<Findings.Kind> kinds,
       @Nullable AuditReport audit) {
     this.rows = Collections.unmodifiableMap(rows);
     this.words = Collections.unmodifiableMap(words);
+    this.warning = List.copyOf(warning);
     this.assumptions = List.copyOf(assumptions);
     this.kinds = List.copyOf(kinds);
     this.audit = audit;
@@ -72,6 +76,10 @@ public final class ImportReport {
             : "Nothing can be copied yet: there is something to decide.");
     if (!isReady()) {
       lines.add("Answer from the top: the first answers often settle the others.");
+    }
+    if (!warning.isEmpty()) {
+      lines.add("");
+      lines.addAll(warning);
     }
     add("To decide first", kinds(true), lines);
     add("Rows that do not fit, and what becomes of them", kinds(false), lines);

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One run of an import. It reads all orders two or three times: to learn how the shop calculates
- * its amounts, to check the orders, and to copy them.
+ * its amounts, to check the orders, and to copy them. Finding the {@link OpenUnits} takes another
+ * pass.
  */
 final class ImportRun {
   private final ImportSettings told;
@@ -29,6 +31,10 @@ final class ImportRun {
   private final OldTables tables;
   private final Map<String, Long> rows = new LinkedHashMap<>();
   private final long lastId;
+  private final StockTaken stockTaken;
+
+  /** The units to subtract from the stock. Empty until the survey has ended. */
+  private OpenUnits inStock = new OpenUnits(StockTaken.AT_ORDER);
 
   /** Keeps a store open when the engine that audits it is closed. */
   private static final class OpenStore extends ForwardingStore {
@@ -42,6 +48,7 @@ final class ImportRun {
 
   ImportRun(ImportSettings told) {
     this.told = told;
+    stockTaken = Objects.requireNonNullElse(told.stockTaken, StockTaken.AT_ORDER);
     jdbi = Jdbi.create(told.database).setTemplateEngine(TemplateEngine.NOP);
     tables = jdbi.withHandle(handle -> OldTables.of(handle, told.selects, told.ignored));
     long last = 0;
@@ -75,11 +82,19 @@ final class ImportRun {
 
   private Survey survey(DoubleConsumer progress) {
     var survey = new Survey(tables.has(Table.PAYMENTS));
+    scan(survey, progress);
+    survey.decide(told.accepted);
+    if (stockTaken != StockTaken.AT_ORDER) {
+      inStock = scan(survey, fraction -> {}); // which orders are paid depends on the decision
+    }
+    return survey;
+  }
+
+  /** Reads all rows, and discards them and their findings. */
+  private OpenUnits scan(Survey survey, DoubleConsumer progress) {
     var findings = new Findings(Set.of(), told.decimals, later -> {});
     var words = new Vocabulary.Reader(told.vocabulary);
-    copy(null, null, survey, words, new OutsidePayments(), findings, progress);
-    survey.decide(told.accepted);
-    return survey;
+    return copy(null, null, survey, words, new OutsidePayments(), findings, progress);
   }
 
   /**
@@ -99,12 +114,33 @@ final class ImportRun {
     var payments = new OutsidePayments();
     new IdCheck(jdbi, tables, payments, findings).run();
     var words = new Vocabulary.Reader(told.vocabulary);
-    copy(store, batches, survey, words, payments, findings, progress);
+    OpenUnits found = copy(store, batches, survey, words, payments, findings, progress);
     List<String> assumptions = assumptions(findings, words, survey);
-    return new ImportReport(rows, words.understood(), assumptions, findings.kinds(), audit(store));
+    return new ImportReport(
+        rows,
+        words.understood(),
+        warning(found.unpaid()),
+        assumptions,
+        findings.kinds(),
+        audit(store));
   }
 
-  private void copy(
+  /** Returns the lines of a warning. A question would stop programs that have no answer to it. */
+  private List<String> warning(long unpaid) {
+    if (unpaid == 0
+        || told.stockTaken != null
+        || !tables.has(Table.PRODUCT_OPTIONS)
+        || tables.has(Table.PRODUCT_OPTIONS, "available_stock")) {
+      return List.of();
+    }
+    return List.of(
+        "WARNING: the %,d units of unpaid orders are added to the stock when those orders expire."
+            .formatted(unpaid),
+        "  If your shop has not subtracted them yet, the engine will sell units that do not exist.",
+        "  → stockTaken(StockTaken.AT_PAYMENT) or AT_SHIPMENT; or AT_ORDER, if they are subtracted");
+  }
+
+  private OpenUnits copy(
       @Nullable OrderingStore store,
       @Nullable Consumer<List<Unit<?>>> batches,
       Survey survey,
@@ -117,15 +153,17 @@ final class ImportRun {
         new OldShop(jdbi, tables, told.zone, told.decimals, findings, new Counter(all, progress));
     var ids = new NewIds(lastId, store);
     Map<Long, CouponTerms> coupons = new HashMap<>();
+    var found = new OpenUnits(stockTaken);
     try (var writer = new RowWriter(batches)) {
       new CouponCopy(shop, words, coupons, writer, ids).run();
-      var catalog = new CatalogCopy(shop, words, writer, ids);
+      var catalog = new CatalogCopy(shop, words, writer, ids, inStock, found);
       catalog.run();
       new CustomerCopy(shop, words, coupons, catalog, survey, payments, writer, ids).run();
       catalog.addStocks();
       writer.finish();
     }
     progress.accept(1);
+    return found;
   }
 
   private static @Nullable AuditReport audit(@Nullable OrderingStore store) {
@@ -147,9 +185,7 @@ final class ImportRun {
             survey.assumption(),
             "Times without a zone are in " + told.zone + ".",
             when(sample != null, "An amount of " + sample + "." + when(isWhole, " Is that right?")),
-            when(
-                hasOrders && tables.has(Table.PRODUCT_OPTIONS),
-                "The stock is what can still be sold: unpaid orders have taken their units."),
+            when(hasOrders && tables.has(Table.PRODUCT_OPTIONS), stockAssumption()),
             when(
                 hasCoupons && !tables.has(Table.COUPONS, "quantity_left"),
                 "A coupon's quantity is the number that can still be issued."),
@@ -170,6 +206,14 @@ final class ImportRun {
             list("Not copied: ", tables.leftBehind()))
         .filter(text -> !text.isEmpty())
         .toList();
+  }
+
+  private String stockAssumption() {
+    return switch (stockTaken) {
+      case AT_ORDER -> "The stock is what can still be sold: unpaid orders have taken their units.";
+      case AT_PAYMENT -> "The units of unpaid orders are subtracted from the stock.";
+      case AT_SHIPMENT -> "The units of unshipped orders are subtracted from the stock.";
+    };
   }
 
   private static String when(boolean isSo, String text) {

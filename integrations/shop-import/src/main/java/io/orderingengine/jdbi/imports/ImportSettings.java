@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /** The settings of an import. An instance is changed only before it is shared. */
 final class ImportSettings {
@@ -27,6 +28,10 @@ final class ImportSettings {
 
   Vocabulary vocabulary = Vocabulary.usual();
   int decimals;
+
+  /** Null if the application has not said. */
+  @Nullable StockTaken stockTaken;
+
   ZoneId zone = ZoneId.systemDefault();
   Consumer<ImportFinding> reader = finding -> {};
   DoubleConsumer progress = fraction -> {};
@@ -42,6 +47,7 @@ final class ImportSettings {
     copy.accepted.addAll(accepted);
     copy.vocabulary = vocabulary;
     copy.decimals = decimals;
+    copy.stockTaken = stockTaken;
     copy.zone = zone;
     copy.reader = reader;
     copy.progress = progress;

@@ -64,6 +64,14 @@ record OldDatabase(Kind kind, String quote) {
         kind, handle.queryMetadata(DatabaseMetaData::getIdentifierQuoteString).strip());
   }
 
+  /**
+   * Returns a name for suggested SQL, escaped for a Java string literal. Every name is quoted,
+   * because each database reserves other words.
+   */
+  String suggested(String name) {
+    return (quote + name + quote).replace("\"", "\\\"");
+  }
+
   boolean isInnoDb() {
     return kind == Kind.MARIADB || kind == Kind.MYSQL;
   }

@@ -174,13 +174,13 @@ record OldTable(
   }
 
   /** Returns a hint on how to select the required columns that are missing, or null if none are. */
-  @Nullable String missing() {
+  @Nullable String missing(OldDatabase database) {
     String missing =
         KnownColumn.of(table).stream()
             .filter(column -> column.isRequired() && !columns.containsKey(column))
             .map(column -> "… AS " + column.name())
             .collect(Collectors.joining(", "));
-    return missing.isEmpty() ? null : howToSelect(missing);
+    return missing.isEmpty() ? null : howToSelect(missing, database);
   }
 
   /** Returns the shop's column that matches a column of the model, or null. */
@@ -193,11 +193,12 @@ record OldTable(
   }
 
   /** Tells the application to select columns, such as {@code porto AS fee_amount}. */
-  String howToSelect(String columns) {
+  String howToSelect(String columns, OldDatabase database) {
     String constant = "Table." + constant(table);
     return source == null
         ? "add to your SELECT of " + constant + ": " + columns
-        : "select(%s, \"SELECT t.*, %s FROM %s t\")".formatted(constant, columns, source);
+        : "select(%s, \"SELECT t.*, %s FROM %s t\")"
+            .formatted(constant, columns, database.suggested(source));
   }
 
   /** Returns the name of the table's constant in {@link Table}. */

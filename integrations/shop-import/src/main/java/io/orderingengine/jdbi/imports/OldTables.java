@@ -146,7 +146,7 @@ record OldTables(
     List<String> problems = new ArrayList<>();
     for (Table<?> table : all()) {
       OldTable old = Objects.requireNonNull(tables.get(table));
-      String missing = old.missing();
+      String missing = old.missing(database);
       String text = selects().unnumbered(old);
       if (missing != null) {
         problems.add(old.title() + ": " + missing);

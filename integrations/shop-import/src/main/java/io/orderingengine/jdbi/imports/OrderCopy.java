@@ -108,7 +108,7 @@ final class OrderCopy {
       if (order.isLive()) {
         CatalogCopy.Option option = order.items().get(i).option();
         option.sold += item.quantity();
-        catalog.addSale(option, item.quantity() - returned[i], item.createdAt(), others);
+        catalog.addSale(order, option, item.quantity() - returned[i], item.createdAt(), others);
       } else {
         others.insert(
             Table.STOCK_ADJUSTMENTS,

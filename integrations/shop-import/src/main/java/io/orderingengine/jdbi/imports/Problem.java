@@ -140,6 +140,9 @@ enum Problem {
   COUPON_UNLIMITED("the coupon has no quantity", "a billion are left"),
   NO_PRICE("the option has no price", "it becomes 0, and the option is not for sale"),
   STOCK_BELOW_ZERO("the stock is below zero", "it becomes 0"),
+  STOCK_SHORT(
+      "open orders need more units than the stock has",
+      "it becomes 0, with a shortage that cancellations and new stock cover first"),
   PRICE_BELOW_ZERO("the price is below zero", "it becomes 0, and the option is not for sale"),
   NOT_FOR_SALE("the product or option is hidden or deleted", "copied, but not for sale"),
   PRODUCT_DELETED("the option belongs to a deleted product", "the product is copied without name"),

@@ -15,10 +15,11 @@ import java.util.stream.Stream;
  *
  * @param name in lower case, with underscores between its words
  * @param sql the SQL expression for its value, in a SELECT from {@code q}
+ * @param suggested the column's name in {@linkplain OldDatabase#suggested suggested SQL}
  * @param type one of {@link Types}
  * @param typeName what the database calls the type, in lower case
  */
-record ShopColumn(String name, String sql, int type, String typeName) {
+record ShopColumn(String name, String sql, String suggested, int type, String typeName) {
   private static final Set<Integer> NUMBERS =
       Set.of(
           Types.TINYINT,
@@ -54,6 +55,7 @@ record ShopColumn(String name, String sql, int type, String typeName) {
     return new ShopColumn(
         words(label),
         database.isInnoDb() && type.equals("timestamp") ? "UNIX_TIMESTAMP(" + value + ")" : value,
+        database.suggested(label),
         data.getColumnType(index),
         type);
   }

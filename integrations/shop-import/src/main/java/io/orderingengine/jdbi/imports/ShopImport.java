@@ -164,6 +164,17 @@ public final class ShopImport {
   }
 
   /**
+   * Declares when the old shop subtracts an order's units from its stock. If orders need more units
+   * than the stock has, the option is copied with a {@linkplain
+   * io.orderingengine.catalog.StockLevel#shortage shortage}. Without this call, the import assumes
+   * {@link StockTaken#AT_ORDER}, and the report warns if there are unpaid orders.
+   */
+  public ShopImport stockTaken(StockTaken when) {
+    Require.present("when", when);
+    return with(next -> next.stockTaken = when);
+  }
+
+  /**
    * Sets the number of decimal places of the currency. With 2, a price of 12.50 becomes 1250 minor
    * units.
    */

@@ -63,10 +63,11 @@ record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
     return telling;
   }
 
-  private static String solution(OldTable table, Map<ShopColumn, Example> columns) {
+  private String solution(OldTable table, Map<ShopColumn, Example> columns) {
     return "%s with %s; or %s"
         .formatted(
-            table.howToSelect(names("%s AS …", columns)),
+            table.howToSelect(
+                names(column -> column.suggested() + " AS …", columns), tables.database()),
             possible(table, columns),
             ignore(table, columns));
   }
@@ -77,15 +78,15 @@ record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
             findings.add(cause, table.table(), found.id(), column.name() + " = " + found.value()));
   }
 
-  private static String names(String format, Map<ShopColumn, Example> columns) {
-    return columns.keySet().stream()
-        .map(column -> format.formatted(column.name()))
-        .collect(Collectors.joining(", "));
+  private static String names(
+      Function<ShopColumn, String> format, Map<ShopColumn, Example> columns) {
+    return columns.keySet().stream().map(format).collect(Collectors.joining(", "));
   }
 
   private static String ignore(OldTable table, Map<ShopColumn, Example> columns) {
     return "ignore(Table.%s, %s)"
-        .formatted(OldTable.constant(table.table()), names("\"%s\"", columns));
+        .formatted(
+            OldTable.constant(table.table()), names(column -> '"' + column.name() + '"', columns));
   }
 
   /** Lists the model's columns that these could be, except those the table already has by name. */
@@ -105,7 +106,7 @@ record UnreadColumns(OldTables tables, Findings findings, Handle handle) {
    */
   private static String offer(KnownColumn known, @Nullable ShopColumn present) {
     String meaning = String.join(" ", Objects.requireNonNull(MEANINGS.get(known.name())));
-    String sum = present == null ? "" : ": " + present.name() + " + … AS " + known.name();
+    String sum = present == null ? "" : ": " + present.suggested() + " + … AS " + known.name();
     return known.name() + " (" + meaning + sum + ")";
   }
 

@@ -83,7 +83,7 @@ class FirstRoundTest {
     assertThat(questions(shop.select(Table.PRODUCT_OPTIONS, select.formatted(""))))
         .singleElement()
         .asString()
-        .contains("lock_stock AS …", "available_stock");
+        .contains("\\\"LOCK_STOCK\\\" AS …", "available_stock");
     String answer = select.formatted(", stock - lock_stock AS available_stock");
     assertThat(questions(shop.select(Table.PRODUCT_OPTIONS, answer))).isEmpty();
   }

@@ -74,6 +74,7 @@ class ShopImportTest {
     assertThat(report.findings()).containsExactlyInAnyOrderElementsOf(all);
     List<String> problems = all.stream().map(ImportFinding::problem).toList();
     assertThat(Arrays.stream(Problem.values()).filter(problem -> !problem.isQuestion()))
+        .filteredOn(problem -> problem != Problem.STOCK_SHORT) // needs stockTaken
         .allSatisfy(problem -> assertThat(problems).contains(problem.of().text()));
   }
 

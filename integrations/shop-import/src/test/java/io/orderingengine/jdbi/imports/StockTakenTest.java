@@ -1,0 +1,79 @@
+package io.orderingengine.jdbi.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.spi.OrderingStore;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The old shop's stock may still include the units of open orders. */
+class StockTakenTest {
+  private static final ProductOptionId LAMP = ProductOptionId.of(1);
+
+  /** Order 1 has two lamps and is paid. Order 2 has a lamp and a bulb, and is unpaid. */
+  private static ShopImport shopWithLamps(long stock) throws Exception {
+    return LampShop.with(
+        "UPDATE product_details SET stock = " + stock + " WHERE id = 1",
+        "UPDATE orders SET status = 'PENDING' WHERE id = 2",
+        "DELETE FROM payment WHERE id = 2");
+  }
+
+  /** Returns the lamps after the copy, and after the unpaid order has expired. */
+  private static List<StockLevel> lamps(ShopImport shop) {
+    OrderingStore store = InMemoryStore.create();
+    shop.copyTo(store);
+    shop.copyTo(store); // a resumed copy must find the same rows
+    try (var engine = OrderingEngine.builder().store(store).build()) {
+      StockLevel copied = engine.catalog().stockLevel(LAMP).orElseThrow();
+      assertThat(engine.audit().drifts()).isEmpty();
+      assertThat(engine.orders().expireUnpaid(10)).isOne();
+      assertThat(engine.audit().drifts()).isEmpty();
+      return List.of(copied, engine.catalog().stockLevel(LAMP).orElseThrow());
+    }
+  }
+
+  @Test
+  void unpaidOrdersAreCopiedAsBeforeWithAWarningAtTheTop() throws Exception {
+    ShopImport shop = shopWithLamps(8);
+    assertThat(shop.check().toString().lines().limit(5))
+        .anyMatch(line -> line.matches("WARNING: .* 2 units .*"))
+        .anyMatch(line -> line.contains("stockTaken(StockTaken.AT_PAYMENT)"));
+    assertThat(lamps(shop)).extracting(StockLevel::available).containsExactly(8L, 9L);
+  }
+
+  @Test
+  void noWarningWithoutUnpaidOrdersOrAfterAnAnswer() throws Exception {
+    assertThat(LampShop.with().check().toString()).doesNotContain("WARNING");
+    ShopImport shop = shopWithLamps(8).stockTaken(StockTaken.AT_ORDER);
+    assertThat(shop.check().toString()).doesNotContain("WARNING");
+    assertThat(lamps(shop)).extracting(StockLevel::available).containsExactly(8L, 9L);
+  }
+
+  @Test
+  void expiryDoesNotRaiseAStockThatIsTakenAtPayment() throws Exception {
+    assertThat(lamps(shopWithLamps(8).stockTaken(StockTaken.AT_PAYMENT)))
+        .extracting(StockLevel::available)
+        .containsExactly(7L, 8L);
+  }
+
+  @Test
+  void aStockThatIsTakenAtShipmentIsTheStockOnHand() throws Exception {
+    assertThat(lamps(shopWithLamps(8).stockTaken(StockTaken.AT_SHIPMENT)))
+        .containsExactly(new StockLevel(LAMP, 8, 3, 5, 0), new StockLevel(LAMP, 8, 2, 6, 0));
+  }
+
+  @Test
+  void unpaidUnitsBeyondTheStockBecomeAShortage() throws Exception {
+    ShopImport shop = shopWithLamps(0).stockTaken(StockTaken.AT_PAYMENT);
+    assertThat(shop.check().findings())
+        .filteredOn(finding -> finding.problem().equals(Problem.STOCK_SHORT.of().text()))
+        .extracting(ImportFinding::row)
+        .containsExactly("product_details 1");
+    assertThat(lamps(shop))
+        .containsExactly(new StockLevel(LAMP, 2, 3, 0, 1), new StockLevel(LAMP, 2, 2, 0, 0));
+  }
+}
