@@ -17,6 +17,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.user.UserId;
@@ -49,6 +50,7 @@ final class OrderingJson {
           entry(PageRequest.class, Token.class),
           entry(AuditReport.class, Derived.class),
           entry(DelayedEvents.class, Derived.class),
+          entry(OrderItem.class, Item.class),
           entry(RecordedPaymentEvent.class, Recorded.class));
 
   private OrderingJson() {}
@@ -102,6 +104,22 @@ final class OrderingJson {
         PaymentEvent event,
         Instant recordedAt,
         @JsonSetter(nulls = Nulls.AS_EMPTY) boolean isManual) {}
+  }
+
+  /** Earlier versions wrote neither {@code shipped} nor {@code toShip}. Both are read as zero. */
+  private abstract static class Item {
+    Item(
+        long id,
+        ProductOptionId optionId,
+        Money unitPrice,
+        long quantity,
+        Money discountShare,
+        long refunded,
+        Money refundedAmount,
+        String name,
+        Money charge,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) long shipped,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) long toShip) {}
   }
 
   private abstract static class Token {

@@ -92,14 +92,12 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
 
   /**
    * Returns the only or primary closer. A closer may register itself when it is created, so lazy
-   * closers are created first, and an ambiguity is an error even without jobs.
+   * closers are created first.
    */
   private @Nullable PaymentCloser closer() {
-    try {
-      return closers.stream().toList().isEmpty() ? null : closers.getObject();
-    } catch (NoUniqueBeanDefinitionException several) {
-      throw ambiguous("open payments are closed by", several);
-    }
+    return closers.stream().toList().isEmpty()
+        ? null
+        : only(closers, null, "open payments are closed by");
   }
 
   /** Returns the handler, if there is one and its feature is not off. */

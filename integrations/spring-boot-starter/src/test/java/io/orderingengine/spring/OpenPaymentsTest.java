@@ -107,10 +107,12 @@ final class OpenPaymentsTest {
   }
 
   @Test
-  void severalClosersWithoutAPrimaryFailAtStartup() {
-    application
-        .withBean("own", OwnCloser.class)
-        .withBean("module", ModuleCloser.class)
+  void severalClosersWithoutAPrimaryFailAtStartupOnlyWithJobs() {
+    ApplicationContextRunner several =
+        application.withBean("own", OwnCloser.class).withBean("module", ModuleCloser.class);
+    several.run(context -> assertThat(context).hasNotFailed());
+    several
+        .withPropertyValues("ordering-engine.jobs=true")
         .run(
             context ->
                 assertThat(context)

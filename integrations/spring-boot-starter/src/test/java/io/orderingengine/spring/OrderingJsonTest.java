@@ -12,10 +12,13 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.Repayment;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RecordedPaymentEvent;
@@ -166,6 +169,39 @@ final class OrderingJsonTest {
           assertThat(older).isNotEqualTo(json);
           assertThat(mapper.read(older, each.getValue().getClass())).isEqualTo(each.getValue());
         }
+      }
+    }
+  }
+
+  @Test
+  void anItemWithoutItsShippingPropertiesIsRead() throws Exception {
+    String older =
+        """
+        {"id":1,"optionId":7,"unitPrice":300,"quantity":2,"discountShare":0,"refunded":0,
+         "refundedAmount":0,"name":"Mug","charge":0}""";
+    Money zero = Money.ZERO;
+    var item =
+        new OrderItem(1, ProductOptionId.of(7), Money.of(300), 2, zero, 0, zero, "Mug", zero, 0, 0);
+    for (Mapper mapper : WITH_FOUND_MODULES) {
+      assertThat(mapper.read(older, OrderItem.class)).isEqualTo(item);
+    }
+  }
+
+  @Test
+  void aReturnedItemsOriginAndAShipmentsReferenceAreOptional() throws Exception {
+    ProductOptionId mug = ProductOptionId.of(7);
+    Map<String, Object> values =
+        Map.of(
+            "{\"optionId\":7,\"quantity\":2,\"restocked\":true}",
+            ReturnedItem.toStock(mug, 2),
+            "{\"optionId\":7,\"quantity\":2,\"restocked\":true,\"origin\":\"NEVER_SHIPPED\"}",
+            ReturnedItem.toStock(mug, 2).neverShipped(),
+            "{\"items\":[{\"optionId\":7,\"quantity\":2}]}",
+            NewShipment.of(mug, 2));
+    for (Mapper mapper : WITH_FOUND_MODULES) {
+      for (Map.Entry<String, Object> each : values.entrySet()) {
+        assertThat(mapper.read(each.getKey(), each.getValue().getClass()))
+            .isEqualTo(each.getValue());
       }
     }
   }
