@@ -22,7 +22,9 @@ import java.util.function.Supplier;
  */
 record OrderActions(OrderingEngine engine) {
   static boolean canCancel(Order order) {
-    return order.status() != OrderStatus.CANCELLED && order.shippedAt() == null;
+    return order.status() != OrderStatus.CANCELLED
+        && order.shippedAt() == null
+        && order.items().stream().allMatch(item -> item.shipped() == 0);
   }
 
   static boolean canRefund(Order order) {

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.Shipment;
 import io.orderingengine.value.Money;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -91,6 +95,22 @@ final class OrderActionsTest {
     shop.engine.orders().ship(order.id()).orElseThrow();
     shop.press(form(order, "Cancel returned shipment"));
     assertThat(shop.find(order).state()).isEqualTo(OrderState.CANCELLED);
+  }
+
+  @Test
+  void partlyShippedOrderOffersCancelOnlyAfterItsShipmentIsVoided() throws Exception {
+    ProductOptionId mug = shop.mug(3_800);
+    Orders orders = shop.engine.orders();
+    Order order =
+        orders.checkout(Checkout.by(shop.customer("Bob", 7_600)).item(mug, 2)).orElseThrow();
+    Shipment parcel = orders.ship(order.id(), NewShipment.of(mug, 1), "parcel").orElseThrow();
+    assertThat(shop.text("find?q=%23" + order.id()))
+        .contains("To ship")
+        .doesNotContain("Cancel order");
+
+    orders.withReason("wrong order").voidShipment(order.id(), parcel.id()).orElseThrow();
+    assertThat(shop.text("find?q=%23" + order.id()))
+        .contains("|Shipment voided|wrong order", "Cancel order");
   }
 
   @Test
