@@ -28,6 +28,15 @@ public interface CardShop extends AutoCloseable {
 
   void cancel(long order);
 
+  void ship(long order);
+
+  /** Refunds one unit of an order, and restocks it. */
+  void takeBack(long order, long option);
+
+  void adjustStock(long option, long units);
+
+  long reserved(long option);
+
   /** Runs the refund job once. */
   void sendRefunds(CardProvider provider);
 

@@ -4,11 +4,13 @@ import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.jdbi.imports.ShopImport;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderReason;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.value.Money;
@@ -73,6 +75,27 @@ abstract class EngineCardShop implements CardShop {
   @Override
   public void cancel(long order) {
     engine.orders().cancel(OrderId.of(order)).orElseThrow();
+  }
+
+  @Override
+  public void ship(long order) {
+    engine.orders().ship(OrderId.of(order)).orElseThrow();
+  }
+
+  @Override
+  public void takeBack(long order, long option) {
+    var unit = ReturnedItem.toStock(ProductOptionId.of(option), 1);
+    engine.orders().refundItems(OrderId.of(order), List.of(unit)).orElseThrow();
+  }
+
+  @Override
+  public void adjustStock(long option, long units) {
+    engine.catalog().adjustStock(ProductOptionId.of(option), units).orElseThrow();
+  }
+
+  @Override
+  public long reserved(long option) {
+    return engine.catalog().stockLevel(ProductOptionId.of(option)).orElseThrow().reserved();
   }
 
   @Override

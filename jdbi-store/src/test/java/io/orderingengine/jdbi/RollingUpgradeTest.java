@@ -12,12 +12,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.SettableClock;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.CardProvider.Webhook;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.Shipment;
 import io.orderingengine.payment.CloseResult;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.io.IOException;
@@ -188,6 +195,82 @@ class RollingUpgradeTest {
     assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("COUPON_CHANGED");
     older.report(provider.charge(order, PRICE - 300));
     assertSettled(order, PRICE - 300);
+  }
+
+  @OnEachDatabase({H2, POSTGRESQL})
+  void newerProcessUnderstandsOlderShipmentsButNotTheReverse(EachDatabase kind) throws Exception {
+    startOlder(PREVIOUS, kind);
+    long shippedBefore = paidOrder(older);
+    older.ship(shippedBefore);
+    var shop = new PaymentsShop(database, clock, true);
+    newer = started(shop);
+    lateCountSeesOnlyTheShipmentsOfTheOlder(shop.engine);
+    older.deliverEvents();
+    shipmentOfTheOlderCanBeVoided(shop.engine, OrderId.of(shippedBefore));
+    assertAuditsAreClean();
+    olderIgnoresAPartialShipment(shop.engine);
+  }
+
+  /** Returns a paid order of 4 units of a new option, which had 9. */
+  private static Order orderOfFour(OrderingEngine engine) {
+    ShopFixtures fixtures = ShopFixtures.over(engine);
+    ProductOptionId plate = fixtures.product("Plate", PRICE, 9).id();
+    Checkout cart = Checkout.by(fixtures.user("Bob", 4 * PRICE).id()).item(plate, 4);
+    return engine.orders().checkout(cart).orElseThrow();
+  }
+
+  private void lateCountSeesOnlyTheShipmentsOfTheOlder(OrderingEngine engine) {
+    Order order = orderOfFour(engine);
+    ProductOptionId plate = order.items().get(0).optionId();
+    Instant first = aMomentBetweenCalls();
+    older.ship(order.id().value());
+    assertThat(engine.catalog().setStockOnHand(plate, 9, first).orElseThrow().onHand())
+        .isEqualTo(5);
+
+    Instant second = aMomentBetweenCalls();
+    older.adjustStock(plate.value(), -3);
+    older.takeBack(order.id().value(), plate.value());
+    assertThat(engine.catalog().stockLevel(plate).orElseThrow().onHand()).isEqualTo(3);
+    assertThat(engine.catalog().setStockOnHand(plate, 5, second).orElseThrow().onHand())
+        .as("the late count undoes the adjustment and the return")
+        .isEqualTo(5);
+  }
+
+  private Instant aMomentBetweenCalls() {
+    clock.advance(Duration.ofMinutes(2));
+    return clock.instant().minus(Duration.ofMinutes(1));
+  }
+
+  private void shipmentOfTheOlderCanBeVoided(OrderingEngine engine, OrderId order) {
+    List<Shipment> shipments = engine.orders().shipments(order);
+    assertThat(shipments).extracting(Shipment::createdAt).containsExactly(StoredShop.OPENED);
+    Order voided =
+        engine
+            .orders()
+            .withReason("mistake")
+            .voidShipment(order, shipments.get(0).id())
+            .orElseThrow();
+    assertThat(voided.state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
+    assertThat(newer.reserved(voided.items().get(0).optionId().value())).isOne();
+    assertThatThrownBy(() -> older.reasons(order.value()))
+        .hasStackTraceContaining("SHIPMENT_VOIDED");
+    assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("ORDER_SHIPMENT_VOIDED");
+    clock.advance(Duration.ofMinutes(1));
+    newer.deliverEvents();
+  }
+
+  private void olderIgnoresAPartialShipment(OrderingEngine engine) {
+    Order order = orderOfFour(engine);
+    ProductOptionId plate = order.items().get(0).optionId();
+    engine.orders().ship(order.id(), NewShipment.of(plate, 1), "parcel").orElseThrow();
+    assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("ORDER_PARTLY_SHIPPED");
+    assertThat(newer.reserved(plate.value())).isEqualTo(3);
+    assertThat(older.reserved(plate.value())).isEqualTo(4);
+    assertThat(engine.orders().cancel(order.id()).isAccepted()).isFalse();
+    older.cancel(order.id().value());
+    assertThat(engine.catalog().stockLevel(plate).orElseThrow().available())
+        .as("for sale, with 8 on the shelf")
+        .isEqualTo(9);
   }
 
   private void runCasesOfAnyRelease() {
