@@ -17,6 +17,7 @@ import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderQuery;
@@ -24,6 +25,7 @@ import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.Shipment;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.User;
@@ -138,7 +140,7 @@ final class ShopPageTest {
     Order order = engine.orders().checkout(one).orElseThrow();
     // tag::stock[]
     StockLevel counted = engine.catalog().setStockOnHand(mug.id(), 12).orElseThrow();
-    long forSale = counted.available(); // 12, less the units in unshipped orders
+    long forSale = counted.available(); // 12, less the reserved units
     Catalog broken = engine.catalog().withReason("broken in the warehouse");
     broken.adjustStock(mug.id(), -1, "broken-3").orElseThrow();
     // end::stock[]
@@ -152,6 +154,38 @@ final class ShopPageTest {
     assertThat(engine.balances().history(ada.id(), PageRequest.newestFirst(1)).items())
         .extracting(BalanceEntry::reason)
         .containsExactly("ticket 4711");
+  }
+
+  @Test
+  void anOrderShipsInParcels() {
+    ProductOption mug = shop.product("Mug", 4_000, 5);
+    Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 4)).orElseThrow();
+    // tag::parcel[]
+    NewShipment parcel = NewShipment.of(mug.id(), 1).reference("1Z999AA10123456784");
+    Shipment first = engine.orders().ship(order.id(), parcel, "parcel-1").orElseThrow();
+    // end::parcel[]
+    assertThat(engine.orders().find(order.id()).orElseThrow().items().get(0).toShip()).isEqualTo(3);
+    // tag::backorder[]
+    ReturnedItem rest = ReturnedItem.toStock(mug.id(), 3).neverShipped();
+    engine.orders().refundItems(order.id(), List.of(rest), "backorder-1").orElseThrow();
+    // end::backorder[]
+    assertThat(engine.orders().find(order.id()).orElseThrow().state())
+        .isEqualTo(OrderState.SHIPPED);
+    assertThat(engine.orders().shipments(order.id())).containsExactly(first);
+  }
+
+  @Test
+  void aLateCountAllowsForAShipment() {
+    ProductOption mug = shop.product("Mug", 4_000, 9);
+    Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 4)).orElseThrow();
+    Instant countedAt = shop.clock().instant();
+    shop.clock().advance(Duration.ofHours(1));
+    // tag::late[]
+    engine.orders().ship(order.id()).orElseThrow(); // 4 units leave after the shelf was counted
+    StockLevel level = engine.catalog().setStockOnHand(mug.id(), 9, countedAt).orElseThrow();
+    long onHand = level.onHand(); // 5
+    // end::late[]
+    assertThat(onHand).isEqualTo(5);
   }
 
   // tag::history[]
