@@ -1,7 +1,6 @@
 package io.orderingengine.handlers;
 
 import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.payment.PaymentEvent.Type;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,37 +37,42 @@ final class Books {
         PaymentEvent.refunded(payment, "re" + events.size(), Money.of(amount)).withRefundKey(key));
   }
 
-  Stream<PaymentEvent> all(Type type) {
+  Stream<PaymentEvent> all(PaymentEvent.Type type) {
     return events.stream().filter(event -> event.type() == type);
   }
 
   /** Returns the refunds that have not failed and the chargebacks that were not reinstated. */
   Stream<PaymentEvent> outflows() {
-    return Stream.concat(standing(Type.REFUNDED, Type.REFUND_FAILED), chargebacks());
+    return Stream.concat(
+        standing(PaymentEvent.Type.REFUNDED, PaymentEvent.Type.REFUND_FAILED), chargebacks());
   }
 
   Stream<PaymentEvent> chargebacks() {
-    return standing(Type.REVERSED, Type.REINSTATED);
+    return standing(PaymentEvent.Type.REVERSED, PaymentEvent.Type.REINSTATED);
   }
 
-  private Stream<PaymentEvent> standing(Type type, Type undo) {
+  private Stream<PaymentEvent> standing(PaymentEvent.Type type, PaymentEvent.Type undo) {
     return all(type).filter(event -> all(undo).noneMatch(other -> other.id().equals(event.id())));
   }
 
   /** Returns what the provider still holds of a payment. */
   long held(String payment) {
     Predicate<PaymentEvent> isOfPayment = event -> event.paymentId().equals(payment);
-    return sum(all(Type.RECEIVED).filter(isOfPayment)) - sum(outflows().filter(isOfPayment));
+    return sum(all(PaymentEvent.Type.RECEIVED).filter(isOfPayment))
+        - sum(outflows().filter(isOfPayment));
   }
 
   /** Returns what the shop holds beyond what it may keep, if only some outflows count. */
   long excess(Predicate<PaymentEvent> counts) {
-    return sum(all(Type.RECEIVED)) - sum(outflows().filter(counts)) - paidManually - entitled;
+    return sum(all(PaymentEvent.Type.RECEIVED))
+        - sum(outflows().filter(counts))
+        - paidManually
+        - entitled;
   }
 
   /** Returns the reinstatements that may offset another chargeback until their own is delivered. */
   long earlyReinstatements() {
-    return sum(all(Type.REVERSED).filter(event -> !delivered.contains(event)))
+    return sum(all(PaymentEvent.Type.REVERSED).filter(event -> !delivered.contains(event)))
         - sum(chargebacks().filter(event -> !delivered.contains(event)));
   }
 

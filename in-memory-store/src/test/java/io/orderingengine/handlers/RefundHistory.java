@@ -7,7 +7,6 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.payment.PaymentEvent.Type;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.PendingRefund.Status;
 import io.orderingengine.payment.RecordedPaymentEvent;
@@ -146,7 +145,7 @@ final class RefundHistory implements AutoCloseable {
 
   /** Makes a refund in the dashboard, or a chargeback. */
   private void takeOutside(long amount) {
-    String payment = any(books.all(Type.RECEIVED)).orElseThrow().paymentId();
+    String payment = any(books.all(PaymentEvent.Type.RECEIVED)).orElseThrow().paymentId();
     if (books.held(payment) >= amount) {
       var chargeback =
           PaymentEvent.reversed(payment, "dispute" + books.events.size(), Money.of(amount));
@@ -157,7 +156,10 @@ final class RefundHistory implements AutoCloseable {
 
   /** Lets a refund fail, or reinstates a chargeback. */
   private void undo(PaymentEvent event) {
-    Type type = event.type() == Type.REFUNDED ? Type.REFUND_FAILED : Type.REINSTATED;
+    PaymentEvent.Type type =
+        event.type() == PaymentEvent.Type.REFUNDED
+            ? PaymentEvent.Type.REFUND_FAILED
+            : PaymentEvent.Type.REINSTATED;
     happen(
         books.add(
             new PaymentEvent(
@@ -173,7 +175,8 @@ final class RefundHistory implements AutoCloseable {
   }
 
   void deliver(PaymentEvent event) {
-    if (bug == PlantedBug.FAILURES_ARE_NOT_REPORTED && event.type() == Type.REFUND_FAILED) {
+    if (bug == PlantedBug.FAILURES_ARE_NOT_REPORTED
+        && event.type() == PaymentEvent.Type.REFUND_FAILED) {
       return;
     }
     PaymentEvent webhook = webhooksHaveKeys ? event : event.withRefundKey(null);
@@ -222,9 +225,9 @@ final class RefundHistory implements AutoCloseable {
 
   /** A listing can reveal one more refund to send for each event that was not delivered. */
   private void sendUntilNothingWaits() {
-    long refunds =
+    int refunds =
         shop.payments().pendingRefunds(order).size() + books.events.size() - books.delivered.size();
-    for (long runs = RUNS_PER_REFUND * refunds;
+    for (int runs = RUNS_PER_REFUND * refunds;
         runs > 0 && violations.isEmpty() && isSending();
         runs--) {
       send(LONGEST_BACKOFF);
@@ -262,7 +265,9 @@ final class RefundHistory implements AutoCloseable {
 
   /** If a deceiving id belongs to a failed refund, the engine has to send the money again. */
   private boolean hasFailedDeception() {
-    return books.all(Type.REFUND_FAILED).anyMatch(event -> handler.deceptions.contains(event.id()));
+    return books
+        .all(PaymentEvent.Type.REFUND_FAILED)
+        .anyMatch(event -> handler.deceptions.contains(event.id()));
   }
 
   private void checkEnd() {

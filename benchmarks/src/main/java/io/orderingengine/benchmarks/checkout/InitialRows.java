@@ -175,6 +175,7 @@ record InitialRows(int users, int skus, int issued, int orders) {
         false,
         null,
         null,
+        null,
         null);
   }
 
