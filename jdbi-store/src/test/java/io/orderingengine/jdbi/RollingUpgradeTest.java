@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.SettableClock;
 import io.orderingengine.coupon.NewCoupon;
@@ -24,7 +25,7 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.payment.CloseResult;
 import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.testing.ShopFixtures;
+import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.io.IOException;
@@ -213,9 +214,10 @@ class RollingUpgradeTest {
 
   /** Returns a paid order of 4 units of a new option, which had 9. */
   private static Order orderOfFour(OrderingEngine engine) {
-    ShopFixtures fixtures = ShopFixtures.over(engine);
-    ProductOptionId plate = fixtures.product("Plate", PRICE, 9).id();
-    Checkout cart = Checkout.by(fixtures.user("Bob", 4 * PRICE).id()).item(plate, 4);
+    NewProduct plates = NewProduct.named("Plate", Money.of(PRICE), 9);
+    ProductOptionId plate = engine.catalog().add(plates).orElseThrow().onlyOption().id();
+    NewUser bob = NewUser.named("Bob").openingBalance(Money.of(4 * PRICE));
+    Checkout cart = Checkout.by(engine.users().register(bob).orElseThrow().id()).item(plate, 4);
     return engine.orders().checkout(cart).orElseThrow();
   }
 
