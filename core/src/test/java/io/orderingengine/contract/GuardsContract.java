@@ -112,11 +112,27 @@ public abstract class GuardsContract extends StoreContract {
 
   /** Refused is also an update that wants what the row has by now, and one that changes nothing. */
   private <R extends Row> void assertState(MutableColumn<R> column, R seen) {
-    R changed = column.with(seen, another(column.column(), seen));
+    R stale = column.with(seen, another(column.column(), seen));
+    assertRefused(column, stale, seen);
+    R changed = balanced(column, stale);
     commit(column.table(), seen, changed);
     assertRefused(column, seen, changed);
     assertRefused(column, seen, seen);
     commit(column.table(), changed, seen);
+  }
+
+  /** Databases require that an order's discount and payment amount add up to its total. */
+  private static <R extends Row> R balanced(MutableColumn<R> changed, R row) {
+    List<String> amounts = List.of("discount_amount", "payment_amount");
+    if (!(row instanceof OrderRow order) || !amounts.contains(changed.column().name())) {
+      return row;
+    }
+    MutableColumn<R> other =
+        MutableColumn.of(changed.table()).stream()
+            .filter(each -> amounts.contains(each.column().name()) && !each.equals(changed))
+            .findFirst()
+            .orElseThrow();
+    return other.with(row, order.totalAmount() - (long) changed.get(row));
   }
 
   /** The later time stays, whoever writes last. */
