@@ -206,6 +206,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class Shelves extends ShelfContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class RefundSending extends RefundSendingContract {
     @Override
     protected StoreFixture newFixture() {

@@ -36,6 +36,11 @@ final class OvertakingStore extends PlantedStore {
     others.put(method, command);
   }
 
+  /** Drops the commands that have not run. */
+  void letNothingOvertake() {
+    others.clear();
+  }
+
   int refusals() {
     return refusals.get();
   }

@@ -1,0 +1,203 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.ShelfOrder.Line;
+import io.orderingengine.contract.ShelfOrder.Parcel;
+import io.orderingengine.order.AlreadyShipped;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.order.ShipmentItem;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.function.Consumer;
+
+/**
+ * Random commands on an existing order. Each calls the engine, and then changes the model. A
+ * command that does not apply to the order does nothing. Not thread-safe.
+ */
+final class ShelfCommands {
+  private final Random random;
+  private final Orders orders;
+  private final ShelfOrder order;
+  private final Instant now;
+  private final Consumer<String> log;
+
+  ShelfCommands(Random random, Orders orders, ShelfOrder order, Instant now, Consumer<String> log) {
+    this.random = random;
+    this.orders = orders;
+    this.order = order;
+    this.now = now;
+    this.log = text -> log.accept(text + " of order " + order.id);
+  }
+
+  void runAny() {
+    switch (random.nextInt(13)) {
+      case 0, 1, 2 -> ship(/* isMistake= */ false);
+      case 3, 4 -> ship(/* isMistake= */ true);
+      case 5, 6 -> voidMistake();
+      case 7, 8, 9 -> refund();
+      case 10, 11 -> cancel(random.nextBoolean());
+      default -> payOrAccept();
+    }
+  }
+
+  private long upTo(long most) {
+    return most <= 0 ? 0 : 1 + random.nextLong(most);
+  }
+
+  private void payOrAccept() {
+    if (order.end != null || order.isPaid) {
+      return;
+    }
+    if (order.isAccepted || random.nextBoolean()) {
+      log.accept("pay");
+      orders.pay(order.id).orElseThrow();
+      order.isPaid = true;
+    } else {
+      log.accept("acceptUnpaid");
+      orders.acceptUnpaid(order.id).orElseThrow();
+      order.isAccepted = true;
+    }
+  }
+
+  void ship(boolean isMistake) {
+    if (order.state() != OrderState.AWAITING_SHIPMENT) {
+      payOrAccept();
+      return;
+    }
+    boolean wantsRest = random.nextInt(3) == 0;
+    Map<Line, Long> units = new LinkedHashMap<>();
+    for (Line line : order.lines) {
+      long most = isMistake ? line.toShip() : Math.min(line.toShip(), line.shelf.units());
+      units.put(line, wantsRest ? most : random.nextLong(most + 1));
+    }
+    boolean isRest = wantsRest && units.entrySet().stream().allMatch(ShelfCommands::isRest);
+    units.values().removeIf(quantity -> quantity == 0);
+    if (!units.isEmpty()) {
+      log.accept((isMistake ? "mistaken " : "") + (isRest ? "ship " : "parcel ") + items(units));
+      order.parcels.add(isRest ? shipRest(units, isMistake) : shipLines(units, isMistake));
+      units.forEach((line, quantity) -> line.shelf.move(isMistake ? 0 : -quantity));
+      order.updateShippedAt(now);
+    }
+  }
+
+  private static boolean isRest(Map.Entry<Line, Long> units) {
+    return units.getValue() == units.getKey().toShip();
+  }
+
+  private static List<ShipmentItem> items(Map<Line, Long> units) {
+    return units.entrySet().stream()
+        .map(each -> new ShipmentItem(each.getKey().shelf.option, each.getValue()))
+        .toList();
+  }
+
+  private Parcel shipRest(Map<Line, Long> units, boolean isMistake) {
+    orders.ship(order.id).orElseThrow();
+    long id = orders.shipments(order.id).get(order.parcels.size()).id();
+    return new Parcel(id, units, null, now, isMistake);
+  }
+
+  private Parcel shipLines(Map<Line, Long> units, boolean isMistake) {
+    String key = "parcel-" + order.id + "-" + order.parcels.size();
+    var parcel = new NewShipment(items(units), random.nextBoolean() ? key : null);
+    Shipment shipment = orders.ship(order.id, parcel, key).orElseThrow();
+    if (random.nextInt(4) == 0) {
+      assertThat(orders.ship(order.id, parcel, key).orElseThrow()).isEqualTo(shipment);
+    }
+    return new Parcel(shipment.id(), units, parcel.reference(), now, isMistake);
+  }
+
+  /** Voids a mistake, which may have been voided before. */
+  private void voidMistake() {
+    List<Parcel> mistakes = order.parcels.stream().filter(parcel -> parcel.isMistake).toList();
+    if (order.end == null && !mistakes.isEmpty()) {
+      voidParcel(mistakes.get(random.nextInt(mistakes.size())));
+    }
+  }
+
+  void voidAllMistakes() {
+    order.validParcels().filter(parcel -> parcel.isMistake).toList().forEach(this::voidParcel);
+  }
+
+  private void voidParcel(Parcel parcel) {
+    log.accept("void " + items(parcel.units));
+    orders.voidShipment(order.id, parcel.id).orElseThrow();
+    parcel.voidedAt = Objects.requireNonNullElse(parcel.voidedAt, now);
+    order.updateShippedAt(now);
+  }
+
+  private void refund() {
+    Line line = order.lines.get(random.nextInt(order.lines.size()));
+    boolean comesBack = random.nextBoolean();
+    long quantity = upTo(comesBack ? line.withCustomer() : line.toShip());
+    if (order.end != null || order.state() == OrderState.AWAITING_PAYMENT || quantity == 0) {
+      return;
+    }
+    ProductOptionId option = line.shelf.option;
+    ReturnedItem item =
+        random.nextBoolean()
+            ? ReturnedItem.toStock(option, quantity)
+            : ReturnedItem.discarded(option, quantity);
+    boolean isAmbiguous = line.toShip() > 0 && line.shipped() > line.returned;
+    if (isAmbiguous || random.nextBoolean()) {
+      item = comesBack ? item.fromCustomer() : item.neverShipped();
+    }
+    log.accept((comesBack ? "return " : "refund ") + item);
+    orders.refundItems(order.id, List.of(item)).orElseThrow();
+    refunded(line, item, comesBack);
+  }
+
+  private void refunded(Line line, ReturnedItem item, boolean comesBack) {
+    if (comesBack) {
+      line.shelf.move(item.restocked() ? item.quantity() : 0);
+      line.returned += item.quantity();
+    } else {
+      if (!item.restocked()) {
+        line.shelf.writeOff(item.quantity(), now);
+      }
+      line.neverShipped += item.quantity();
+    }
+    order.isPaid |= order.value() == 0;
+    order.updateShippedAt(now);
+  }
+
+  void cancel(boolean restocks) {
+    if (order.end != null || order.value() == 0) {
+      return;
+    }
+    Orders view = restocks ? orders : orders.withoutRestocking();
+    String how = restocks ? "" : "WithoutRestocking";
+    if (!order.hasShipped()) {
+      log.accept("cancel" + how);
+      view.cancel(order.id).orElseThrow();
+      cancelled(restocks);
+    } else if (!order.isPaid && !order.hasMistake()) {
+      log.accept("returnUnpaid" + how);
+      view.returnUnpaid(order.id).orElseThrow();
+      cancelled(restocks);
+    } else {
+      log.accept("rejectedCancel");
+      assertThat(view.cancel(order.id).rejection()).containsInstanceOf(AlreadyShipped.class);
+    }
+  }
+
+  private void cancelled(boolean restocks) {
+    for (Line line : order.lines) {
+      if (restocks) {
+        line.shelf.move(line.withCustomer());
+      } else {
+        line.shelf.writeOff(line.toShip(), now);
+      }
+    }
+    order.end = OrderState.CANCELLED;
+  }
+}

@@ -1,0 +1,286 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.contract.Shelf.Count;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/** One random history of a warehouse with two engines. Not thread-safe. */
+final class ShelfHistory {
+  private static final int STEPS = 100;
+  private static final int RECENT_ORDERS = 4;
+  private static final int FEW_UNITS = 6;
+  private static final long RICH = 1_000_000;
+
+  private final Random random;
+  private final SettableClock clock;
+  private final OrderingEngine first;
+  private final OrderingEngine second;
+  private final OvertakingStore secondStore;
+  private final UserId user;
+  private final List<Shelf> shelves = new ArrayList<>();
+  private final List<ShelfOrder> orders = new ArrayList<>();
+  private final Set<ShelfOrder> touched = new LinkedHashSet<>();
+  private final List<Count> counts = new ArrayList<>();
+  private final List<String> log = new ArrayList<>();
+
+  ShelfHistory(long seed, StoreContract shop, OrderingEngine second, OvertakingStore secondStore) {
+    this.random = new Random(new SplittableRandom(seed).nextLong());
+    this.clock = shop.clock;
+    this.first = shop.engine;
+    this.second = second;
+    this.secondStore = secondStore;
+    this.user = shop.user(RICH);
+    for (long price : new long[] {7, 100}) {
+      long units = 2 + random.nextInt(12);
+      shelves.add(new Shelf(shop.option(price, units), price, units));
+    }
+  }
+
+  /** Returns what has happened so far. The first word of each entry names its kind. */
+  List<String> log() {
+    return log;
+  }
+
+  void run() {
+    for (int i = 0; i < STEPS; i++) {
+      tick();
+      step(random.nextBoolean() ? first : second);
+      assertMatches();
+    }
+    reportEverything();
+  }
+
+  private void tick() {
+    clock.advance(Duration.ofSeconds(1));
+  }
+
+  private void log(String text) {
+    log.add(text + " at " + clock.instant());
+  }
+
+  private <T> T oneOfTheLast(int number, List<T> all) {
+    return all.get(all.size() - 1 - random.nextInt(Math.min(number, all.size())));
+  }
+
+  private Shelf anyShelf() {
+    return oneOfTheLast(shelves.size(), shelves);
+  }
+
+  private void step(OrderingEngine engine) {
+    switch (random.nextInt(40)) {
+      case 0, 1 -> moveUnnoticed(anyShelf());
+      case 2, 3 -> counts.add(count(anyShelf()));
+      case 4, 5, 6 -> sendLateCount(engine);
+      case 7 -> countNow(engine, anyShelf());
+      case 8 -> countAndShipAtTheSameInstant(engine);
+      case 9, 10 -> overtake(() -> sendLateCount(second), () -> trade(first));
+      case 11 -> overtake(() -> countNow(second, anyShelf()), this::changeOnlyTheBooks);
+      case 12, 13 ->
+          overtake(() -> onAnyOrder(second, ShelfCommands::runAny), () -> sendLateCount(first));
+      case 14 -> countEmptyShelfDuringWriteOff(anyShelf());
+      default -> trade(engine);
+    }
+  }
+
+  private void trade(OrderingEngine engine) {
+    switch (random.nextInt(28)) {
+      case 0, 1, 2, 3, 4, 9 -> order(engine);
+      case 5, 6, 10 -> adjust(engine, anyShelf(), 1 + random.nextInt(9));
+      case 7 -> breakUnits(engine, anyShelf());
+      case 8 -> expire(engine);
+      default -> onAnyOrder(engine, ShelfCommands::runAny);
+    }
+  }
+
+  /**
+   * Runs a command that moves no unit. A count without a time may apply before or after a
+   * concurrent command, so only a count with a time can be right while units move.
+   */
+  private void changeOnlyTheBooks() {
+    if (random.nextBoolean()) {
+      order(first);
+    } else {
+      onAnyOrder(first, ShelfCommands::voidAllMistakes);
+    }
+  }
+
+  /** Runs a command of the first engine within a command of the second engine. */
+  private void overtake(Runnable slow, Runnable fast) {
+    Runnable overtaking =
+        () -> {
+          log("overtaken");
+          fast.run();
+        };
+    if (random.nextInt(3) == 0) {
+      secondStore.beforeTheNextQuery("stockSince", overtaking);
+    } else {
+      secondStore.beforeTheNextCommit(overtaking);
+    }
+    slow.run();
+    secondStore.letNothingOvertake();
+  }
+
+  private void onAnyOrder(OrderingEngine engine, Consumer<ShelfCommands> command) {
+    List<ShelfOrder> open = orders.stream().filter(o -> o.end == null && o.value() > 0).toList();
+    if (!open.isEmpty()) {
+      command.accept(commands(engine, oneOfTheLast(RECENT_ORDERS, open)));
+    }
+  }
+
+  private ShelfCommands commands(OrderingEngine engine, ShelfOrder order) {
+    touched.add(order);
+    return new ShelfCommands(random, engine.orders(), order, clock.instant(), this::log);
+  }
+
+  private StockLevel level(Shelf shelf) {
+    return first.catalog().stockLevel(shelf.option).orElseThrow();
+  }
+
+  private void order(OrderingEngine engine) {
+    Map<Shelf, Long> cart = new LinkedHashMap<>();
+    cart.put(anyShelf(), 1 + random.nextLong(5));
+    cart.put(anyShelf(), 1 + random.nextLong(4));
+    Checkout checkout = Checkout.by(user);
+    boolean isInStock = true;
+    for (Map.Entry<Shelf, Long> item : cart.entrySet()) {
+      checkout = checkout.item(item.getKey().option, item.getValue());
+      isInStock &= item.getValue() <= level(item.getKey()).available();
+    }
+    boolean isPaid = random.nextBoolean();
+    Outcome<Order> outcome =
+        isPaid ? engine.orders().checkout(checkout) : engine.orders().place(checkout);
+    assertThat(outcome.isAccepted()).as("%s", outcome).isEqualTo(isInStock);
+    if (isInStock) {
+      placed(engine, new ShelfOrder(outcome.orElseThrow().id(), cart, isPaid));
+    }
+  }
+
+  private void placed(OrderingEngine engine, ShelfOrder order) {
+    orders.add(order);
+    touched.add(order);
+    if (!order.isPaid && random.nextBoolean()) {
+      engine.orders().acceptUnpaid(order.id).orElseThrow();
+      order.isAccepted = true;
+    }
+    List<String> items = order.lines.stream().map(l -> l.quantity + "x" + l.shelf.option).toList();
+    log("order " + order.id + " " + items + " " + order.state());
+  }
+
+  private void expire(OrderingEngine engine) {
+    clock.advance(StoreContract.UNPAID_FOR.plusSeconds(1));
+    List<ShelfOrder> overdue =
+        orders.stream().filter(order -> order.state() == OrderState.AWAITING_PAYMENT).toList();
+    overdue.forEach(order -> log("expiry of order " + order.id));
+    assertThat(StoreContract.expire(engine)).as("expired orders").isEqualTo(overdue.size());
+    overdue.forEach(order -> order.end = OrderState.EXPIRED);
+    touched.addAll(overdue);
+  }
+
+  private void adjust(OrderingEngine engine, Shelf shelf, long difference) {
+    log("adjust " + shelf.option + " by " + difference);
+    engine.catalog().adjustStock(shelf.option, difference).orElseThrow();
+    shelf.move(difference);
+  }
+
+  private void breakUnits(OrderingEngine engine, Shelf shelf) {
+    long most = Math.min(shelf.units(), level(shelf).available());
+    if (most > 0) {
+      adjust(engine, shelf, -1 - random.nextLong(most));
+    }
+  }
+
+  private void moveUnnoticed(Shelf shelf) {
+    moveUnnoticed(shelf, Math.max(-shelf.units(), random.nextInt(11) - 5));
+  }
+
+  private void moveUnnoticed(Shelf shelf, long difference) {
+    if (difference != 0) {
+      log("unnoticed " + difference + " of " + shelf.option);
+      shelf.moveUnnoticed(difference, clock.instant());
+    }
+  }
+
+  private Count count(Shelf shelf) {
+    log("counted " + shelf.units() + " of " + shelf.option);
+    return new Count(shelf, shelf.units(), clock.instant());
+  }
+
+  private void countNow(OrderingEngine engine, Shelf shelf) {
+    var count = new Count(shelf, shelf.units(), clock.instant());
+    log("countWithoutTime " + count.units() + " of " + shelf.option);
+    engine.catalog().setStockOnHand(shelf.option, count.units()).orElseThrow();
+    shelf.arrived(count);
+  }
+
+  /** Sends a recent count, which may be outdated or may have been sent before. */
+  private void sendLateCount(OrderingEngine engine) {
+    if (!counts.isEmpty()) {
+      send(engine, oneOfTheLast(3, counts));
+    }
+  }
+
+  private void send(OrderingEngine engine, Count count) {
+    ProductOptionId option = count.shelf().option;
+    log("lateCount " + count.units() + " of " + option + " from " + count.at());
+    engine.catalog().setStockOnHand(option, count.units(), count.at()).orElseThrow();
+    count.shelf().arrived(count);
+  }
+
+  private void countAndShipAtTheSameInstant(OrderingEngine engine) {
+    counts.add(count(anyShelf()));
+    onAnyOrder(engine, commands -> commands.ship(random.nextBoolean()));
+  }
+
+  private void countEmptyShelfDuringWriteOff(Shelf shelf) {
+    if (shelf.units() > FEW_UNITS) {
+      return;
+    }
+    moveUnnoticed(shelf, -shelf.units());
+    tick();
+    overtake(
+        () -> countNow(second, shelf),
+        () -> onAnyOrder(first, commands -> commands.cancel(/* restocks= */ false)));
+  }
+
+  /** Voids all mistakes and counts each shelf, after which the books must equal the shelves. */
+  private void reportEverything() {
+    expire(first);
+    tick();
+    List<Count> last = shelves.stream().map(this::count).toList();
+    tick();
+    orders.forEach(order -> commands(first, order).voidAllMistakes());
+    last.forEach(count -> send(second, count));
+    assertMatches();
+    shelves.forEach(shelf -> assertThat(level(shelf).onHand()).isEqualTo(shelf.units()));
+  }
+
+  private void assertMatches() {
+    shelves.forEach(shelf -> shelf.assertPromises(level(shelf)));
+    if (!touched.isEmpty()) {
+      touched.forEach(order -> order.assertMatches(first.orders()));
+      touched.clear();
+      assertThat(first.balances().find(user).orElseThrow().amount())
+          .as("balance")
+          .isEqualTo(Money.of(RICH - orders.stream().mapToLong(ShelfOrder::debited).sum()));
+    }
+  }
+}

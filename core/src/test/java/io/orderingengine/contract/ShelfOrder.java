@@ -1,0 +1,154 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.order.ShipmentItem;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** An order of a {@link ShelfHistory}, as the Javadoc describes it. Not thread-safe. */
+final class ShelfOrder {
+  /** A recorded shipment. If it is a mistake, its units are still on the shelf. */
+  static final class Parcel {
+    final long id;
+    final Map<Line, Long> units;
+    final @Nullable String reference;
+    final Instant at;
+    final boolean isMistake;
+    @Nullable Instant voidedAt;
+
+    Parcel(
+        long id, Map<Line, Long> units, @Nullable String reference, Instant at, boolean isMistake) {
+      this.id = id;
+      this.units = units;
+      this.reference = reference;
+      this.at = at;
+      this.isMistake = isMistake;
+    }
+  }
+
+  /** An item of the order. */
+  final class Line {
+    final Shelf shelf;
+    final long quantity;
+    long returned;
+    long neverShipped;
+
+    Line(Shelf shelf, long quantity) {
+      this.shelf = shelf;
+      this.quantity = quantity;
+    }
+
+    long shipped() {
+      return unitsIn(parcel -> true);
+    }
+
+    long mistakesBefore(Instant time) {
+      return unitsIn(parcel -> parcel.isMistake && parcel.at.isBefore(time));
+    }
+
+    long withCustomer() {
+      return unitsIn(parcel -> !parcel.isMistake) - returned;
+    }
+
+    long toShip() {
+      return end == null ? quantity - neverShipped - shipped() : 0;
+    }
+
+    private long unitsIn(Predicate<Parcel> wanted) {
+      return validParcels().filter(wanted).mapToLong(p -> p.units.getOrDefault(this, 0L)).sum();
+    }
+  }
+
+  final OrderId id;
+  final List<Line> lines = new ArrayList<>();
+  final List<Parcel> parcels = new ArrayList<>();
+  boolean isPaid;
+  boolean isAccepted;
+  private @Nullable Instant shippedAt;
+
+  /** Null until the order is cancelled or has expired. */
+  @Nullable OrderState end;
+
+  ShelfOrder(OrderId id, Map<Shelf, Long> cart, boolean isPaid) {
+    this.id = id;
+    this.isPaid = isPaid;
+    cart.forEach((shelf, quantity) -> lines.add(new Line(shelf, quantity)));
+    lines.forEach(line -> line.shelf.add(line));
+  }
+
+  Stream<Parcel> validParcels() {
+    return parcels.stream().filter(parcel -> parcel.voidedAt == null);
+  }
+
+  boolean hasShipped() {
+    return validParcels().findAny().isPresent();
+  }
+
+  boolean hasMistake() {
+    return validParcels().anyMatch(parcel -> parcel.isMistake);
+  }
+
+  /** Returns the price of the units that are not refunded. */
+  long value() {
+    return lines.stream()
+        .mapToLong(line -> line.shelf.price * (line.quantity - line.returned - line.neverShipped))
+        .sum();
+  }
+
+  long debited() {
+    return isPaid && end == null ? value() : 0;
+  }
+
+  OrderState state() {
+    if (end != null) {
+      return end;
+    } else if (!isPaid && !isAccepted) {
+      return OrderState.AWAITING_PAYMENT;
+    } else if (value() == 0) {
+      return OrderState.REFUNDED;
+    } else if (lines.stream().anyMatch(line -> line.toShip() > 0)) {
+      return OrderState.AWAITING_SHIPMENT;
+    }
+    return isPaid ? OrderState.SHIPPED : OrderState.SHIPPED_UNPAID;
+  }
+
+  void updateShippedAt(Instant now) {
+    boolean isComplete = hasShipped() && lines.stream().allMatch(line -> line.toShip() == 0);
+    shippedAt = isComplete ? Objects.requireNonNullElse(shippedAt, now) : null;
+  }
+
+  private Shipment shipment(Parcel parcel) {
+    List<ShipmentItem> items =
+        lines.stream()
+            .filter(parcel.units::containsKey)
+            .map(line -> new ShipmentItem(line.shelf.option, parcel.units.getOrDefault(line, 0L)))
+            .toList();
+    return new Shipment(parcel.id, id, items, parcel.reference, parcel.at, parcel.voidedAt);
+  }
+
+  void assertMatches(Orders orders) {
+    Order order = orders.find(id).orElseThrow();
+    assertThat(order.state()).as("state of %s", id).isEqualTo(state());
+    assertThat(order.shippedAt()).as("shippedAt of %s", id).isEqualTo(shippedAt);
+    assertThat(order.items().stream().map(i -> tuple(i.shipped(), i.toShip(), i.refunded())))
+        .as("shipped, to ship and refunded of %s", id)
+        .isEqualTo(
+            lines.stream()
+                .map(l -> tuple(l.shipped(), l.toShip(), l.returned + l.neverShipped))
+                .toList());
+    assertThat(orders.shipments(id)).isEqualTo(parcels.stream().map(this::shipment).toList());
+  }
+}
