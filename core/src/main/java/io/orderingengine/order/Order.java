@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param modifiedAt when the order last changed
  * @param items the items, in the same sequence as in the checkout
  * @param payment the payment
- * @param shippedAt when the last units were shipped, or null while any are left to ship
+ * @param shippedAt when the last units were shipped, or the rest of a partly shipped order was
+ *     refunded; null while any units are left to ship
  * @param feeAmount the total of the order-level fees, such as for delivery
  * @param balanceAmount the amount paid from the user's balance
  * @param otherRefunds the total refunded with {@link Orders#refund}, minus the total {@linkplain
