@@ -137,7 +137,9 @@ public interface Catalog {
   /**
    * Sets the stock on hand from a count that was made earlier, such as one that a warehouse system
    * sends. The engine allows for the shipments, returns and adjustments that were recorded since. A
-   * shipment at exactly {@code countedAt} counts as later.
+   * shipment at exactly {@code countedAt} counts as later. Units that orders have given up since
+   * without restocking are subtracted too, as far as there were any. If the count had already
+   * missed them, the stock is too low until the next count.
    *
    * <p>A count that is not newer than the option's last one, or that is older than the option,
    * changes nothing. So counts may arrive late, twice and in any order. A count without a time, and

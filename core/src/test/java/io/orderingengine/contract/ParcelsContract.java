@@ -285,6 +285,19 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
+  void lateCountAllowsForAWriteOffEvenIfLaterOrdersCauseAShortage() {
+    Instant counted = later();
+    later();
+    engine.orders().withoutRestocking().cancel(order).orElseThrow();
+    OrderId oversold = engine.orders().checkout(cart(ada, mug, 1)).orElseThrow().id();
+
+    count(4, counted);
+    engine.orders().cancel(oversold).orElseThrow();
+
+    assertLevel(0, 0, 0);
+  }
+
+  @Test
   void countWithoutATimeAlwaysAppliesAndOutdatesEarlierOnes() {
     Instant earlier = later();
     later();

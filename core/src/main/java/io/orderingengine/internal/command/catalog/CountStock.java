@@ -99,13 +99,14 @@ public record CountStock(
   }
 
   /**
-   * Units that were written off since the count come off the available ones only: if the count
-   * leaves a shortage, they are the missing units.
+   * Units that were written off since the count were either missing from it or thrown away later.
+   * The sums cannot tell which, so this assumes the case that cannot oversell: they were thrown
+   * away, as far as the shelf had any units.
    */
   private long correction() {
-    long unreserved = units - known.shipped() + known.adjusted() - known.stock().reserved();
-    long net = unreserved > 0 ? Math.max(0, unreserved - known.writtenOff()) : unreserved;
-    return net - (seen().stock() - Stock.shortage(seen()));
+    long supply = units + known.adjusted();
+    long thrownAway = Math.min(known.writtenOff(), Math.max(0, supply));
+    return supply - known.shipped() - thrownAway - Stock.onHand(known.stock());
   }
 
   private void apply(long difference, Instant at, Stock stock) {
