@@ -208,6 +208,11 @@ public abstract class CommandContractSuite {
   @Nested
   class Shelves extends ShelfContract {
     @Override
+    protected int histories() {
+      return Math.max(2, Math.min(40, sequences() / 50));
+    }
+
+    @Override
     protected StoreFixture newFixture() {
       return CommandContractSuite.this.newFixture();
     }

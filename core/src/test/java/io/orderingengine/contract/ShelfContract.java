@@ -9,10 +9,16 @@ import org.junit.jupiter.api.Test;
  * -Dshelf.seeds=N} runs more histories, and {@code -Dshelf.from=SEED} sets the first seed.
  */
 public abstract class ShelfContract extends StoreContract {
+  /** Slow stores run only two histories. These two have late counts, voids and races. */
+  private static final long FIRST_SEED = 3;
+
+  /** Returns the default number of histories. */
+  protected abstract int histories();
+
   @Test
   void noMoreIsSoldThanExists() {
-    long from = Long.getLong("shelf.from", 1);
-    for (long seed = from; seed < from + Long.getLong("shelf.seeds", 3); seed++) {
+    long from = Long.getLong("shelf.from", FIRST_SEED);
+    for (long seed = from; seed < from + Long.getLong("shelf.seeds", histories()); seed++) {
       if (seed > from && seed % 10 == 0) {
         // Fresh rows keep the audit of a long run fast.
         proveAndClose();

@@ -27,7 +27,6 @@ import java.util.function.Consumer;
 final class ShelfHistory {
   private static final int STEPS = 100;
   private static final int RECENT_ORDERS = 4;
-  private static final int FEW_UNITS = 6;
   private static final long RICH = 1_000_000;
 
   private final Random random;
@@ -96,7 +95,7 @@ final class ShelfHistory {
       case 11 -> overtake(() -> countNow(second, anyShelf()), this::changeOnlyTheBooks);
       case 12, 13 ->
           overtake(() -> onAnyOrder(second, ShelfCommands::runAny), () -> sendLateCount(first));
-      case 14 -> countEmptyShelfDuringWriteOff(anyShelf());
+      case 14 -> countEmptyShelfDuringWriteOff();
       default -> trade(engine);
     }
   }
@@ -227,8 +226,8 @@ final class ShelfHistory {
   private void countNow(OrderingEngine engine, Shelf shelf) {
     var count = new Count(shelf, shelf.units(), clock.instant());
     log("countWithoutTime " + count.units() + " of " + shelf.option);
-    engine.catalog().setStockOnHand(shelf.option, count.units()).orElseThrow();
     shelf.arrived(count);
+    engine.catalog().setStockOnHand(shelf.option, count.units()).orElseThrow();
   }
 
   /** Sends a recent count, which may be outdated or may have been sent before. */
@@ -250,15 +249,17 @@ final class ShelfHistory {
     onAnyOrder(engine, commands -> commands.ship(random.nextBoolean()));
   }
 
-  private void countEmptyShelfDuringWriteOff(Shelf shelf) {
-    if (shelf.units() > FEW_UNITS) {
+  private void countEmptyShelfDuringWriteOff() {
+    ShelfOrder order = orders.isEmpty() ? null : oneOfTheLast(1, orders);
+    if (order == null || order.end != null || order.hasShipped()) {
       return;
     }
+    Shelf shelf = order.lines.get(0).shelf;
     moveUnnoticed(shelf, -shelf.units());
     tick();
     overtake(
-        () -> countNow(second, shelf),
-        () -> onAnyOrder(first, commands -> commands.cancel(/* restocks= */ false)));
+        () -> countNow(second, shelf), () -> commands(first, order).cancel(/* restocks= */ false));
+    assertThat(level(shelf).onHand()).as("on hand after a count of zero").isZero();
   }
 
   /** Voids all mistakes and counts each shelf, after which the books must equal the shelves. */
