@@ -69,7 +69,7 @@ final class RefundChecker {
                         ? known.contains(event) || ownRefunds.contains(event.id())
                         : delivered.contains(event))
             .collect(Collectors.groupingBy(PaymentEvent::paymentId));
-    long held = payments.values().stream().mapToLong(RefundChecker::held).sum();
+    long held = payments.values().stream().mapToLong(events -> mostHeld(events, known)).sum();
     long owed =
         Math.min(
             held - entitled(order(request.orderId())),
@@ -78,6 +78,12 @@ final class RefundChecker {
       report("sent too much: %s as %s, but at most %s was owed", request, refundId, owed);
     }
     ownRefunds.add(refundId);
+  }
+
+  /** A payment's refunds and reversals need not count until its receipt is known. */
+  private static long mostHeld(List<PaymentEvent> events, Set<PaymentEvent> known) {
+    boolean isReceived = ofType(events, PaymentEvent.Type.RECEIVED).anyMatch(known::contains);
+    return isReceived ? held(events) : Math.max(0, held(events));
   }
 
   private static boolean lowersRefund(PaymentEvent event) {
@@ -96,10 +102,23 @@ final class RefundChecker {
             .orElse(0);
     long refunded =
         sum(ofType(events, PaymentEvent.Type.REFUNDED).filter(each -> !failed.contains(each.id())));
-    long disputed =
-        sum(ofType(events, PaymentEvent.Type.REVERSED))
-            - sum(ofType(events, PaymentEvent.Type.REINSTATED));
-    return received - refunded - Math.max(0, disputed);
+    return received - refunded - netReversals(events);
+  }
+
+  private static long netReversals(List<PaymentEvent> ofOnePayment) {
+    return Math.max(
+        0,
+        sum(ofType(ofOnePayment, PaymentEvent.Type.REVERSED))
+            - sum(ofType(ofOnePayment, PaymentEvent.Type.REINSTATED)));
+  }
+
+  /** Once an order is paid, only reversals are a debt. */
+  private static long due(Order order, long shortfall, List<PaymentEvent> events) {
+    long reversed =
+        events.stream().collect(Collectors.groupingBy(PaymentEvent::paymentId)).values().stream()
+            .mapToLong(RefundChecker::netReversals)
+            .sum();
+    return order.status() == OrderStatus.PAID ? Math.min(shortfall, reversed) : shortfall;
   }
 
   private static Stream<PaymentEvent> ofType(List<PaymentEvent> events, PaymentEvent.Type type) {
@@ -124,21 +143,22 @@ final class RefundChecker {
 
   /**
    * Checks an order after all webhooks and refunds. The shop must hold what it may keep. Only a
-   * clerk or a chargeback can leave it less, and then the difference must be due.
+   * clerk or a chargeback can leave it less.
    */
   void checkAtEnd(OrderId id) {
     Order order = order(id);
     List<PaymentEvent> events = provider.events(id);
     long held = provider.held(id);
     long entitled = entitled(order);
+    long due = due(order, entitled - held, events);
     Predicate<PaymentEvent> isTakenByOthers =
         event -> lowersRefund(event) && !ownRefunds.contains(event.id());
     if (held > entitled) {
       report("forgotten: order %s holds %s instead of %s", id, held, entitled);
     } else if (held < entitled && events.stream().noneMatch(isTakenByOthers)) {
       report("refunded twice: order %s holds %s instead of %s", id, held, entitled);
-    } else if (order.toPay().amount() != entitled - held) {
-      report("order %s has %s due instead of %s", id, order.toPay(), entitled - held);
+    } else if (order.toPay().amount() != due) {
+      report("order %s has %s due instead of %s", id, order.toPay(), due);
     }
     Set<PaymentEvent> recorded =
         comparable(reader.payments().history(id).stream().map(each -> each.event()));
