@@ -161,7 +161,8 @@ public abstract class GuardsContract extends StoreContract {
     } else if (column.type() == String.class) {
       return value + " and more";
     } else if (column.type() == Instant.class) {
-      return value == null ? START : ((Instant) value).plusSeconds(1);
+      Instant later = START.plusSeconds(1);
+      return later.equals(value) ? START : later;
     } else if (column.name().equals("issued_coupon_id")) {
       return null; // no other coupon exists
     }
