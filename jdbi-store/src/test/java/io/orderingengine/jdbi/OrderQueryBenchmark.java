@@ -98,13 +98,13 @@ class OrderQueryBenchmark {
   private static DataSource filled(EachDatabase kind) {
     DataSource database = kind.newDatabase();
     boolean isPostgreSql = kind == EachDatabase.POSTGRESQL;
-    String start = "TIMESTAMP '2026-03-01 00:00:00' + ";
+    String time =
+        isPostgreSql
+            ? "TIMESTAMPTZ '2026-03-01 00:00:00+00' + n * INTERVAL '1 second'"
+            : "TIMESTAMP '2026-03-01 00:00:00' + INTERVAL n SECOND";
     Schema.in(database).migrate();
     OlderShop.createNumbers(database, 1_000_000);
-    Dump.load(
-        database,
-        ROWS.replace(
-            "$time", start + (isPostgreSql ? "n * INTERVAL '1 second'" : "INTERVAL n SECOND")));
+    Dump.load(database, ROWS.replace("$time", time));
     analyze(kind, database);
     return database;
   }
