@@ -49,7 +49,7 @@ final class ShelfHistory {
     this.secondStore = secondStore;
     this.user = shop.user(RICH);
     for (long price : new long[] {7, 100}) {
-      long units = 2 + random.nextInt(12);
+      long units = 2L + random.nextInt(12);
       shelves.add(new Shelf(shop.option(price, units), price, units));
     }
   }

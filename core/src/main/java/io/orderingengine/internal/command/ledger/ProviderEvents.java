@@ -58,7 +58,7 @@ public record ProviderEvents(PaymentLedger ledger) {
         .orElse(null);
   }
 
-  /** Completes the engine's own request, or adds a refund that somebody else has made. */
+  /** Completes the engine's own request, or adds a refund that was made without the engine. */
   private ProviderRefund markSent(
       ProviderPayment payment, PaymentEvent event, @Nullable ProviderRefund request) {
     long amount = event.amount().amount();
