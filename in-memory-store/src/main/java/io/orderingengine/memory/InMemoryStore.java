@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * An in-memory store. The data lives as long as the store object. Closing the store keeps the data,
  * so another engine can be built on the same store. Thread-safe.
  *
- * <p>A three-item order with an idempotency key uses about 1,000 bytes of memory, including the
+ * <p>A three-item order with an idempotency key uses about 1,100 bytes of memory, including the
  * payment, event and balance history. This was measured on a 64-bit JVM with compressed pointers.
  *
  * <p>If memory runs out in the middle of a commit, the store rejects every further call, because
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InMemoryStore implements OrderingStore {
   /** The size in the class comment, with some room for other JVMs. Checked by a test. */
-  static final int BYTES_PER_ORDER = 1_100;
+  static final int BYTES_PER_ORDER = 1_200;
 
   private static final Reading UNGUARDED =
       new Reading() {

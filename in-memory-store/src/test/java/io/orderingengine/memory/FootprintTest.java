@@ -35,7 +35,7 @@ class FootprintTest {
     order(engine, ada, options, 1);
     long perOrder = (usedBytes() - before) / ORDERS;
     System.out.println("in-memory store: " + perOrder + " bytes an order of three lines");
-    assertThat(perOrder).isBetween(850L, (long) InMemoryStore.BYTES_PER_ORDER);
+    assertThat(perOrder).isBetween(950L, (long) InMemoryStore.BYTES_PER_ORDER);
     assertThat(engine.orders().forUser(ada).page(PageRequest.oldestFirst(1)).items())
         .as("the orders are still held")
         .hasSize(1);
