@@ -84,6 +84,10 @@ class IndexesTest {
               + " SELECT x, x, 'PENDING', 1, AT, AT",
           "outside_payment (id, order_id, reference, received, is_refused, created_at, modified_at)"
               + " SELECT x, x, CONCAT('x-', x), 9, FALSE, AT, AT",
+          "open_payment (id, order_id, reference, check_at, created_at, modified_at)"
+              + " SELECT x, x, CONCAT('x-', x), AT, AT, AT",
+          "shipment_item (id, shipment_id, order_id, order_item_id, product_detail_id, quantity,"
+              + " created_at) SELECT x, x, x, x, x, 1, AT",
           "setting (id, name, created_at) SELECT x, 'unused', AT",
           "order_reason (id, order_id, version, kind, reason, created_at)"
               + " SELECT x, x, 1, 'PLACED', 'by phone', AT",
@@ -197,6 +201,9 @@ class IndexesTest {
     keys.add(Table.COMMAND_KEYS.key(id, "order", "k" + id));
     keys.forEach(queries::find);
     queries.orderReasons(id);
+    queries.openPayments(id);
+    queries.dueOpenPayments(START, 3);
+    queries.shipmentItems(id);
     queries.repayments(id);
     queries.repayments("x-" + id);
     for (Boolean down : List.of(true, false)) {
