@@ -103,14 +103,14 @@ final class ConsoleInBrowserTest {
       Order order = visit.engine().orders().checkout(cart(visit)).orElseThrow();
       visit.letIn(100);
       visit.browser.executeScript(
-          "const link = document.querySelector('main a'); link.focus(); link.isOld = true");
-      visit.until("the page shows the orders", () -> !visit.find("figure b").getText().equals("0"));
-      assertThat(
-              visit.holds(
-                  "document.activeElement.matches('main a[href=audit]') && !document.activeElement.isOld"))
+          "const link = document.querySelector('main a[href=audit]'); link.focus(); link.isOld = true");
+      visit.until("the page has refreshed", () -> visit.holds("!document.activeElement.isOld"));
+      assertThat(visit.holds("document.activeElement.matches('main a[href=audit]')"))
           .as("the focus survives a refresh")
           .isTrue();
-      visit.photograph("console-now");
+      visit.navigate(() -> visit.find("nav [href$='/engine']").sendKeys(Keys.ENTER));
+      visit.until("the page shows the orders", () -> !visit.find("figure b").getText().equals("0"));
+      visit.photograph("console-engine");
 
       visit.find("[type=search]").sendKeys("" + order.id(), Keys.ENTER);
       visit.shows("To ship");

@@ -19,6 +19,9 @@ final class BoundedReads {
   /** The usual timeout: a page responds within 2 seconds, with its content or an error. */
   static final Duration LONGEST = Duration.ofMillis(1_700);
 
+  /** The timeout of a page that scans a table. */
+  static final Duration SCAN = Duration.ofSeconds(20);
+
   static final int MOST = 4;
 
   private final LongSupplier nanoTime;
@@ -36,7 +39,11 @@ final class BoundedReads {
 
   /** Returns the content, or a message that says why it could not be read. */
   Html read(Supplier<Html> read, PageContext context) {
-    return read(read, UnaryOperator.identity(), LONGEST, context);
+    return read(read, LONGEST, context);
+  }
+
+  Html read(Supplier<Html> read, Duration timeout, PageContext context) {
+    return read(read, UnaryOperator.identity(), timeout, context);
   }
 
   /**

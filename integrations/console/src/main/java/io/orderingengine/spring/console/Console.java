@@ -6,10 +6,13 @@ import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import java.net.URI;
 import java.time.Clock;
+import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.PropertyAccessorFactory;
@@ -36,10 +39,12 @@ final class Console {
 
   private final Access access;
   private final MoneyFormat money;
-  private final Map<String, ConsolePage> pages;
+  private final Map<String, ConsolePage> pages = new HashMap<>();
+  private final Map<String, Function<PageContext, CsvFile>> exports = new HashMap<>();
 
   /**
    * @param attempts the repayment job's attempts, or null if this application has no such job
+   * @param zone the time zone of reports and exports
    */
   Console(
       OrderingEngine engine,
@@ -48,22 +53,26 @@ final class Console {
       NightlyAudit nightly,
       MoneyFormat money,
       @Nullable RepaymentAttempts attempts,
-      Clock clock) {
+      Clock clock,
+      ZoneId zone) {
     this.access = access;
     this.money = money;
     var reads = new BoundedReads();
     var journal = new Journal(clock);
     var warnings = new Warnings(engine, nightly.audits(), attempts, clock);
-    pages =
-        Map.of(
-            "", new NowPage(engine, recent, reads, warnings, new LatestOrders(engine, clock)),
-            "/find", new FindPage(engine, reads),
-            "/orders", new OrdersPage(engine, reads, clock),
-            "/events", new EventsPage(engine, reads, journal),
-            "/repayments", new RefundsPage(engine, reads, attempts, journal),
-            "/audit", new AuditPage(engine, reads, nightly),
-            "/act", new ActPage(engine, reads, journal, attempts, clock),
-            "/actions", journal);
+    pages.put("", new NowPage(engine, reads, warnings, new LatestOrders(engine, clock)));
+    pages.put("/products", new ProductsPage(engine, reads));
+    pages.put("/coupons", new CouponsPage(engine, reads, clock));
+    pages.put("/engine", new EnginePage(recent));
+    exports.put("/orders.csv", new OrderExport(engine, clock, zone)::file);
+
+    pages.put("/find", new FindPage(engine, reads));
+    pages.put("/orders", new OrdersPage(engine, reads, clock));
+    pages.put("/events", new EventsPage(engine, reads, journal));
+    pages.put("/repayments", new RefundsPage(engine, reads, attempts, journal));
+    pages.put("/audit", new AuditPage(engine, reads, nightly));
+    pages.put("/act", new ActPage(engine, reads, journal, attempts, clock));
+    pages.put("/actions", journal);
   }
 
   RouterFunction<ServerResponse> routes() {
@@ -75,6 +84,7 @@ final class Console {
             routes.POST(PATH + path, submit(form));
           }
         });
+    exports.forEach((path, export) -> routes.GET(PATH + path, download(export)));
     return routes
         .GET(PATH + "/", show(Objects.requireNonNull(pages.get(""))))
         .GET(PATH + "/console.css", file("console.css", "text/css;charset=UTF-8"))
@@ -101,6 +111,25 @@ final class Console {
               page.refreshSeconds(),
               () -> new Reply(HttpStatus.OK, page.content(context), null))
           : forbidden(request, context, context.say(Message.FORBIDDEN, access.role()));
+    };
+  }
+
+  /** Responds with a file, or with a page if the request fails before the first row. */
+  private HandlerFunction<ServerResponse> download(Function<PageContext, CsvFile> export) {
+    return request -> {
+      PageContext context = context(request);
+      if (!access.isAllowed(request)) {
+        return forbidden(request, context, context.say(Message.FORBIDDEN, access.role()));
+      }
+      try {
+        return export.apply(context).response(context);
+      } catch (InvalidInput | InvalidArgumentException | StoreException failure) {
+        HttpStatus status =
+            failure instanceof StoreException
+                ? HttpStatus.SERVICE_UNAVAILABLE
+                : HttpStatus.BAD_REQUEST;
+        return page(status, request, context, 0, Html.alert("problem", context.say(failure)));
+      }
     };
   }
 

@@ -51,7 +51,15 @@ class ConsoleAutoConfiguration {
             () -> new Access(properties.consoleRole(), properties.operatorRole()));
     Clock clock = clocks.getIfUnique(Clock::systemUTC);
     var money = new MoneyFormat(properties.consoleCurrency());
-    return new Console(engine, recent, access, nightly, money, attempts.getIfUnique(), clock)
+    return new Console(
+            engine,
+            recent,
+            access,
+            nightly,
+            money,
+            attempts.getIfUnique(),
+            clock,
+            ZoneId.systemDefault())
         .routes();
   }
 

@@ -42,7 +42,7 @@ record FindPage(OrderingEngine engine, BoundedReads reads) implements ConsolePag
   private static final int MANY = 500;
 
   /** The maximum number of products or coupons that a search by name scans. */
-  private static final int MAX_READ = 50_000;
+  static final int MAX_READ = 50_000;
 
   /** An order number as people write it, such as #123. */
   private static final String NUMBER = "#\\s*(\\d+)";

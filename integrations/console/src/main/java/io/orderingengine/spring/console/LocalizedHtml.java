@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,7 +40,7 @@ record LocalizedHtml(PageContext context) {
   /** Formats a table cell or the value of a fact. Returns null if there is nothing to show. */
   private @Nullable Object shown(@Nullable Object value) {
     if (value instanceof Enum<?> constant) {
-      return context.label(constant);
+      return Badge.orLabel(constant, context);
     } else if (value instanceof Boolean is) {
       return context.say(is ? Message.YES : Message.NO);
     } else if (value instanceof Instant time) {
@@ -80,27 +80,36 @@ record LocalizedHtml(PageContext context) {
     if (rows.isEmpty()) {
       return tag("p", context.say(Message.EMPTY));
     }
+    List<String> styles =
+        IntStream.range(0, columns.size()).mapToObj(i -> alignment(rows, i)).toList();
+    List<Html> head =
+        IntStream.range(0, columns.size())
+            .mapToObj(i -> tag("th", Map.of("class", styles.get(i)), context.say(columns.get(i))))
+            .toList();
     return tag(
         "table",
-        tag(
-            "thead",
-            tag("tr", columns.stream().map(column -> tag("th", context.say(column))).toList())),
-        tag("tbody", rows.stream().map(row -> tag("tr", cells(columns, row))).toList()));
+        tag("thead", tag("tr", head)),
+        tag("tbody", rows.stream().map(row -> tag("tr", cells(columns, styles, row))).toList()));
   }
 
-  private List<Html> cells(List<Message> columns, List<? extends @Nullable Object> row) {
+  /** Returns the CSS class of a column: a column with numbers is aligned to the right. */
+  private static String alignment(
+      List<? extends List<? extends @Nullable Object>> rows, int column) {
+    return rows.stream()
+            .filter(row -> column < row.size())
+            .anyMatch(row -> row.get(column) instanceof Number || row.get(column) instanceof Money)
+        ? "number"
+        : "";
+  }
+
+  private List<Html> cells(
+      List<Message> columns, List<String> styles, List<? extends @Nullable Object> row) {
     return IntStream.range(0, row.size())
         .mapToObj(
             i ->
                 tag(
                     "td",
-                    Map.of(
-                        "data-label",
-                        context.say(columns.get(i)),
-                        "class",
-                        row.get(i) instanceof Number || row.get(i) instanceof Money
-                            ? "number"
-                            : ""),
+                    Map.of("data-label", context.say(columns.get(i)), "class", styles.get(i)),
                     shown(row.get(i))))
         .toList();
   }
@@ -120,7 +129,7 @@ record LocalizedHtml(PageContext context) {
   }
 
   /** Renders a menu from its values and their labels. */
-  Html choice(String name, Message label, Map<String, Enum<?>> options, String chosen) {
+  Html choice(String name, Message label, Map<String, ?> options, String chosen) {
     return tag(
         "label",
         context.say(label),
@@ -134,7 +143,9 @@ record LocalizedHtml(PageContext context) {
                             "option",
                             Map.of("value", option.getKey()),
                             option.getKey().equals(chosen) ? Map.of("selected", "") : null,
-                            shown(option.getValue())))
+                            option.getValue() instanceof Enum<?> constant
+                                ? context.label(constant)
+                                : option.getValue()))
                 .toList()));
   }
 
@@ -193,11 +204,21 @@ record LocalizedHtml(PageContext context) {
 
   /** Builds a URL from the given parameters plus one more. */
   static String address(String page, Map<String, ?> parameters, String name, String value) {
-    var address = UriComponentsBuilder.fromPath(page).queryParam(name, "{" + name + "}");
+    Map<String, Object> values = new LinkedHashMap<>(Map.of(name, value));
+    parameters.forEach(values::putIfAbsent);
+    return address(page, values);
+  }
+
+  static String address(String page, Map<String, ?> parameters) {
+    var address = UriComponentsBuilder.fromPath(page);
     parameters.keySet().forEach(each -> address.queryParam(each, "{" + each + "}"));
-    Map<String, Object> values = new HashMap<>(parameters);
-    values.put(name, value);
-    return address.encode().buildAndExpand(values).toUriString();
+    return address.encode().buildAndExpand(parameters).toUriString();
+  }
+
+  /** Renders the link to a CSV file. */
+  Html export(String file, Map<String, ?> parameters) {
+    String href = address(file, parameters);
+    return tag("a", Map.of("class", "act", "href", href), context.say(Message.EXPORT));
   }
 
   Html link(String address, Message text) {

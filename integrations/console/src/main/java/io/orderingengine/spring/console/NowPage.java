@@ -5,12 +5,7 @@ import static io.orderingengine.spring.console.Html.tag;
 import io.orderingengine.OrderingEngine;
 
 /** Shows how the shop is doing right now: first the warnings, then activity and sales. */
-record NowPage(
-    OrderingEngine engine,
-    RecentActivity recent,
-    BoundedReads reads,
-    Warnings warnings,
-    LatestOrders latest)
+record NowPage(OrderingEngine engine, BoundedReads reads, Warnings warnings, LatestOrders latest)
     implements ConsolePage {
   /** The charts change with each interval. */
   @Override
@@ -20,17 +15,15 @@ record NowPage(
 
   @Override
   public Html content(PageContext context) {
-    Html activity = new ActivitySection(recent, context).html();
     return reads.read(
         () -> {
           LatestOrders.State orders = latest.read();
           return tag(
               "div",
               warnings.read(context, orders),
-              activity,
               new SalesSection(engine, context, orders).html());
         },
-        problem -> tag("div", warnings.unread(problem, context), activity),
+        problem -> warnings.unread(problem, context),
         BoundedReads.LONGEST,
         context);
   }

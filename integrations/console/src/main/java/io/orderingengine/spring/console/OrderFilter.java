@@ -21,7 +21,9 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -42,14 +44,7 @@ final class OrderFilter {
           .distinct()
           .toList();
 
-  /**
-   * No index finds the orders in these states, so a search of the whole shop is limited to {@link
-   * #MONTH} by default.
-   */
-  private static final Set<String> UNINDEXED =
-      Set.of(OrderState.PAYMENT_REVERSED.name(), OrderState.REFUNDED.name());
-
-  private static final long MONTH = 720;
+  private static final int BATCH = 500;
   private static final long FOREVER = 400_000;
   private static final Comparator<Order> NEWEST_FIRST =
       Comparator.comparing(Order::createdAt).thenComparing(order -> order.id().value()).reversed();
@@ -92,10 +87,12 @@ final class OrderFilter {
   }
 
   private long hours() {
-    if (has("hours")) {
-      return Math.min(context.id("hours"), FOREVER);
-    }
-    return !hasSubject() && UNINDEXED.contains(state()) ? MONTH : FOREVER;
+    return has("hours") ? Math.min(context.id("hours"), FOREVER) : FOREVER;
+  }
+
+  /** Returns how long a page waits for the orders. No index finds refunded orders. */
+  Duration timeout() {
+    return state().equals(OrderState.REFUNDED.name()) ? BoundedReads.SCAN : BoundedReads.LONGEST;
   }
 
   /** Returns one query, or one for each option of a product. */
@@ -136,10 +133,32 @@ final class OrderFilter {
 
   /** Searches from the newest order backward, until it has enough orders or the time is over. */
   Found find(Set<OrderState> states, Predicate<Order> isEligible, int limit, Duration time) {
+    PageRequest from = new LocalizedHtml(context).request("from", PageRequest.newestFirst(1));
+    return find(states, isEligible, limit, time, from.after());
+  }
+
+  /** Returns all matching orders, newest first. Reads the first batch now, and others on demand. */
+  Stream<List<Order>> batches() {
+    return Stream.iterate(
+            Optional.of(batch(null)),
+            Optional::isPresent,
+            found -> found.map(Found::next).map(next -> batch(next.after())))
+        .map(found -> found.orElseThrow().orders());
+  }
+
+  private Found batch(@Nullable Position from) {
+    return find(EnumSet.allOf(OrderState.class), order -> true, BATCH, Duration.ZERO, from);
+  }
+
+  private Found find(
+      Set<OrderState> states,
+      Predicate<Order> isEligible,
+      int limit,
+      Duration time,
+      @Nullable Position from) {
     long start = System.nanoTime();
     List<OrderQuery> queries = queries(states);
     Predicate<Order> matches = otherConditions().and(isEligible);
-    Position from = new LocalizedHtml(context).request("from", PageRequest.newestFirst(1)).after();
     var request = new PageRequest(Math.min(limit + 1, PageRequest.MAX_SIZE), true, from);
     List<Order> found = new ArrayList<>();
     while (true) {
@@ -169,23 +188,42 @@ final class OrderFilter {
         .after(new Position(order.createdAt(), order.id().value()));
   }
 
-  /** Renders the filter form. */
-  Html form(LocalizedHtml html) {
-    Map<String, Enum<?>> states = new LinkedHashMap<>(Map.of("", Message.ALL));
-    STATES.forEach(state -> states.put(state.name(), state));
-    Map<String, Enum<?>> periods =
-        new LinkedHashMap<>(
-            Map.of(UNINDEXED.contains(state()) ? "" + FOREVER : "", Message.ANY_TIME));
+  /** Returns the menu of periods, which includes any other period that a link has asked for. */
+  private Map<String, Object> periods() {
+    Map<String, Object> periods = new LinkedHashMap<>(Map.of("", Message.ANY_TIME));
     periods.put("1", Message.LAST_HOUR);
     periods.put("24", Message.LAST_DAY);
     periods.put("168", Message.LAST_WEEK);
-    periods.put("" + MONTH, Message.LAST_MONTH);
+    periods.put("720", Message.LAST_MONTH);
+    if (hours() != FOREVER) {
+      periods.putIfAbsent("" + hours(), context.say(Message.LAST_HOURS, hours()));
+    }
+    return periods;
+  }
+
+  /** Renders a menu for the status that an older link has asked for, or returns null. */
+  private @Nullable Html status(LocalizedHtml html) {
+    String status = context.parameter("status");
+    return status.isEmpty() || status.equals("ship")
+        ? null
+        : html.choice(
+            "status",
+            Message.STATUS,
+            new TreeMap<>(Map.of("", Message.ALL, status, status)),
+            status);
+  }
+
+  /** Renders the filter form, which shows every condition that applies. */
+  Html form(LocalizedHtml html) {
+    Map<String, Enum<?>> states = new LinkedHashMap<>(Map.of("", Message.ALL));
+    STATES.forEach(state -> states.put(state.name(), state));
     return tag(
         "form",
         Map.of("action", "orders", "class", "filter"),
         Html.hidden(context.parameters("option", "product", "coupon")),
         html.choice("state", Message.STATUS, states, state()),
-        html.choice("hours", Message.CREATED, periods, "" + hours()),
+        status(html),
+        html.choice("hours", Message.CREATED, periods(), "" + hours()),
         html.field("least", Message.MIN_TOTAL, ""),
         html.field("most", Message.MAX_TOTAL, ""),
         tag("button", context.say(Message.FILTER)));

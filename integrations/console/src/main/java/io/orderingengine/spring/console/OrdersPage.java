@@ -25,12 +25,12 @@ record OrdersPage(OrderingEngine engine, BoundedReads reads, Clock clock) implem
 
   @Override
   public Html content(PageContext context) {
-    return reads.read(() -> orders(context), context);
+    var filter = new OrderFilter(engine, context, clock);
+    return reads.read(() -> orders(filter, context), filter.timeout(), context);
   }
 
-  private Html orders(PageContext context) {
+  private Html orders(OrderFilter filter, PageContext context) {
     var html = new LocalizedHtml(context);
-    var filter = new OrderFilter(engine, context, clock);
     Found found;
     try {
       found = filter.find(EnumSet.allOf(OrderState.class), order -> true, SHOWN, SEARCH);
@@ -43,17 +43,20 @@ record OrdersPage(OrderingEngine engine, BoundedReads reads, Clock clock) implem
         Message.ORDERS,
         about(html),
         filter.form(html),
-        filter.isNarrow()
-            ? tag(
-                "p",
-                Map.of("class", "links"),
-                Stream.of(BulkCommand.values())
-                    .map(command -> html.act(command.code, command.title, parameters))
-                    .toList())
-            : null,
+        tag(
+            "p",
+            Map.of("class", "links"),
+            Stream.of(BulkCommand.values())
+                .filter(command -> filter.isNarrow())
+                .map(command -> html.act(command.code, command.title, parameters))
+                .toList(),
+            html.export("orders.csv", parameters)),
         html.table(
             List.of(Message.ORDER, Message.CREATED, Message.STATUS, Message.ITEMS, Message.TOTAL),
             found.orders().stream().map(OrdersPage::row).toList()),
+        found.next() != null && found.orders().size() < SHOWN
+            ? Html.note("notice", context.say(Message.SEARCH_UNFINISHED))
+            : null,
         found.next() == null
             ? null
             : html.link(

@@ -2,6 +2,7 @@ package io.orderingengine.spring.console;
 
 import static io.orderingengine.spring.console.Html.tag;
 
+import java.security.Principal;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.servlet.function.ServerRequest;
@@ -11,8 +12,9 @@ import org.springframework.web.servlet.function.ServerRequest;
  *
  * @param path the path of the page
  * @param base the path of the console
+ * @param user the name of the signed-in user, or null
  */
-record PageFrame(String path, String base, PageContext context) {
+record PageFrame(String path, String base, @Nullable String user, PageContext context) {
   /** The parameter with which an action announces its success on the next page. */
   static final String SAVED = "saved";
 
@@ -21,6 +23,7 @@ record PageFrame(String path, String base, PageContext context) {
     return new PageFrame(
         path.endsWith("/") ? path.substring(0, path.length() - 1) : path,
         path.substring(0, path.lastIndexOf(Console.PATH) + Console.PATH.length()),
+        request.principal().map(Principal::getName).orElse(null),
         context);
   }
 
@@ -77,33 +80,42 @@ record PageFrame(String path, String base, PageContext context) {
     return tag(
         "header",
         tag("h1", context.say(Message.CONSOLE)),
+        search(),
+        user == null
+            ? null
+            : tag("span", Map.of("class", "user"), context.say(Message.SIGNED_IN, user)),
+        navigation());
+  }
+
+  /** Links to the pages of the daily work, and then to the technical pages. */
+  private Html navigation() {
+    return tag(
+        "nav",
         tag(
-            "nav",
+            "div",
             link(base, Message.OVERVIEW),
             link(base + "/orders", Message.ORDERS),
-            link(base + "/events", Message.EVENTS),
             link(base + "/repayments", Message.REFUNDS),
-            link(base + "/audit", Message.AUDIT),
-            link(base + "/actions", Message.ACTIONS)),
+            link(base + "/products", Message.PRODUCTS),
+            link(base + "/coupons", Message.COUPONS)),
         tag(
-            "form",
-            Map.of("action", "find", "role", "search"),
-            tag(
-                "input",
-                Map.of(
-                    "type",
-                    "search",
-                    "name",
-                    "q",
-                    "maxlength",
-                    FindPage.LONGEST,
-                    "value",
-                    context.parameter("q"),
-                    "placeholder",
-                    context.say(Message.FIND_HINT),
-                    "aria-label",
-                    context.say(Message.FIND_HINT))),
-            tag("button", context.say(Message.FIND))));
+            "div",
+            link(base + "/actions", Message.ACTIONS),
+            link(base + "/events", Message.EVENTS),
+            link(base + "/audit", Message.AUDIT),
+            link(base + "/engine", Message.ENGINE)));
+  }
+
+  private Html search() {
+    String hint = context.say(Message.FIND_HINT);
+    return tag(
+        "form",
+        Map.of("action", "find", "role", "search"),
+        tag(
+            "input",
+            Map.of("type", "search", "name", "q", "maxlength", FindPage.LONGEST),
+            Map.of("value", context.parameter("q"), "placeholder", hint, "aria-label", hint)),
+        tag("button", context.say(Message.FIND)));
   }
 
   private Html link(String address, Message title) {

@@ -53,6 +53,15 @@ final class AccessTest {
     return HttpClient.newHttpClient().send(request.build(), BodyHandlers.discarding()).statusCode();
   }
 
+  @Test
+  void headerNamesTheSignedInUser() throws Exception {
+    var console = new ShopConsole();
+    assertThat(console.page("orders")).doesNotContain("Signed in");
+    console.user = "<vera>";
+    console.role = "ADMIN";
+    assertThat(console.page("orders")).contains("Signed in as &lt;vera&gt;");
+  }
+
   /** A server that believes what proxies tell, as Spring Boot sets it up on Kubernetes. */
   @Test
   void aProxyThatTheServerBelievesIsNotThisMachine() throws Exception {

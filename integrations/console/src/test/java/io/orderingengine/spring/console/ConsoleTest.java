@@ -59,7 +59,8 @@ class ConsoleTest {
                           null),
                       new MoneyFormat(null),
                       null,
-                      Clock.systemUTC())
+                      Clock.systemUTC(),
+                      ZoneOffset.UTC)
                   .routes())
           .build();
 
@@ -94,18 +95,18 @@ class ConsoleTest {
     assertThat(engine.orders().checkout(Checkout.by(user.id()).item(mug.id(), 99)).isAccepted())
         .isFalse();
     nanos.addAndGet(RecentActivity.INTERVAL.toNanos());
-    assertThat(page(""))
+    assertThat(page("/engine"))
         .contains("<figcaption>Orders per minute</figcaption><b>1</b>")
         .contains("<figcaption>Rejections per minute</figcaption><b>1</b>")
-        .contains("Out of stock")
-        .contains(">Mug</a>", "2 min");
+        .contains("Out of stock");
+    assertThat(page("")).contains(">Mug</a>", "2 min").doesNotContain("group commit");
   }
 
   @Test
   void whatHappenedLongAgoIsForgotten() throws Exception {
     buy();
     nanos.addAndGet(RecentActivity.INTERVAL.toNanos() * (RecentActivity.INTERVALS + 6));
-    assertThat(page("")).contains("<figcaption>Orders per minute</figcaption><b>0</b>");
+    assertThat(page("/engine")).contains("<figcaption>Orders per minute</figcaption><b>0</b>");
     assertThat(recent.minutes())
         .hasSize(RecentActivity.INTERVALS)
         .allMatch(minute -> minute.orders() == 0);
@@ -224,7 +225,7 @@ class ConsoleTest {
   void aDatabaseThatIsDownIsNamed() throws Exception {
     store.isDown = true;
     assertThat(page("/find?q=1")).contains("The database has not responded");
-    assertThat(page("")).contains("Orders per minute", "The database has not responded");
+    assertThat(page("")).contains("The database has not responded");
   }
 
   @Test
@@ -247,7 +248,7 @@ class ConsoleTest {
   @Test
   void itSpeaksKorean() throws Exception {
     MockHttpServletResponse korean =
-        answer(get("/ordering-engine").header("Accept-Language", "ko-KR,ko;q=0.9,en;q=0.8"));
+        answer(get("/ordering-engine/engine").header("Accept-Language", "ko-KR,ko;q=0.9,en;q=0.8"));
     assertThat(korean.getContentAsString()).contains("lang=\"ko\"", "분당 주문");
   }
 

@@ -19,8 +19,15 @@ final class FallibleStore extends ForwardingStore {
 
   private final AtomicReference<@Nullable Runnable> beforeCommit = new AtomicReference<>();
 
+  private final AtomicInteger queriesLeft = new AtomicInteger(Integer.MAX_VALUE);
+
   FallibleStore() {
     super(InMemoryStore.create());
+  }
+
+  /** Lets this many queries succeed. The engine does not retry the failures that follow. */
+  void failQueriesAfter(int queries) {
+    queriesLeft.set(queries);
   }
 
   void beforeNextCommit(Runnable action) {
@@ -44,6 +51,9 @@ final class FallibleStore extends ForwardingStore {
   public StoreQueries queries() {
     if (isDown) {
       throw new StoreUnavailableException("the server is <gone>", new IllegalStateException());
+    }
+    if (queriesLeft.getAndDecrement() <= 0) {
+      throw new StoreException("a table is damaged", new IllegalStateException());
     }
     return super.queries();
   }

@@ -154,11 +154,9 @@ final class NowPageTest {
     console.engine.orders().checkout(cart("M", 1)).orElseThrow();
     console.pass(RecentActivity.INTERVAL);
     store.isDown = true;
-    assertThat(console.page(""))
-        .containsSubsequence(
-            "The database has not responded for ",
-            "<figcaption>Orders per minute</figcaption><b>1</b>");
-    for (String page : new String[] {"events", "repayments", "audit", "find?q=1"}) {
+    assertThat(console.page("engine"))
+        .contains("<figcaption>Orders per minute</figcaption><b>1</b>");
+    for (String page : new String[] {"", "events", "repayments", "audit", "find?q=1"}) {
       assertThat(console.page(page)).as(page).contains("The database has not responded for ");
     }
   }
@@ -170,11 +168,11 @@ final class NowPageTest {
       console.pass(RecentActivity.INTERVAL);
     }
     String orders = "<figcaption>Orders per minute</figcaption><b>%d</b>";
-    assertThat(console.page("")).contains(orders.formatted(3));
+    assertThat(console.page("engine")).contains(orders.formatted(3));
     console.pass(MINUTE.minus(RecentActivity.INTERVAL.multipliedBy(2)));
-    assertThat(console.page("")).contains(orders.formatted(2));
+    assertThat(console.page("engine")).contains(orders.formatted(2));
     console.pass(RecentActivity.INTERVAL.multipliedBy(2));
-    assertThat(console.page("")).contains(orders.formatted(0), "max 3");
+    assertThat(console.page("engine")).contains(orders.formatted(0), "max 3");
   }
 
   @Test
@@ -205,7 +203,7 @@ final class NowPageTest {
     console.pass(RecentActivity.INTERVAL);
     ProductOptionId small = shirt.option("S").id();
     ProductOptionId large = shirt.option("L").id();
-    assertThat(console.page(""))
+    assertThat(console.page("engine"))
         .containsSubsequence(
             "Out of stock", ">4<", link("S", "Option " + small), link("L", "Option " + large))
         .contains("<a href=\"find?of=order&amp;q=" + order.id() + "\">Order " + order.id());

@@ -174,7 +174,7 @@ final class OrderActionsTest {
 
     String refused = textOf(shop.press(form, "amount", "380"));
     assertThat(refused).contains("환불 가능 금액(US$38.00)", "|발송 대기|");
-    assertThat(shop.text("")).contains("|결제할 수 없는 주문|");
+    assertThat(shop.text("engine")).contains("|결제할 수 없는 주문|");
     assertThat(shop.text("orders")).contains("|최대 결제 금액|").doesNotContain("최대 할인", "보류");
     for (String page : List.of("", "orders", "find?q=%23" + order.id(), "find?q=Ada")) {
       assertThat(shop.text(page)).as(page).doesNotContainPattern("[A-Z_]{4,}");

@@ -9,11 +9,14 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.Payments;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -69,15 +72,44 @@ final class OrdersPageTest {
     assertThat(listed("orders?product=" + shirt.id())).isEqualTo(newestFirst);
   }
 
-  @Test
-  void unindexedStateIsSearchedForAMonthUnlessAskedOtherwise() throws Exception {
-    Order order = buy(Checkout.by(ada).item(mug, 1));
-    shop.engine.orders().refund(order.id(), order.paymentAmount()).orElseThrow();
-    shop.pass(Duration.ofDays(31));
+  /** Returns the value that the browser submits for an entry of a menu. */
+  private static String valueOf(String entry, String page) {
+    Matcher option = Pattern.compile("<option value=\"([^\"]*)\"[^>]*>" + entry).matcher(page);
+    assertThat(option.find()).as(entry).isTrue();
+    return option.group(1);
+  }
 
-    assertThat(shop.page("orders?state=REFUNDED"))
-        .contains("selected=\"\">Last 30 days", "value=\"400000\">Any time");
-    assertThat(listed("orders?state=REFUNDED")).isEmpty();
-    assertThat(listed("orders?state=REFUNDED&hours=400000")).containsExactly(order.id());
+  @Test
+  void anyTimeListsOldReversedAndRefundedOrders() throws Exception {
+    Order reversed = shop.engine.orders().place(Checkout.by(ada).item(mug, 1)).orElseThrow();
+    Payments payments = shop.engine.payments();
+    payments.record(reversed.id(), PaymentEvent.received("ch_1", reversed.toPay())).orElseThrow();
+    payments
+        .record(reversed.id(), PaymentEvent.reversed("ch_1", "dp_1", reversed.toPay()))
+        .orElseThrow();
+    Order refunded = buy(Checkout.by(ada).item(mug, 1));
+    shop.engine.orders().refund(refunded.id(), refunded.paymentAmount()).orElseThrow();
+    shop.pass(Duration.ofDays(45));
+
+    String anyTime = "&hours=" + valueOf("Any time", shop.page("orders"));
+    assertThat(listed("orders?state=PAYMENT_REVERSED" + anyTime)).containsExactly(reversed.id());
+    assertThat(listed("orders?state=REFUNDED" + anyTime)).containsExactly(refunded.id());
+    assertThat(listed("orders?state=REFUNDED&hours=400000"))
+        .as("an older link")
+        .containsExactly(refunded.id());
+    assertThat(listed("orders?state=PAYMENT_REVERSED&hours=720")).isEmpty();
+  }
+
+  @Test
+  void statesAreBadgesInTheListButNotInTheMenu() throws Exception {
+    buy(Checkout.by(ada).item(mug, 1));
+    assertThat(shop.page("orders"))
+        .contains("<span class=\"badge is-open\">To ship</span>", ">To ship</option>");
+  }
+
+  @Test
+  void formShowsConditionsThatItsMenusLack() throws Exception {
+    assertThat(shop.page("orders?hours=48")).contains("value=\"48\" selected=\"\">Last 48 h<");
+    assertThat(shop.page("orders?status=PAID")).contains("value=\"PAID\" selected=\"\">PAID<");
   }
 }

@@ -18,6 +18,7 @@ import io.orderingengine.value.Money;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Currency;
 import java.util.HashMap;
@@ -32,6 +33,8 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.ServerResponse;
 import org.springframework.web.util.HtmlUtils;
 
 /** A shop whose time stands still, and its console, with an audit each night at four. */
@@ -39,10 +42,14 @@ final class ShopConsole {
   /** What the links of the console's pages refer to. */
   private static final URI BASE = URI.create("/ordering-engine/");
 
+  /** Nine hours ahead of UTC, so that the shop opens at 21:00 on March 1. */
+  private static final ZoneId ZONE = ZoneId.of("Asia/Seoul");
+
   private final AtomicLong nanos = new AtomicLong();
   final SettableClock clock = SettableClock.at(Instant.parse("2026-03-01T12:00:00Z"));
   final OrderingEngine engine;
   final NightlyAudit nightly;
+  final RouterFunction<ServerResponse> routes;
   private final MockMvc web;
 
   String language = "en";
@@ -85,8 +92,9 @@ final class ShopConsole {
     nightly = new NightlyAudit(new Audits(engine, clock), clock, ZoneOffset.UTC, 4);
     var console =
         new Console(
-            engine, recent, new Access("ADMIN", "OPERATOR"), nightly, money, attempts, clock);
-    web = MockMvcBuilders.routerFunctions(console.routes()).build();
+            engine, recent, new Access("ADMIN", "OPERATOR"), nightly, money, attempts, clock, ZONE);
+    routes = console.routes();
+    web = MockMvcBuilders.routerFunctions(routes).build();
   }
 
   /**

@@ -1,0 +1,53 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.payment.PendingRefund;
+import java.util.Locale;
+import java.util.Map;
+
+/** A status, shown as a colored label. The text alone is enough to tell statuses apart. */
+enum Badge {
+  /** Nothing is left to do. */
+  GOOD,
+  /** The next step is the shop's. */
+  OPEN,
+  /** The next step is somebody else's. */
+  NOTICE,
+  /** An operator should look. */
+  PROBLEM,
+  /** It has ended. */
+  CLOSED;
+
+  private static final Map<Enum<?>, Badge> OF_STATUS =
+      Map.ofEntries(
+          Map.entry(OrderState.AWAITING_PAYMENT, NOTICE),
+          Map.entry(OrderState.AWAITING_SHIPMENT, OPEN),
+          Map.entry(OrderState.SHIPPED_UNPAID, NOTICE),
+          Map.entry(OrderState.SHIPPED, GOOD),
+          Map.entry(OrderState.PAYMENT_REVERSED, PROBLEM),
+          Map.entry(OrderState.REFUNDED, CLOSED),
+          Map.entry(OrderState.EXPIRED, CLOSED),
+          Map.entry(OrderState.CANCELLED, CLOSED),
+          Map.entry(PendingRefund.Status.WAITING, NOTICE),
+          Map.entry(PendingRefund.Status.SENDING, OPEN),
+          Map.entry(PendingRefund.Status.NEEDS_OPERATOR, PROBLEM),
+          Map.entry(IssuedCouponStatus.ISSUED, OPEN),
+          Map.entry(IssuedCouponStatus.USED, GOOD),
+          Map.entry(IssuedCouponStatus.EXPIRED, CLOSED));
+
+  /** Returns the badge of one of the engine's statuses, or the plain label of another constant. */
+  static Object orLabel(Enum<?> constant, PageContext context) {
+    Badge badge = OF_STATUS.get(constant);
+    return badge == null ? context.label(constant) : badge.of(constant, context);
+  }
+
+  Html of(Enum<?> status, PageContext context) {
+    return tag(
+        "span",
+        Map.of("class", "badge is-" + name().toLowerCase(Locale.ROOT)),
+        context.label(status));
+  }
+}

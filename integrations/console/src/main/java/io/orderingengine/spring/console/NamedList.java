@@ -1,0 +1,65 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.text.Collator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A list that is sorted and filtered by name. The engine lists only by creation time, so each page
+ * reads all entities, up to a limit.
+ *
+ * @param path the address of the list's page
+ */
+record NamedList<T>(String path, Function<PageRequest, Page<T>> source, Function<T, String> name) {
+  private static final int SHOWN = 50;
+
+  /** Renders the filter, one page of the entities, and a link to the next page. */
+  Html html(
+      PageContext context,
+      Message title,
+      List<Message> columns,
+      Function<T, List<@Nullable Object>> row) {
+    var html = new LocalizedHtml(context);
+    List<T> all =
+        Page.stream(PageRequest.newestFirst(PageRequest.MAX_SIZE), source)
+            .limit(FindPage.MAX_READ)
+            .toList();
+    List<T> found = sorted(all, context);
+    long start = Math.min(Math.max(0, context.number("start")), found.size());
+    return html.section(
+        title,
+        tag(
+            "form",
+            Map.of("action", path, "class", "filter"),
+            html.field("name", Message.NAME, ""),
+            tag("button", context.say(Message.FILTER))),
+        all.size() < FindPage.MAX_READ
+            ? null
+            : Html.note("notice", context.say(Message.NEWEST_ONLY, FindPage.MAX_READ)),
+        html.table(columns, found.stream().skip(start).limit(SHOWN).map(row).toList()),
+        start + SHOWN >= found.size()
+            ? null
+            : html.link(
+                LocalizedHtml.address(
+                    path, context.parameters("name"), "start", "" + (start + SHOWN)),
+                Message.MORE));
+  }
+
+  private List<T> sorted(List<T> all, PageContext context) {
+    String wanted = context.parameter("name").toLowerCase(Locale.ROOT);
+    Collator alphabet = Collator.getInstance(context.language());
+    return all.stream()
+        .filter(each -> name.apply(each).toLowerCase(Locale.ROOT).contains(wanted))
+        .map(each -> Map.entry(alphabet.getCollationKey(name.apply(each)), each))
+        .sorted(Map.Entry.comparingByKey())
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+}

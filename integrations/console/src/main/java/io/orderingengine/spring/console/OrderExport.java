@@ -1,0 +1,76 @@
+package io.orderingengine.spring.console;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.user.User;
+import io.orderingengine.user.UserId;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Exports the orders that match the filter of the order list, one per row. */
+record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
+  /** A format that Excel reads as a time in every locale. */
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
+
+  private static final List<Message> COLUMNS =
+      List.of(
+          Message.ORDER,
+          Message.EXTERNAL_ID,
+          Message.CREATED,
+          Message.STATUS,
+          Message.CUSTOMER_ID,
+          Message.CUSTOMER,
+          Message.ITEMS,
+          Message.DISCOUNT,
+          Message.FEE,
+          Message.TOTAL,
+          Message.REFUNDED,
+          Message.AMOUNT_DUE);
+
+  CsvFile file(PageContext context) {
+    return new CsvFile(
+        "orders-" + LocalDate.ofInstant(clock.instant(), zone) + ".csv",
+        COLUMNS.stream()
+            .map(
+                column ->
+                    context.say(column) + (column == Message.CREATED ? " (" + zone + ")" : ""))
+            .toList(),
+        new OrderFilter(engine, context, clock).batches().flatMap(this::rows));
+  }
+
+  private Stream<List<@Nullable Object>> rows(List<Order> batch) {
+    Map<UserId, String> names = new HashMap<>();
+    return batch.stream()
+        .map(order -> row(order, names.computeIfAbsent(order.userId(), this::name)));
+  }
+
+  private String name(UserId customer) {
+    return engine.users().find(customer).map(User::name).orElse("");
+  }
+
+  private List<@Nullable Object> row(Order order, String customer) {
+    return Arrays.asList(
+        order.id().value(),
+        order.externalId(),
+        TIME.format(order.createdAt().atZone(zone)),
+        order.state(),
+        order.userId().value(),
+        customer,
+        OrdersPage.items(order),
+        order.discountAmount(),
+        order.feeAmount(),
+        order.paymentAmount(),
+        order.refundedAmount(),
+        order.toPay());
+  }
+}

@@ -1,0 +1,76 @@
+package io.orderingengine.spring.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.value.Money;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class CatalogListsTest {
+  private final ShopConsole shop = ShopConsole.inDollars(InMemoryStore.create());
+
+  private Product add(NewProduct product) {
+    return shop.engine.catalog().add(product).orElseThrow();
+  }
+
+  private Coupon create(NewCoupon coupon) {
+    return shop.engine.coupons().create(coupon).orElseThrow();
+  }
+
+  @Test
+  void productsAreSortedByNameWithTheirStatus() throws Exception {
+    add(NewProduct.named("mug", Money.of(1_200), 0));
+    add(
+        NewProduct.of("Zed", "Shirt")
+            .option("S", Money.of(2_500), 3)
+            .option("M", Money.of(900), 4));
+    Product eclair = add(NewProduct.named("Éclair", Money.of(300), 5));
+    shop.engine.catalog().setForSale(eclair.onlyOption().id(), false).orElseThrow();
+
+    assertThat(shop.text("products"))
+        .contains(
+            "|Éclair|Off sale|$3.00|1|5|mug|Sold out|$12.00|1|0|Zed Shirt|For sale|$9.00 – $25.00|2|7|");
+  }
+
+  @Test
+  void nameFilterAppliesToEveryPage() throws Exception {
+    for (int i = 160; i > 100; i--) {
+      add(NewProduct.named("머그 & Cup " + i, Money.of(1), 1));
+      add(NewProduct.named("Plate " + i, Money.of(1), 1));
+    }
+    String first = productsNamed("머그 & cup");
+    assertThat(first).contains("Cup 101", "Cup 150").doesNotContain("Cup 151", "Plate");
+    assertThat(shop.text(ShopConsole.linkOf(first, "More")))
+        .contains("Cup 151", "Cup 160")
+        .doesNotContain("Cup 150", "Plate", "More");
+  }
+
+  private String productsNamed(String name) throws Exception {
+    return shop.page(LocalizedHtml.address("products", Map.of("name", name)));
+  }
+
+  @Test
+  void couponsAreSortedByNameWithTheirStatus() throws Exception {
+    Instant tomorrow = shop.clock.instant().plus(Duration.ofDays(1));
+    create(NewCoupon.percent(20, NewCoupon.UNLIMITED).named("Welcome"));
+    create(NewCoupon.of(Money.of(500), 9).named("Spring").issueFrom(tomorrow));
+    Coupon leaked = create(NewCoupon.of(Money.of(100), 9).named("Leaked"));
+    shop.engine.coupons().stop(leaked.id()).orElseThrow();
+    Coupon only = create(NewCoupon.of(Money.of(100), 1).named("Only"));
+    shop.engine.coupons().issue(only.id(), shop.customer("Ada", 0)).orElseThrow();
+
+    assertThat(shop.text("coupons"))
+        .containsSubsequence(
+            "|Leaked|Ended|",
+            "|Only|No longer issued|$1.00|0",
+            "|Spring|Scheduled|$5.00|9",
+            "|Welcome|Active|20 %|No limit|");
+  }
+}

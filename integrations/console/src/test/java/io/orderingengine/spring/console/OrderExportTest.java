@@ -1,0 +1,164 @@
+package io.orderingengine.spring.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.user.UserId;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.apache.catalina.Context;
+import org.apache.catalina.startup.Tomcat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.annotation.AnnotationConfigUtils;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.context.support.GenericWebApplicationContext;
+import org.springframework.web.servlet.DispatcherServlet;
+import org.springframework.web.servlet.config.annotation.DelegatingWebMvcConfiguration;
+import org.springframework.web.servlet.function.RouterFunction;
+
+final class OrderExportTest {
+  private final FallibleStore store = new FallibleStore();
+  private final ShopConsole shop = ShopConsole.inDollars(store);
+  private final ProductOptionId mug = shop.mug(3_850);
+
+  private Order buy(UserId customer) {
+    return shop.engine.orders().checkout(Checkout.by(customer).item(mug, 1)).orElseThrow();
+  }
+
+  private void buyMany(int orders) {
+    UserId ada = shop.customer("Ada", 10_000_000);
+    IntStream.range(0, orders).forEach(i -> buy(ada));
+  }
+
+  private MockHttpServletResponse export(String query) throws Exception {
+    return shop.send(get("/ordering-engine/orders.csv" + query));
+  }
+
+  @Test
+  void fileIsUtf8WithByteOrderMarkAndPlainAmounts() throws Exception {
+    Order order = buy(shop.customer("김민지, \"MJ\"", 10_000));
+    shop.language = "ko";
+    MockHttpServletResponse file = export("");
+
+    assertThat(file.getHeader("Content-Disposition"))
+        .isEqualTo("attachment; filename=\"orders-2026-03-01.csv\"");
+    assertThat(file.getContentAsByteArray()).startsWith(0xEF, 0xBB, 0xBF);
+    assertThat(file.getContentAsString())
+        .contains("\"주문\",\"외부 번호\",\"생성 일시 (Asia/Seoul)\",")
+        .endsWith(
+            "\r\n%s,,\"2026-03-01 21:00:00\",\"발송 대기\",%s,\"김민지, \"\"MJ\"\"\",\"1 × Mug\",0.00,0.00,38.50,0.00,0.00\r\n"
+                .formatted(order.id(), order.userId()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "=1+1|'=1+1",
+        "+1|'+1",
+        "-1|'-1",
+        "@SUM(A1)|'@SUM(A1)",
+        "＝1|'＝1",
+        "` =1`|' =1",
+        "a;=1|a;'=1",
+        "a;\"=1|a;'\"\"=1",
+        "Anne-Marie|Anne-Marie"
+      })
+  void nameNeverBecomesAFormula(String name, String cell) throws Exception {
+    buy(shop.customer(name, 10_000));
+    assertThat(export("").getContentAsString()).contains(",\"" + cell + "\",");
+  }
+
+  @Test
+  void linkExportsEveryMatchingOrderOnce() throws Exception {
+    buyMany(1_000);
+    shop.engine.catalog().adjustStock(mug, 9).orElseThrow();
+    Order large =
+        shop.engine.orders().place(Checkout.by(shop.customer("Bob", 0)).item(mug, 2)).orElseThrow();
+    buyMany(2);
+
+    String small = shop.page(ShopConsole.linkOf(shop.page("orders?most=50"), "Export CSV"));
+    assertThat(small.lines()).hasSize(1 + 1_002).doesNotHaveDuplicates();
+    assertThat(export("?least=50").getContentAsString().lines().skip(1))
+        .singleElement()
+        .asString()
+        .startsWith(large.id() + ",");
+  }
+
+  @Test
+  void refusedExportIsAPageInsteadOfAFile() throws Exception {
+    MockHttpServletResponse invalid = export("?least=x");
+    assertThat(invalid.getStatus()).isEqualTo(400);
+    assertThat(invalid.getHeader("Content-Disposition")).isNull();
+    store.failQueriesAfter(0);
+    assertThat(export("").getStatus()).isEqualTo(503);
+    shop.user = "guest";
+    shop.role = "CUSTOMER";
+    assertThat(export("").getStatus()).isEqualTo(403);
+  }
+
+  /** An application's handler, which would end a failed response normally. */
+  @RestControllerAdvice
+  static final class CatchAll {
+    @ExceptionHandler
+    String handle(Exception failure) {
+      return "sorry";
+    }
+  }
+
+  @Test
+  void failureInMidStreamAbortsTheDownloadAndMarksTheFile(@TempDir Path folder) throws Exception {
+    buyMany(600);
+    Tomcat tomcat = serve(folder);
+    try {
+      var address =
+          URI.create(
+              "http://127.0.0.1:"
+                  + tomcat.getConnector().getLocalPort()
+                  + "/ordering-engine/orders.csv");
+      var received = new ByteArrayOutputStream();
+      store.failQueriesAfter(2); // the first batch and its customer
+      try (InputStream body = address.toURL().openStream()) {
+        assertThatThrownBy(() -> body.transferTo(received)).isInstanceOf(IOException.class);
+      }
+      assertThat(received.toString(StandardCharsets.UTF_8).lines())
+          .hasSize(1 + 500 + 1)
+          .endsWith("\"ERROR: This file is incomplete. Export it again.\"");
+    } finally {
+      tomcat.stop();
+      tomcat.destroy();
+    }
+  }
+
+  private Tomcat serve(Path folder) throws Exception {
+    var application = new GenericWebApplicationContext();
+    AnnotationConfigUtils.registerAnnotationConfigProcessors(application);
+    application.registerBean(DelegatingWebMvcConfiguration.class);
+    application.registerBean(CatchAll.class);
+    application.registerBean(RouterFunction.class, () -> shop.routes);
+    var tomcat = new Tomcat();
+    tomcat.setBaseDir(folder.toString());
+    tomcat.setPort(0);
+    tomcat.getConnector().setProperty("address", "127.0.0.1");
+    Context root = tomcat.addContext("", folder.toString());
+    Tomcat.addServlet(root, "shop", new DispatcherServlet(application));
+    root.addServletMappingDecoded("/", "shop");
+    tomcat.start();
+    return tomcat;
+  }
+}
