@@ -48,7 +48,7 @@ final class CurrentApiTest {
       Stream.concat(
               inStarter("RepaymentHandler", "RepaymentJob").stream(),
               Stream.of(
-                  CONSOLE + "/main/java/io/orderingengine/spring/console/RefundTracking.java"))
+                  CONSOLE + "/main/java/io/orderingengine/spring/console/DeprecatedPayments.java"))
           .collect(toSet());
 
   /** The classes that connect the adapters, and may use only {@link #WIRING_NAMES} to do so. */

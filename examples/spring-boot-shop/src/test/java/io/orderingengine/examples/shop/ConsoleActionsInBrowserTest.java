@@ -23,6 +23,7 @@ import java.security.Principal;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WindowType;
+import org.openqa.selenium.chromium.ChromiumNetworkConditions;
 import org.springframework.context.annotation.Bean;
 
 /** The console's actions in Chromium, with a second process on the same database. */
@@ -159,17 +161,52 @@ final class ConsoleActionsInBrowserTest {
     visit.follow("Refund");
     visit.fill("amount", "8");
     visit.follow("Refund");
-    assertThat(visit.text()).contains("The change was saved.", "olga (console)");
+    assertThat(visit.text()).contains("Refunded $8.00.", "olga (console)");
 
     visit.browser.navigate().back();
-    visit.until("the browser went back", () -> !visit.text().contains("was saved"));
+    visit.until("the browser went back", () -> !visit.text().contains("Refunded $8.00."));
     if (visit.holds(
         "!!document.querySelector('main button')")) { // restored from the back/forward cache
       visit.follow("Refund");
     }
-    assertThat(visit.text()).contains("out of date", "Refunded to balance");
+    assertThat(visit.text()).containsAnyOf("out of date", "submitted more than once");
     assertThat(find(order).refundedAmount()).isEqualTo(Money.of(800));
     visit.photograph("console-stale");
+  }
+
+  /** A busy browser may drop one of the two requests, so the test tries until both were sent. */
+  @Test
+  void doubleClickOnRefundShowsTheRefundAndRefundsOnce() {
+    var network = new ChromiumNetworkConditions();
+    network.setLatency(Duration.ofMillis(100));
+    visit.browser.setNetworkConditions(network);
+    try {
+      assertThat(
+              Stream.generate(this::refundByDoubleClick)
+                  .limit(10)
+                  .anyMatch(
+                      text ->
+                          text.contains("Refunded $10.00. The form was submitted more than once")))
+          .as("both clicks have reached the server")
+          .isTrue();
+    } finally {
+      visit.browser.deleteNetworkConditions();
+    }
+  }
+
+  private String refundByDoubleClick() {
+    Order order = engine.orders().checkout(cart(mug(1))).orElseThrow();
+    open("act?do=refund&id=" + order.id());
+    visit.fill("amount", "10");
+    visit.navigate(
+        () ->
+            visit.browser.executeScript(
+                "arguments[0].click(); setTimeout(() => arguments[0].click(), 60)",
+                visit.find("main button")));
+
+    assertThat(visit.text()).doesNotContain("Nothing was changed", "out of date");
+    assertThat(find(order).refundedAmount()).isEqualTo(Money.of(1_000));
+    return visit.text();
   }
 
   @Test
@@ -221,10 +258,25 @@ final class ConsoleActionsInBrowserTest {
   }
 
   @Test
+  void selectedOrderIsShippedFromTheList() {
+    ProductOptionId mug = mug(2);
+    Order selected = engine.orders().checkout(cart(mug)).orElseThrow();
+    Order other = engine.orders().checkout(cart(mug)).orElseThrow();
+    open("orders?state=AWAITING_SHIPMENT&option=" + mug);
+    visit.click("[name=order-" + selected.id() + "]");
+    visit.follow("Ship selected");
+    visit.press("Ship 1 order");
+    visit.shows("Finished.");
+
+    assertThat(find(selected).state()).isEqualTo(OrderState.SHIPPED);
+    assertThat(find(other)).isEqualTo(other);
+  }
+
+  @Test
   void twoOperatorsOnTwoProcessesCorrectAStockOnce() throws Exception {
     ProductOptionId mug = mug(10);
     openOnSecond("act?do=stock&id=" + mug);
-    visit.fill("stock", "50");
+    visit.fill("onHand", "50");
     assertThat(post(visit.port(), formData()).statusCode()).isEqualTo(303);
 
     visit.follow("Change stock");
@@ -242,8 +294,7 @@ final class ConsoleActionsInBrowserTest {
     Callable<Integer> onFirst = () -> post(visit.port(), form).statusCode();
     var first = new FutureTask<>(onFirst);
     new Thread(first).start();
-    assertThat(List.of(post(secondPort, form).statusCode(), first.get()))
-        .containsExactlyInAnyOrder(303, 409);
+    assertThat(List.of(post(secondPort, form).statusCode(), first.get())).containsExactly(303, 303);
     assertThat(find(order).refundedAmount()).isEqualTo(Money.of(800));
   }
 

@@ -144,9 +144,9 @@ final class NightOnDutyTest {
     visit.follow(text);
   }
 
-  private void confirm(String button) {
+  private void confirm(String button, String result) {
     click(button);
-    visit.shows("The change was saved.");
+    visit.shows(result);
   }
 
   private void cancelAll() {
@@ -218,7 +218,7 @@ final class NightOnDutyTest {
           visit.find("main summary").click();
           return visit.holds("!!document.querySelector('details[open]')");
         });
-    confirm("Retry all");
+    confirm("Retry all", "The change was saved.");
     ended("the warehouse refuses everything");
 
     incident();
@@ -247,7 +247,7 @@ final class NightOnDutyTest {
     Night.passed = Night.passed.plus(Night.LEASE); // the backoff is longer
     click("A refund of");
     click("Retry refund");
-    confirm("Retry refund");
+    confirm("Retry refund", "The refund will be retried.");
     visit.until(
         "the money is back",
         () -> engine.payments().pendingRefunds(PageRequest.oldestFirst(1)).items().isEmpty());
@@ -289,7 +289,7 @@ final class NightOnDutyTest {
     isNamed("Awaiting payment");
     click("Record payment");
     visit.fill("reference", "ch_5");
-    confirm("Record payment");
+    confirm("Record payment", "Recorded a payment");
     assertThat(engine.orders().find(unheard.id()).orElseThrow().status())
         .isEqualTo(OrderStatus.PAID);
     ended("a payment that the shop never heard of");
@@ -324,7 +324,7 @@ final class NightOnDutyTest {
     click("Change price");
     visit.fill("price", dollars(option.price()));
     click("Change price");
-    confirm("Change price");
+    confirm("Change price", "The change was saved.");
     click("Orders");
     visit.fill("most", dollars(Money.of(option.price().amount() / 10)));
     click("Apply filters");
@@ -353,7 +353,7 @@ final class NightOnDutyTest {
     isNamed("Coupon Staff");
     click("Coupon Staff");
     click("Stop coupon");
-    confirm("Stop coupon");
+    confirm("Stop coupon", "The coupon is stopped.");
     click("Orders");
     cancelAll();
     ended("a coupon has leaked");

@@ -2,6 +2,7 @@ package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -10,8 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Routes a request to the action that its parameter {@code do} names. */
 final class ActPage implements FormPage {
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+
   private final BoundedReads reads;
   private final Journal journal;
+  private final Submissions submissions = new Submissions();
   private final Map<String, FormPage> actions = new HashMap<>();
 
   ActPage(
@@ -32,7 +36,12 @@ final class ActPage implements FormPage {
     add("cancel", Message.CANCEL_ORDER, orders::cancel);
     add("take-back", Message.RETURN_UNPAID, orders::returnUnpaid);
     add("accept", Message.ACCEPT_UNPAID, orders::acceptUnpaid);
-    add("refund", Message.REFUND_ORDER, orders::refund);
+    var refunds = new RefundActions(engine);
+    add("refund", Message.REFUND_ORDER, refunds::refund);
+    add("refund-items", Message.REFUND_ITEMS, refunds::refundItems);
+    var shipments = new ShipmentActions(engine);
+    add("ship", Message.SHIP, shipments::ship);
+    add("void-shipment", Message.VOID_SHIPMENT, shipments::voidShipment);
     var payments = new PaymentActions(engine, attempts);
     add("confirm", Message.RECORD_PAYMENT, payments::recordPayment);
     add("returned", Message.MARK_REFUNDED, payments::markRefunded);
@@ -46,7 +55,7 @@ final class ActPage implements FormPage {
   }
 
   private void add(String code, Message title, Function<PageContext, Confirmation> prepare) {
-    actions.put(code, new SingleAction(title, prepare, reads, journal));
+    actions.put(code, new SingleAction(title, prepare, reads, journal, submissions, READ_TIMEOUT));
   }
 
   private FormPage action(PageContext context) {

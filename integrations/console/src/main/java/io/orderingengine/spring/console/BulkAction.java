@@ -5,8 +5,8 @@ import static io.orderingengine.spring.console.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderState;
 import io.orderingengine.spring.console.OrderFilter.Found;
+import io.orderingengine.value.Money;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,14 +15,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
 /**
- * Cancels or refunds exactly the orders that the confirmation page showed.
+ * Cancels, refunds or ships exactly the orders that the confirmation page showed.
  *
  * <p>The filter only selects orders for that page. Its form carries their ids, versions and
  * amounts, and an order that has changed since is skipped. Each request runs one batch and responds
- * with the form for the rest, so any process can continue, and a repeated batch changes nothing.
+ * with the form for the rest, so any process can continue. Each order's idempotency key is derived
+ * from the form's, so a repeated batch changes nothing and reports the first result.
  */
 record BulkAction(
     BulkCommand command, OrderingEngine engine, BoundedReads reads, Journal journal, Clock clock)
@@ -50,12 +53,8 @@ record BulkAction(
 
   private Html confirmation(PageContext context) {
     var html = new LocalizedHtml(context);
-    var filter = new OrderFilter(engine, context, clock);
-    if (!filter.isNarrow()) {
-      throw new InvalidInput(context.say(Message.NO_SUBJECT));
-    }
-    Found found = filter.find(command.states(), command::appliesTo, MAX_ORDERS, SEARCH);
-    List<ShownOrder> shown = found.orders().stream().map(ShownOrder::of).toList();
+    Found found = find(context);
+    List<ShownOrder> shown = found.orders().stream().map(command::show).toList();
     Html rest =
         found.next() == null
             ? null
@@ -77,23 +76,48 @@ record BulkAction(
     return html.section(
         command.title,
         OrdersPage.about(html),
-        html.facts(Message.ORDERS, shown.size(), Message.TOTAL_REFUND, ShownOrder.sum(shown)),
+        html.facts(
+            Message.ORDERS, shown.size(), Message.TOTAL_REFUND, refund(ShownOrder.sum(shown))),
         html.hint(command.hint),
         rest,
         form(html, Map.of("orders", ShownOrder.encode(shown)), command.button, shown.size()),
-        html.table(
+        table(html, found.orders().stream().limit(LISTED)),
+        shown.size() > LISTED ? html.hint(Message.AND_MORE, shown.size() - LISTED) : null);
+  }
+
+  private Found find(PageContext context) {
+    if (command == BulkCommand.SHIP) {
+      return new Found(
+          ShippingList.selected(engine, context).stream().filter(command::appliesTo).toList(),
+          null);
+    }
+    var filter = new OrderFilter(engine, context, clock);
+    if (!filter.isNarrow()) {
+      throw new InvalidInput(context.say(Message.NO_SUBJECT));
+    }
+    return filter.find(command.states(), command::appliesTo, MAX_ORDERS, SEARCH);
+  }
+
+  private @Nullable Money refund(Money total) {
+    return command == BulkCommand.SHIP ? null : total;
+  }
+
+  private Html table(LocalizedHtml html, Stream<Order> orders) {
+    return command == BulkCommand.SHIP
+        ? html.table(
+            List.of(Message.ORDER, Message.LEFT_TO_SHIP),
+            orders.map(order -> List.of(link(order.id()), ShippingList.items(order))).toList())
+        : html.table(
             List.of(Message.ORDER, Message.STATUS, Message.ITEMS, Message.REFUND),
-            found.orders().stream()
-                .limit(LISTED)
+            orders
                 .map(
                     order ->
                         List.of(
                             link(order.id()),
                             order.state(),
                             OrdersPage.items(order),
-                            OrderActions.netPaid(order)))
-                .toList()),
-        shown.size() > LISTED ? html.hint(Message.AND_MORE, shown.size() - LISTED) : null);
+                            command.show(order).refund()))
+                .toList());
   }
 
   private Html form(LocalizedHtml html, Map<String, Object> state, Message button, int orders) {
@@ -107,12 +131,16 @@ record BulkAction(
         "act",
         fields,
         Map.of("data-interrupted", context.say(Message.INTERRUPTED)),
+        button == Message.CANCEL_COUNT ? Restocking.choice(html) : Html.NOTHING,
         html.buttons(command.title, context.say(button, count), back(html)));
   }
 
-  private static Html back(LocalizedHtml html) {
+  private Html back(LocalizedHtml html) {
     return html.link(
-        LocalizedHtml.address("orders", html.context().parameters(OrderFilter.FIELDS), "from", ""),
+        command == BulkCommand.SHIP
+            ? ShippingList.ADDRESS
+            : LocalizedHtml.address(
+                "orders", html.context().parameters(OrderFilter.FIELDS), "from", ""),
         Message.BACK);
   }
 
@@ -123,7 +151,7 @@ record BulkAction(
   @Override
   public Reply submit(PageContext context) {
     var run = new BulkRun(command, engine, context);
-    if (run.remaining.isEmpty()) {
+    if (run.remaining.isEmpty() || !LocalizedHtml.isConfirmed(command.title, context)) {
       return Reply.page(
           HttpStatus.CONFLICT, Html.alert("notice", context.say(Message.REVIEW)), content(context));
     }
@@ -141,12 +169,12 @@ record BulkAction(
         context,
         command.title,
         tag("span", context.parameters(OrderFilter.FIELDS).toString()),
-        summary);
+        run.failure == null ? summary : summary + ". " + run.failure);
     return run.failure == null
         ? Reply.page(HttpStatus.OK, progress(html, run))
         : Reply.page(
             HttpStatus.SERVICE_UNAVAILABLE,
-            Html.alert("problem", context.say(run.failure)),
+            Html.alert("problem", context.say(Message.INTERRUPTED)),
             progress(html, run));
   }
 
@@ -157,15 +185,16 @@ record BulkAction(
         html.section(
             command.title,
             remaining == 0
-                ? Html.alert("good", html.context().say(Message.FINISHED))
+                ? Html.alert(
+                    run.skipped.isEmpty() ? "good" : "notice", html.context().say(Message.FINISHED))
                 : tag(
                     "progress",
                     Map.of("value", run.processed(), "max", run.processed() + remaining)),
             html.facts(
-                command == BulkCommand.CANCEL ? OrderState.CANCELLED : OrderState.REFUNDED,
+                command.target(),
                 run.done,
                 Message.TOTAL_REFUND,
-                run.refunded,
+                refund(run.refunded),
                 Message.ALREADY_RETURNED,
                 OrderDetails.ifAny(run.alreadyReturned),
                 Message.DONE_BEFORE,

@@ -1,11 +1,10 @@
 package io.orderingengine.spring.console;
 
-import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
-import io.orderingengine.spring.console.Confirmation.Done;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.EnumSet;
@@ -14,7 +13,8 @@ import java.util.Set;
 /** A command that an operator can apply to many orders. */
 enum BulkCommand {
   CANCEL("cancel-orders", Message.CANCEL_ORDERS, Message.CANCEL_COUNT, Message.CANCEL_ORDERS_HINT),
-  REFUND("refund-orders", Message.REFUND_ORDERS, Message.REFUND_COUNT, Message.REFUND_HINT);
+  REFUND("refund-orders", Message.REFUND_ORDERS, Message.REFUND_COUNT, Message.REFUND_ORDERS_HINT),
+  SHIP("ship-orders", Message.SHIP_ORDERS, Message.SHIP_COUNT, Message.SHIP_ORDERS_HINT);
 
   final String code;
   final Message title;
@@ -41,33 +41,59 @@ enum BulkCommand {
               OrderState.REFUNDED);
       case REFUND ->
           EnumSet.of(OrderState.AWAITING_SHIPMENT, OrderState.SHIPPED, OrderState.REFUNDED);
+      case SHIP -> EnumSet.of(OrderState.AWAITING_SHIPMENT);
     };
   }
 
   boolean appliesTo(Order order) {
     return states().contains(order.state())
-        && (this == CANCEL ? OrderActions.canCancel(order) : OrderActions.canRefund(order));
+        && switch (this) {
+          case CANCEL -> OrderActions.canCancel(order);
+          case REFUND -> RefundActions.canRefund(order);
+          case SHIP -> ShipmentActions.canShip(order);
+        };
   }
 
-  /**
-   * Returns whether an order needs the command no more, because an earlier run or another operator
-   * was first.
-   */
-  boolean isDone(Order order) {
-    return order.status() == OrderStatus.CANCELLED
-        || (this == REFUND && order.refundedAmount().equals(order.paymentAmount()));
-  }
-
-  /** Runs the command if the order is as shown. */
-  Outcome<Done> run(OrderingEngine engine, ShownOrder shown, String reason) {
-    Orders orders = engine.orders().ifVersion(shown.version()).withReason(reason);
+  /** Returns the state that the command leads to. */
+  OrderState target() {
     return switch (this) {
-      case CANCEL ->
-          orders
-              .cancel(shown.id())
-              .map(order -> new Done("", RefundTracking.untracked(order, engine), Money.ZERO));
+      case CANCEL -> OrderState.CANCELLED;
+      case REFUND -> OrderState.REFUNDED;
+      case SHIP -> OrderState.SHIPPED;
+    };
+  }
+
+  /** Returns the order with the amount that the command refunds. */
+  ShownOrder show(Order order) {
+    Money refund =
+        switch (this) {
+          case CANCEL -> OrderActions.netPaid(order);
+          case REFUND -> RefundActions.refundable(order);
+          case SHIP -> Money.ZERO;
+        };
+    return new ShownOrder(order.id(), order.version(), refund);
+  }
+
+  /** Returns whether an order needs the command no more, because another form was first. */
+  boolean isDone(Order order) {
+    boolean isCancelled = order.status() == OrderStatus.CANCELLED;
+    return switch (this) {
+      case CANCEL -> isCancelled;
+      case REFUND -> isCancelled || order.refundedAmount().equals(order.paymentAmount());
+      case SHIP -> order.shippedAt() != null;
+    };
+  }
+
+  /** Runs the command if the order is as shown, or replays it if the key was used. */
+  Outcome<Done> run(Orders view, ShownOrder shown, String key, boolean tracksRefunds) {
+    Orders orders = view.ifVersion(shown.version());
+    return switch (this) {
+      case CANCEL -> orders.cancel(shown.id(), key).map(order -> Done.of(order, tracksRefunds));
       case REFUND ->
-          orders.refund(shown.id(), shown.refund()).map(refund -> Done.of("", refund, engine));
+          orders
+              .refund(shown.id(), shown.refund(), key)
+              .map(refund -> Done.of(refund, tracksRefunds));
+      case SHIP -> orders.ship(shown.id(), NewShipment.ofRest(), key).map(Done::of);
     };
   }
 }

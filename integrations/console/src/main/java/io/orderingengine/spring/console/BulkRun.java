@@ -1,7 +1,7 @@
 package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.spring.console.Confirmation.Done;
+import io.orderingengine.order.Orders;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
@@ -45,11 +45,15 @@ final class BulkRun {
   private final BulkCommand command;
   private final OrderingEngine engine;
   private final PageContext context;
+  private final String key;
+  private final boolean tracksRefunds;
 
   BulkRun(BulkCommand command, OrderingEngine engine, PageContext context) {
     this.command = command;
     this.engine = engine;
     this.context = context;
+    key = context.keyOrNew();
+    tracksRefunds = engine.payments().tracksRefunds();
     remaining = new ArrayDeque<>(ShownOrder.decode(context, "orders"));
     skipped = new ArrayList<>(ShownOrder.decode(context, "skipped"));
     untracked = new ArrayList<>(ShownOrder.decode(context, "untracked"));
@@ -62,13 +66,24 @@ final class BulkRun {
   /** Returns the fields from which the next request continues. */
   Map<String, Object> fields() {
     return Map.of(
-        "orders", ShownOrder.encode(List.copyOf(remaining)),
-        "skipped", ShownOrder.encode(skipped),
-        "untracked", ShownOrder.encode(untracked),
-        "done", done,
-        "doneBefore", doneBefore,
-        "refunded", refunded.amount(),
-        "alreadyReturned", alreadyReturned.amount());
+        PageContext.KEY,
+        key,
+        Restocking.FIELD,
+        Restocking.isChosen(context),
+        "orders",
+        ShownOrder.encode(List.copyOf(remaining)),
+        "skipped",
+        ShownOrder.encode(skipped),
+        "untracked",
+        ShownOrder.encode(untracked),
+        "done",
+        done,
+        "doneBefore",
+        doneBefore,
+        "refunded",
+        refunded.amount(),
+        "alreadyReturned",
+        alreadyReturned.amount());
   }
 
   long processed() {
@@ -81,6 +96,7 @@ final class BulkRun {
   void runBatch(Duration time) {
     long start = System.nanoTime();
     String reason = context.reason() + ", bulk action of " + (processed() + remaining.size());
+    Orders orders = Restocking.apply(context, engine.orders()).withReason(reason);
     ExecutorService threads =
         Executors.newFixedThreadPool(
             THREADS, task -> new Thread(task, "ordering-engine-console-bulk"));
@@ -92,7 +108,7 @@ final class BulkRun {
             .limit(Math.min(CHUNK, remaining.size()))
             .toList()
             .stream()
-            .map(order -> CompletableFuture.runAsync(() -> process(order, reason), threads))
+            .map(order -> CompletableFuture.runAsync(() -> process(order, orders), threads))
             .toList()
             .forEach(CompletableFuture::join);
       }
@@ -101,13 +117,13 @@ final class BulkRun {
     }
   }
 
-  private void process(ShownOrder order, String reason) {
+  private void process(ShownOrder order, Orders orders) {
     try {
       if (hasFailed()) {
         postpone(order, null);
         return;
       }
-      Outcome<Done> outcome = command.run(engine, order, reason);
+      Outcome<Done> outcome = command.run(orders, order, key + ":" + order.id(), tracksRefunds);
       boolean wasDone =
           !outcome.isAccepted()
               && engine.orders().find(order.id()).filter(command::isDone).isPresent();
@@ -132,8 +148,9 @@ final class BulkRun {
     } else if (outcome.isAccepted()) {
       done++;
       refunded = refunded.plus(order.refund());
-      alreadyReturned = alreadyReturned.plus(outcome.orElseThrow().alreadyReturned());
-      Money toSend = outcome.orElseThrow().untrackedRefund();
+      alreadyReturned =
+          alreadyReturned.plus(outcome.orElseThrow().amountOf(Message.REFUND_NOT_SENT));
+      Money toSend = outcome.orElseThrow().amountOf(Message.REFUND_YOURSELF);
       if (toSend.isPositive()) {
         untracked.add(new ShownOrder(order.id(), order.version(), toSend));
         Journal.log(

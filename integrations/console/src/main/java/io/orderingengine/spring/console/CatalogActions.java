@@ -3,50 +3,58 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
-import io.orderingengine.spring.console.Confirmation.Done;
+import io.orderingengine.spring.console.Confirmation.Subject;
 import io.orderingengine.value.Outcome;
-import java.util.function.Supplier;
+import java.util.List;
 
 /** Prepares the changes of an option or a coupon. */
 record CatalogActions(OrderingEngine engine) {
+
+  private static final Outcome<Done> UNCHANGED = Outcome.accepted(Done.of(Result.UNCHANGED));
+
   static boolean isOn(PageContext context) {
     return context.parameter("on").equals("true");
   }
 
+  /** Runs the command even for a stopped coupon, because an earlier call may have been partial. */
   Confirmation stopCoupon(PageContext context) {
     Coupon coupon = context.found(engine.coupons().find(CouponId.of(context.id("id"))));
     var html = new LocalizedHtml(context);
+    Html facts =
+        html.facts(
+            Message.COUPON, Details.name(coupon),
+            Message.ISSUED, coupon.openingQuantity() - coupon.remaining(),
+            Message.LEFT, Details.left(coupon),
+            Message.EXPIRES, coupon.usableUntil());
+    String address = EntityType.COUPON.address(coupon.id().value());
     return new Confirmation(
-        EntityType.COUPON.address(coupon.id().value()),
-        Details.name(coupon),
-        coupon.id(),
-        tag(
-            "div",
-            html.facts(
-                Message.COUPON, Details.name(coupon),
-                Message.ISSUED, coupon.openingQuantity() - coupon.remaining(),
-                Message.LEFT, Details.left(coupon),
-                Message.EXPIRES, coupon.usableUntil()),
-            html.hint(Message.STOP_COUPON_HINT)),
-        true,
-        "",
-        () -> engine.coupons().stop(coupon.id()).map(stopped -> Done.of("")));
+        new Subject(address, Details.name(coupon), coupon.id(), facts, Html.NOTHING),
+        html.hint(Message.STOP_COUPON_HINT),
+        () ->
+            Confirmation.inSteps(() -> engine.coupons().stop(coupon.id()))
+                .map(stopped -> Done.of(Result.COUPON_STOPPED)));
   }
 
   Confirmation changeSale(PageContext context) {
     ProductOption option = option(context);
     boolean isOn = isOn(context);
-    return of(
-        context,
-        option,
-        option.forSale(),
+    return new Confirmation(
+        subject(context, option, option.forSale()),
         new LocalizedHtml(context)
             .hint(isOn ? Message.PUT_ON_SALE_HINT : Message.TAKE_OFF_SALE_HINT),
-        () -> engine.catalog().setForSale(option.id(), isOn).map(changed -> Done.of("")));
+        () ->
+            option.forSale() == isOn
+                ? UNCHANGED
+                : engine
+                    .catalog()
+                    .setForSale(option.id(), isOn)
+                    .map(changed -> Done.of(Result.SAVED)));
   }
 
   /**
@@ -65,68 +73,81 @@ record CatalogActions(OrderingEngine engine) {
                 price ->
                     context.say(Message.FROM_TO, context.text(option.price()), context.text(price)))
             .orElse("");
-    return of(
-            context,
-            option,
-            option.price().amount(),
+    return new Confirmation(
+            subject(context, option, option.price().amount()),
             tag(
                 "div",
                 html.field("price", Message.NEW_PRICE, context.money().plain(option.price())),
                 change.isEmpty() ? null : Html.note("review", change)),
             () ->
-                engine
-                    .catalog()
-                    .compareAndSetPrice(option.id(), option.price(), context.amount("price"))
-                    .map(changed -> Done.of(change)))
+                context.amount("price").equals(option.price())
+                    ? UNCHANGED
+                    : engine
+                        .catalog()
+                        .compareAndSetPrice(option.id(), option.price(), context.amount("price"))
+                        .map(changed -> Done.of(Result.SAVED).withDetail(change)))
         .withReview(change);
   }
 
+  /** Sets the units on hand. The field {@code stock}, which programs send, sets those available. */
   Confirmation changeStock(PageContext context) {
     ProductOption option = option(context);
+    StockLevel level = context.found(engine.catalog().stockLevel(option.id()));
     var html = new LocalizedHtml(context);
-    return of(
-        context,
-        option,
-        option.stock() + "@" + option.modifiedAt(), // sales may restore an earlier stock
-        tag(
-            "div",
-            html.field("stock", Message.NEW_STOCK, "" + option.stock()),
-            html.hint(Message.STOCK_HINT)),
-        () ->
-            engine
-                .catalog()
-                .withReason(context.reason())
-                .compareAndSetStock(option.id(), option.stock(), context.quantity("stock"))
-                .map(
-                    changed ->
-                        Done.of(context.say(Message.FROM_TO, option.stock(), changed.stock()))));
+    // Sales may restore an earlier stock, and shipments change only the units on hand.
+    String seen = option.stock() + "@" + option.modifiedAt() + "@" + level.onHand();
+    Subject subject = subject(context, option, seen, Details.stock(html, level));
+    return context.parameters().containsKey("stock")
+        ? new Confirmation(
+            subject,
+            html.field("stock", Message.AVAILABLE, "" + option.stock()),
+            () -> setAvailable(context, option))
+        : new Confirmation(
+            subject,
+            tag(
+                "div",
+                html.field("onHand", Message.NEW_STOCK, "" + level.onHand()),
+                html.hint(Message.STOCK_HINT)),
+            () -> setOnHand(context, level));
+  }
+
+  private Outcome<Done> setOnHand(PageContext context, StockLevel level) {
+    long units = context.quantity("onHand");
+    Catalog catalog = engine.catalog().withReason(context.reason());
+    return units == level.onHand()
+        ? UNCHANGED
+        : Confirmation.inSteps(() -> catalog.setStockOnHand(level.optionId(), units))
+            .map(counted -> stockChange(context, level.onHand(), units));
+  }
+
+  private Outcome<Done> setAvailable(PageContext context, ProductOption option) {
+    long units = context.quantity("stock");
+    return units == option.stock()
+        ? UNCHANGED
+        : engine
+            .catalog()
+            .withReason(context.reason())
+            .compareAndSetStock(option.id(), option.stock(), units)
+            .map(changed -> stockChange(context, option.stock(), changed.stock()));
+  }
+
+  private static Done stockChange(PageContext context, long before, long after) {
+    return Done.of(Result.SAVED).withDetail(context.say(Message.FROM_TO, before, after));
   }
 
   private ProductOption option(PageContext context) {
     return context.found(engine.catalog().findOption(ProductOptionId.of(context.id("id"))));
   }
 
-  private Confirmation of(
-      PageContext context,
-      ProductOption option,
-      Object seen,
-      Html more,
-      Supplier<Outcome<Done>> command) {
+  private Subject subject(PageContext context, ProductOption option, Object seen, Html... more) {
     String name = Details.name(engine, option);
     Html facts =
         new LocalizedHtml(context)
             .facts(
                 Message.OPTION, name,
                 Message.PRICE, option.price(),
-                Message.STOCK, option.stock(),
                 Message.FOR_SALE, option.forSale());
-    return new Confirmation(
-        EntityType.OPTION.address(option.id().value()),
-        name,
-        seen,
-        tag("div", facts, more),
-        true,
-        "",
-        command);
+    String address = EntityType.OPTION.address(option.id().value());
+    return new Subject(address, name, seen, tag("div", facts, List.of(more)), Html.NOTHING);
   }
 }

@@ -2,72 +2,72 @@ package io.orderingengine.spring.console;
 
 import static io.orderingengine.spring.console.Html.tag;
 
-import io.orderingengine.OrderingEngine;
-import io.orderingengine.order.Refund;
-import io.orderingengine.value.Money;
+import io.orderingengine.exception.OutcomeUnknownException;
+import io.orderingengine.exception.StoreException;
 import io.orderingengine.value.Outcome;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an action would do to one entity in its current state.
  *
- * @param address the page that shows the result
- * @param name the entity's name
- * @param seen the state that the content shows, such as an order's version. The form is refused
- *     once it differs
- * @param content the entity, the consequences, and the input fields
- * @param isPossible whether the page offers the button
- * @param review the typed values if the content shows consequences of them, otherwise empty. The
+ * @param inputs the consequences and the input fields, or null if the action is not available
+ * @param review the typed values if the inputs show consequences of them, otherwise empty. The
  *     operator must have seen those too
  * @param command makes the change, on the condition that the entity is still as seen
+ * @param replay looks up the result of an earlier submission of a stale form, and changes nothing
  */
 record Confirmation(
-    String address,
-    String name,
-    Object seen,
-    Html content,
-    boolean isPossible,
+    Subject subject,
+    @Nullable Html inputs,
     String review,
-    Supplier<Outcome<Done>> command) {
+    Supplier<Outcome<Done>> command,
+    Supplier<Optional<Done>> replay) {
 
   /**
-   * A change that was made.
+   * The entity that an action changes.
    *
-   * @param detail the values for the log, such as an amount
-   * @param untrackedRefund what the operator must refund through the provider, because the shop
-   *     does not track refunds
-   * @param alreadyReturned the part of a refund that is not sent, because the customer has it
+   * @param address the page that shows the result
+   * @param seen the state that is shown, such as an order's version. The form is stale once it
+   *     differs
+   * @param facts shown above the inputs
+   * @param history shown below the form
    */
-  record Done(String detail, Money untrackedRefund, Money alreadyReturned) {
-    static Done of(String detail) {
-      return new Done(detail, Money.ZERO, Money.ZERO);
-    }
+  record Subject(String address, String name, Object seen, Html facts, Html history) {
 
-    static Done of(String detail, Refund refund, OrderingEngine engine) {
-      return new Done(detail, RefundTracking.untracked(refund, engine), refund.alreadyReturned());
+    Html link() {
+      return tag("a", Map.of("href", address), name);
     }
+  }
 
-    /** Returns what the operator must be told besides the success, or an empty string. */
-    String notice(PageContext context) {
-      List<String> notices = new ArrayList<>();
-      if (alreadyReturned.isPositive()) {
-        notices.add(context.say(Message.REFUND_NOT_SENT, context.text(alreadyReturned)));
-      }
-      if (untrackedRefund.isPositive()) {
-        notices.add(context.say(Message.REFUND_YOURSELF, context.text(untrackedRefund)));
-      }
-      return String.join(" ", notices);
-    }
+  Confirmation(Subject subject, @Nullable Html inputs, Supplier<Outcome<Done>> command) {
+    this(subject, inputs, "", command, Optional::empty);
   }
 
   Confirmation withReview(String values) {
-    return new Confirmation(address, name, seen, content, isPossible, values, command);
+    return new Confirmation(subject, inputs, values, command, replay);
   }
 
-  Html link() {
-    return tag("a", Map.of("href", address), name);
+  Confirmation withReplay(Supplier<Optional<Done>> earlier) {
+    return new Confirmation(subject, inputs, review, command, earlier);
+  }
+
+  /**
+   * Returns a copy for a command that passes the form's key and version to the engine. Under a
+   * stale version, the engine either replays the command or rejects it.
+   */
+  Confirmation keyed() {
+    return withReplay(() -> command.get().fold(Optional::of, rejection -> Optional.empty()));
+  }
+
+  /** Runs a call that commits more than once, so that a failure may leave a part stored. */
+  static <T> T inSteps(Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (StoreException failure) {
+      throw new OutcomeUnknownException(failure.toString(), failure);
+    }
   }
 }

@@ -145,9 +145,21 @@ final class Console {
                 : context.say(Message.FORBIDDEN, access.role()));
       }
       return Access.isOwnForm(request)
-          ? respond(request, context, 0, () -> page.submit(context))
+          ? respond(request, context, 0, () -> submit(page, context))
           : forbidden(request, context, context.say(Message.FOREIGN_FORM));
     };
+  }
+
+  /** A page that does not handle a failure itself may have made its change before the failure. */
+  private static Reply submit(FormPage page, PageContext context) {
+    try {
+      return page.submit(context);
+    } catch (StoreException | OutcomeUnknownException failure) {
+      Journal.log(context, Message.DATABASE_ERROR, failure.toString());
+      return Reply.page(
+          HttpStatus.SERVICE_UNAVAILABLE,
+          Html.alert("problem", context.say(Message.OUTCOME_UNKNOWN)));
+    }
   }
 
   private static ServerResponse respond(

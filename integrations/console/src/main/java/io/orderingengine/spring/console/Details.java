@@ -7,6 +7,7 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockEntry;
+import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponTerms;
 import io.orderingengine.coupon.IssuedCoupon;
@@ -81,7 +82,7 @@ final class Details {
                 Message.ID,
                 Message.EXTERNAL_ID,
                 Message.PRICE,
-                Message.STOCK,
+                Message.AVAILABLE,
                 Message.PER_CUSTOMER,
                 Message.FOR_SALE,
                 Message.CHANGE),
@@ -99,10 +100,19 @@ final class Details {
         html.section(
             Message.STOCK,
             tag("p", option.value()),
+            engine.catalog().stockLevel(option.id()).map(level -> stock(html, level)).orElse(null),
             html.table(
                 List.of(Message.CREATED, Message.QUANTITY, Message.REASON),
                 history.items().stream().map(Details::row).toList()),
             html.more(EntityType.OPTION.address(option.id().value()) + "&history=", history)));
+  }
+
+  static Html stock(LocalizedHtml html, StockLevel level) {
+    return html.facts(
+        Message.ON_HAND, level.onHand(),
+        Message.RESERVED, level.reserved(),
+        Message.AVAILABLE, level.available(),
+        Message.UNITS_MISSING, level.shortage() == 0 ? null : level.shortage());
   }
 
   private static List<@Nullable Object> row(StockEntry entry) {
@@ -117,7 +127,7 @@ final class Details {
   private List<@Nullable Object> row(ProductOption option) {
     return Arrays.asList(
         option.value(),
-        "" + option.id(),
+        LocalizedHtml.link(EntityType.OPTION, option.id().value()),
         option.externalId(),
         option.price(),
         option.stock(),

@@ -2,7 +2,7 @@ package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.event.DelayedEvents;
-import io.orderingengine.spring.console.Confirmation.Done;
+import io.orderingengine.spring.console.Confirmation.Subject;
 import io.orderingengine.value.Outcome;
 import java.time.Instant;
 import java.util.function.IntSupplier;
@@ -34,12 +34,13 @@ record EventActions(OrderingEngine engine) {
   private static Confirmation of(
       String name, Html content, PageContext context, IntSupplier retry) {
     return new Confirmation(
-        "events",
-        name,
-        "",
+        new Subject("events", name, "", Html.NOTHING, Html.NOTHING),
         content,
-        true,
-        "",
-        () -> Outcome.accepted(Done.of(context.say(Message.RETRIED, retry.getAsInt()))));
+        () -> {
+          int count = Confirmation.inSteps(retry::getAsInt);
+          return Outcome.accepted(
+              Done.of(count == 0 ? Result.UNCHANGED : Result.SAVED)
+                  .withDetail(context.say(Message.RETRIED, count)));
+        });
   }
 }

@@ -113,7 +113,7 @@ record EventsPage(OrderingEngine engine, BoundedReads reads, Journal journal) im
     journal.add(
         context,
         isAll ? Message.RETRY_ALL : Message.RETRY_ONE,
-        retry.link(),
+        retry.subject().link(),
         retry.command().get().orElseThrow().detail());
     return Reply.redirect("events");
   }

@@ -190,7 +190,7 @@ record FindPage(OrderingEngine engine, BoundedReads reads) implements ConsolePag
               .orders()
               .findByExternalId(id)
               .or(() -> engine.orders().findByPaymentReference(id))
-              .or(() -> RefundTracking.byRejectedPayment(engine, id))
+              .or(() -> DeprecatedPayments.byRejectedPayment(engine, id))
               .map(details::of);
       case CUSTOMER -> engine.users().findByExternalId(id).map(details::of);
       case PRODUCT -> engine.catalog().findByExternalId(id).map(details::of);

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +33,25 @@ record LocalizedHtml(PageContext context) {
           Message.CANCEL_ORDERS,
           Message.REFUND_ORDER,
           Message.REFUND_ORDERS,
+          Message.REFUND_ITEMS,
+          Message.VOID_SHIPMENT,
           Message.RETURN_UNPAID,
           Message.MARK_REFUNDED,
           Message.STOP_COUPON,
           Message.TAKE_OFF_SALE);
+
+  /**
+   * The actions that require the field {@code confirmed}, which their button submits. A program
+   * that posts every form with its default inputs must not ship an order or void a shipment.
+   */
+  private static final Set<Message> CONFIRMED_BY_BUTTON =
+      Set.of(Message.SHIP, Message.SHIP_ORDERS, Message.VOID_SHIPMENT);
+
+  private static final String CONFIRMED = "confirmed";
+
+  static boolean isConfirmed(Message action, PageContext context) {
+    return !CONFIRMED_BY_BUTTON.contains(action) || context.parameter(CONFIRMED).equals("true");
+  }
 
   /** Formats a table cell or the value of a fact. Returns null if there is nothing to show. */
   private @Nullable Object shown(@Nullable Object value) {
@@ -128,6 +144,43 @@ record LocalizedHtml(PageContext context) {
         tag("input", Map.of("name", name, "value", value, "size", 12)));
   }
 
+  /** Renders the field for a number of units in a table's row. */
+  Html units(String name, String label, long usual, long most) {
+    Object value = context.parameters().containsKey(name) ? context.parameter(name) : usual;
+    return tag(
+        "input",
+        Map.of(
+            "type",
+            "number",
+            "name",
+            name,
+            "value",
+            value,
+            "min",
+            0,
+            "max",
+            most,
+            "aria-label",
+            label));
+  }
+
+  /** Renders the field for {@link PageContext#note}. */
+  Html note() {
+    return tag(
+        "label",
+        Map.of("class", "wide"),
+        context.say(Message.NOTE),
+        tag(
+            "input",
+            Map.of(
+                "name",
+                "note",
+                "value",
+                context.parameter("note"),
+                "maxlength",
+                PageContext.MAX_NOTE)));
+  }
+
   /** Renders a menu from its values and their labels. */
   Html choice(String name, Message label, Map<String, ?> options, String chosen) {
     return tag(
@@ -185,10 +238,12 @@ record LocalizedHtml(PageContext context) {
     return DESTRUCTIVE.contains(action) ? "destructive" : "";
   }
 
-  /** Renders a form that posts hidden fields to a page of the console. */
+  /** Renders a form that posts hidden fields, with a new idempotency key unless they have one. */
   Html form(String page, Map<String, ?> fields, Object... content) {
+    Map<String, Object> hidden = new TreeMap<>(fields);
+    hidden.putIfAbsent(PageContext.KEY, UUID.randomUUID());
     Object[] parts = {
-      Map.of("method", "post", "action", page), context.token(), Html.hidden(fields)
+      Map.of("method", "post", "action", page), context.token(), Html.hidden(hidden)
     };
     return tag("form", Stream.concat(Stream.of(parts), Stream.of(content)).toArray());
   }
@@ -198,7 +253,11 @@ record LocalizedHtml(PageContext context) {
     return tag(
         "p",
         Map.of("class", "buttons"),
-        tag("button", Map.of("class", "primary " + style(action)), text),
+        tag(
+            "button",
+            Map.of("class", "primary " + style(action)),
+            CONFIRMED_BY_BUTTON.contains(action) ? Map.of("name", CONFIRMED, "value", true) : null,
+            text),
         back);
   }
 

@@ -7,11 +7,13 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Shipment;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Renders an order with its amounts, history and items. */
@@ -29,14 +31,15 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html, Order order, Orde
         "div",
         html.section(Message.ORDER, facts(), actions()),
         html.section(Message.ORDER_HISTORY, history.table()),
-        html.section(Message.ITEMS, amounts(), items()));
+        html.section(Message.ITEMS, amounts(), items()),
+        shipments());
   }
 
   Html facts() {
     return html.facts(
         Message.ID, "" + order.id(),
         Message.STATUS, order.state(),
-        Message.CUSTOMER, customer(),
+        Message.CUSTOMER, customer(engine, order),
         Message.EXTERNAL_ID, order.externalId(),
         Message.COUPON, order.issuedCouponId() == null ? null : coupon(order.issuedCouponId()),
         Message.TOTAL, order.paymentAmount(),
@@ -53,15 +56,19 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html, Order order, Orde
     return tag(
         "p",
         Map.of("class", "links"),
+        ShipmentActions.canShip(order) ? html.act("ship", Message.SHIP, id) : null,
         expectsPayment ? html.act("confirm", Message.RECORD_PAYMENT, id) : null,
         OrderActions.canAccept(order) ? html.act("accept", Message.ACCEPT_UNPAID, id) : null,
         OrderActions.canCancel(order) ? html.act("cancel", Message.CANCEL_ORDER, id) : null,
         OrderActions.canReturn(order) ? html.act("take-back", Message.RETURN_UNPAID, id) : null,
-        OrderActions.canRefund(order)
+        RefundActions.canRefund(order)
             ? html.act(
                 "refund",
                 Message.REFUND_ORDER,
-                Map.of("id", order.id(), SingleAction.SEEN, order.version()))
+                Map.of("id", order.id(), ActionForm.SEEN, order.version()))
+            : null,
+        RefundActions.canRefundItems(order)
+            ? html.act("refund-items", Message.REFUND_ITEMS, id)
             : null);
   }
 
@@ -81,7 +88,7 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html, Order order, Orde
   }
 
   /** Links to the customer. Shows the id if the name has been erased. */
-  private Html customer() {
+  static Html customer(OrderingEngine engine, Order order) {
     String name = engine.users().find(order.userId()).map(User::name).orElse("");
     return LocalizedHtml.link(
         EntityType.CUSTOMER, order.userId().value(), name.isEmpty() ? "" + order.userId() : name);
@@ -105,11 +112,12 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html, Order order, Orde
             Message.QUANTITY,
             Message.DISCOUNT,
             Message.CHARGES,
+            Message.SHIPPED_UNITS,
             Message.RETURNED),
-        order.items().stream().map(OrderDetails::row).toList());
+        order.items().stream().map(OrderDetails::itemRow).toList());
   }
 
-  private static List<@Nullable Object> row(OrderItem item) {
+  private static List<@Nullable Object> itemRow(OrderItem item) {
     return Arrays.asList(
         item.name(),
         LocalizedHtml.link(EntityType.OPTION, item.optionId().value()),
@@ -117,6 +125,34 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html, Order order, Orde
         item.quantity(),
         ifAny(item.discountShare()),
         ifAny(item.charge()),
+        item.shipped(),
         item.refunded());
+  }
+
+  /** Returns an item's name, or its option's id if an earlier version stored no name. */
+  static String name(OrderItem item) {
+    return Objects.requireNonNullElse(item.name(), "" + item.optionId());
+  }
+
+  private @Nullable Html shipments() {
+    List<Shipment> shipments = engine.orders().shipments(order.id());
+    return shipments.isEmpty()
+        ? null
+        : html.section(
+            Message.SHIPMENTS,
+            html.table(
+                List.of(Message.WHEN, Message.ITEMS, Message.DETAILS, Message.CHANGE),
+                shipments.stream().map(this::row).toList()));
+  }
+
+  private List<@Nullable Object> row(Shipment shipment) {
+    Map<String, Object> ids = Map.of("id", order.id(), "shipment", shipment.id());
+    return Arrays.asList(
+        shipment.createdAt(),
+        ShipmentActions.items(order, shipment),
+        shipment.voidedAt() == null ? shipment.reference() : Message.VOIDED,
+        ShipmentActions.canVoid(order, shipment)
+            ? html.act("void-shipment", Message.VOID_SHIPMENT, ids)
+            : null);
   }
 }

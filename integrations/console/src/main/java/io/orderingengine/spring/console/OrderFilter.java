@@ -79,6 +79,10 @@ final class OrderFilter {
     return hasSubject() || state().equals(OrderState.AWAITING_PAYMENT.name());
   }
 
+  boolean isToShip() {
+    return state().equals(OrderState.AWAITING_SHIPMENT.name());
+  }
+
   /** Older links name the orders to ship as a status. */
   private String state() {
     return context.parameter("status").equals("ship")

@@ -52,7 +52,7 @@ record OrderHistory(
         order,
         OrderEntries.of(order, engine.balances()),
         engine.payments().history(order.id()),
-        RefundTracking.pending(engine, order));
+        RefundsPage.pending(engine, order));
   }
 
   /** Returns the sum of the pending refunds. */
@@ -159,7 +159,6 @@ record OrderHistory(
     boolean returnedPoints = order.payment().paidAt() == null && order.balanceAmount().isPositive();
     return find(reasons, Change.CANCELLED)
         .map(OrderReason::createdAt)
-        .or(() -> RefundTracking.cancelledAt(engine, order))
         .or(
             () ->
                 balanceRefunds(entries)

@@ -46,14 +46,17 @@ record OrdersPage(OrderingEngine engine, BoundedReads reads, Clock clock) implem
         tag(
             "p",
             Map.of("class", "links"),
-            Stream.of(BulkCommand.values())
+            Stream.of(BulkCommand.CANCEL, BulkCommand.REFUND)
                 .filter(command -> filter.isNarrow())
                 .map(command -> html.act(command.code, command.title, parameters))
                 .toList(),
             html.export("orders.csv", parameters)),
-        html.table(
-            List.of(Message.ORDER, Message.CREATED, Message.STATUS, Message.ITEMS, Message.TOTAL),
-            found.orders().stream().map(OrdersPage::row).toList()),
+        filter.isToShip()
+            ? new ShippingList(engine, html).of(found.orders(), all(context, found))
+            : html.table(
+                List.of(
+                    Message.ORDER, Message.CREATED, Message.STATUS, Message.ITEMS, Message.TOTAL),
+                found.orders().stream().map(OrdersPage::row).toList()),
         found.next() != null && found.orders().size() < SHOWN
             ? Html.note("notice", context.say(Message.SEARCH_UNFINISHED))
             : null,
@@ -62,6 +65,14 @@ record OrdersPage(OrderingEngine engine, BoundedReads reads, Clock clock) implem
             : html.link(
                 LocalizedHtml.address("orders", parameters, "from", found.next().token()),
                 Message.MORE));
+  }
+
+  /** Returns the orders of all pages, as far as a brief search finds them. */
+  private Found all(PageContext context, Found page) {
+    return page.next() == null && context.parameter("from").isEmpty()
+        ? page
+        : new OrderFilter(engine, context.without("from"), clock)
+            .find(EnumSet.allOf(OrderState.class), order -> true, 1_000, SEARCH.dividedBy(4));
   }
 
   /** Shows the option, product or coupon that the list is filtered by. */
@@ -83,7 +94,7 @@ record OrdersPage(OrderingEngine engine, BoundedReads reads, Clock clock) implem
   }
 
   private static String item(OrderItem item) {
-    return item.quantity() + " × " + item.name();
+    return item.quantity() + " × " + OrderDetails.name(item);
   }
 
   private static List<Object> row(Order order) {

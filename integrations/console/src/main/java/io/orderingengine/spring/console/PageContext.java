@@ -6,11 +6,13 @@ import io.orderingengine.order.TooMuchRefunded;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,9 @@ record PageContext(
     @Nullable String operator) {
   private static final Money EXAMPLE = Money.of(120_000);
   private static final int MAX_NAME = 200;
+  private static final int MAX_REASON = 255;
+  static final int MAX_NOTE = 200;
+  static final String KEY = "key";
 
   boolean mayAct() {
     return operator != null;
@@ -96,12 +101,45 @@ record PageContext(
         .amount();
   }
 
+  /** Returns a number of units, for a field that may be left empty. */
+  long quantityOrZero(String name) {
+    return parameter(name).isEmpty() ? 0 : quantity(name);
+  }
+
+  /** Returns the form's idempotency key, which is empty if a program has omitted it. */
+  String key() {
+    return parameter(KEY);
+  }
+
+  String keyOrNew() {
+    return key().isEmpty() ? UUID.randomUUID().toString() : key();
+  }
+
+  /** Returns the operator's note, which may be empty. */
+  String note() {
+    if (parameter("note").length() > MAX_NOTE) {
+      throw new InvalidInput(say(Message.NOTE_TOO_LONG, MAX_NOTE));
+    }
+    return parameter("note");
+  }
+
   /** Returns the reason to store with a change: the operator's name, cut to fit. */
   String reason() {
+    return reason("");
+  }
+
+  String reason(String note) {
     String name = Objects.requireNonNull(operator);
-    return name.substring(0, Math.min(name.length(), MAX_NAME))
-            .replaceAll("[\\p{Cntrl}\\p{Cs}]", " ")
-        + " (console)";
+    String rest = note.isEmpty() ? " (console)" : " (console): " + note;
+    int length = Math.min(name.length(), Math.min(MAX_NAME, MAX_REASON - rest.length()));
+    return (name.substring(0, length) + rest).replaceAll("[\\p{Cntrl}\\p{Cs}]", " ");
+  }
+
+  /** Returns a copy without a parameter. */
+  PageContext without(String name) {
+    Map<String, String> others = new HashMap<>(parameters);
+    others.remove(name);
+    return new PageContext(language, others, token, money, operator);
   }
 
   /** Returns the label of a message or of one of the engine's constants, such as a state. */
@@ -125,7 +163,7 @@ record PageContext(
     if (failure instanceof InvalidInput) {
       return message;
     } else if (failure instanceof OutcomeUnknownException) {
-      return say(Message.OUTCOME_UNKNOWN, message);
+      return say(Message.OUTCOME_UNKNOWN);
     }
     return say(failure instanceof StoreException ? Message.DATABASE_ERROR : Message.ERROR, message);
   }

@@ -15,9 +15,6 @@ import org.springframework.web.servlet.function.ServerRequest;
  * @param user the name of the signed-in user, or null
  */
 record PageFrame(String path, String base, @Nullable String user, PageContext context) {
-  /** The parameter with which an action announces its success on the next page. */
-  static final String SAVED = "saved";
-
   static PageFrame of(ServerRequest request, PageContext context) {
     String path = request.uri().getRawPath();
     return new PageFrame(
@@ -52,13 +49,7 @@ record PageFrame(String path, String base, @Nullable String user, PageContext co
                     "signed-out",
                     Message.SIGNED_OUT,
                     tag("a", Map.of("href", path), context.say(Message.SIGN_IN))),
-            tag(
-                "main",
-                Map.of("data-refresh", refreshSeconds),
-                context.parameter(SAVED).isEmpty()
-                    ? null
-                    : Html.alert("good", context.say(Message.SAVED)),
-                content),
+            tag("main", Map.of("data-refresh", refreshSeconds), Result.banner(context), content),
             context.money().currency() == null
                 ? tag("footer", Map.of("class", "hint"), context.say(Message.SMALLEST_UNIT))
                 : null));

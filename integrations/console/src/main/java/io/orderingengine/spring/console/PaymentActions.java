@@ -9,91 +9,104 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RecordedPaymentEvent;
-import io.orderingengine.spring.console.Confirmation.Done;
+import io.orderingengine.spring.console.Confirmation.Subject;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares the changes of an order's provider payments and pending refunds. */
 record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempts) {
+
   /**
    * Asks again unless the payment settles exactly the amount due, because the engine refunds an
-   * excess.
+   * excess. The reference is the payment's idempotency key.
    */
   Confirmation recordPayment(PageContext context) {
-    var actions = new OrderActions(engine);
-    Order order = actions.order(context);
-    var html = new LocalizedHtml(context);
+    var form = OrderForm.read(engine, context);
+    Order order = form.order();
     String reference = context.parameter("reference");
-    List<PaymentEvent> earlier =
-        engine.payments().history(order.id()).stream()
-            .map(RecordedPaymentEvent::event)
-            .filter(event -> event.type() == PaymentEvent.Type.RECEIVED)
-            .toList();
+    Map<String, Money> earlier = received(order);
+    Money known = earlier.getOrDefault(reference, Money.ZERO);
     boolean isTracked = engine.payments().tracksRefunds();
+    Optional<Money> typed =
+        context.money().read(context.parameter("amount")).filter(Money::isPositive);
     String difference =
-        context
-            .money()
-            .read(context.parameter("amount"))
-            .filter(amount -> isTracked && amount.isPositive() && !reference.isEmpty())
-            .map(amount -> difference(context, order, earlier, amount))
+        typed
+            .filter(amount -> isTracked && !reference.isEmpty() && amount.compareTo(known) > 0)
+            .map(amount -> difference(context, order, known, amount))
             .orElse("");
-    return actions
-        .of(
-            context,
-            order,
-            true,
-            tag(
-                "div",
-                earlier.stream()
-                    .map(
-                        event ->
-                            Html.note(
-                                "review",
-                                context.say(
-                                    Message.OTHER_PAYMENT,
-                                    context.text(event.amount()),
-                                    event.paymentId())))
-                    .toList(),
-                isTracked ? null : Html.note("review", context.say(Message.EXACT_PAYMENT_ONLY)),
-                html.field("reference", Message.REFERENCE, ""),
-                html.field(
-                    "amount",
-                    Message.AMOUNT,
-                    order.toPay().isPositive() ? context.money().plain(order.toPay()) : ""),
-                difference.isEmpty() ? null : Html.note("review", difference)),
-            () -> record(context, order, isTracked))
-        .withReview(difference);
+    Done repeat = Done.of(Result.PAYMENT_KNOWN, known.amount());
+    return new Confirmation(
+            form.subject(),
+            paymentInputs(form, earlier, isTracked, difference),
+            () -> record(form, isTracked, repeat))
+        .withReview(difference)
+        .withReplay(() -> typed.filter(known::equals).map(amount -> repeat));
+  }
+
+  /** Returns the total of each payment, by its reference. */
+  private Map<String, Money> received(Order order) {
+    Map<String, Money> totals = new LinkedHashMap<>();
+    engine.payments().history(order.id()).stream()
+        .map(RecordedPaymentEvent::event)
+        .filter(event -> event.type() == PaymentEvent.Type.RECEIVED)
+        .forEach(event -> totals.put(event.paymentId(), event.amount()));
+    return totals;
+  }
+
+  private static Html paymentInputs(
+      OrderForm form, Map<String, Money> earlier, boolean isTracked, String difference) {
+    PageContext context = form.context();
+    Money due = form.order().toPay();
+    List<Html> notes = new ArrayList<>();
+    earlier.forEach(
+        (reference, amount) ->
+            notes.add(
+                Html.note(
+                    "review",
+                    context.say(Message.OTHER_PAYMENT, context.text(amount), reference))));
+    return tag(
+        "div",
+        notes,
+        isTracked ? null : Html.note("review", context.say(Message.EXACT_PAYMENT_ONLY)),
+        form.html().field("reference", Message.REFERENCE, ""),
+        form.html()
+            .field("amount", Message.AMOUNT, due.isPositive() ? context.money().plain(due) : ""),
+        difference.isEmpty() ? null : Html.note("review", difference));
   }
 
   /**
-   * Describes how a payment differs from the amount due. Its amount is the total of its reference.
+   * Describes how a typed amount, which is the total of its reference, differs from what is due.
    */
-  private static String difference(
-      PageContext context, Order order, List<PaymentEvent> earlier, Money amount) {
-    Money known =
-        earlier.stream()
-            .filter(event -> event.paymentId().equals(context.parameter("reference")))
-            .map(PaymentEvent::amount)
-            .findAny()
-            .orElse(Money.ZERO);
-    if (amount.compareTo(known) <= 0) {
-      return context.say(Message.PAYMENT_KNOWN, context.text(known));
-    }
+  private static String difference(PageContext context, Order order, Money known, Money amount) {
     Money added = amount.minus(known);
     Money excess = added.minus(order.toPay());
-    if (excess.equals(Money.ZERO)) {
-      return "";
+    var text = new StringJoiner(" ");
+    if (known.isPositive()) {
+      text.add(context.say(Message.PAYMENT_REPLACES, context.text(known)));
     }
-    return excess.isPositive()
-        ? context.say(Message.PAYMENT_EXCESS, context.text(added), context.text(excess))
-        : context.say(
-            Message.PAYMENT_SHORT, context.text(added), context.text(order.toPay().minus(added)));
+    if (excess.isPositive()) {
+      text.add(context.say(Message.PAYMENT_EXCESS, context.text(added), context.text(excess)));
+    } else if (excess.isNegative()) {
+      text.add(
+          context.say(
+              Message.PAYMENT_SHORT,
+              context.text(added),
+              context.text(order.toPay().minus(added))));
+    }
+    return text.toString();
   }
 
-  private Outcome<Done> record(PageContext context, Order order, boolean isTracked) {
+  private static Outcome<Done> record(OrderForm form, boolean isTracked, Done repeat) {
+    PageContext context = form.context();
+    Order order = form.order();
     Money amount = context.positiveAmount("amount");
     String reference = context.parameter("reference");
     if (reference.isEmpty()) {
@@ -105,24 +118,23 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
     PaymentEvent payment = PaymentEvent.received(reference, amount);
     Outcome<Order> outcome =
         isTracked
-            ? payments(context, order).record(order.id(), payment)
-            : RefundTracking.confirmUntracked(
-                new OrderActions(engine).orders(context, order), order, payment);
-    return outcome.map(paid -> Done.of(context.text(amount) + ", " + reference));
-  }
-
-  private Payments payments(PageContext context, Order order) {
-    return engine.payments().ifVersion(order.version()).withReason(context.reason());
+            ? form.payments().record(order.id(), payment)
+            : DeprecatedPayments.confirm(form.orders(), order, payment);
+    Done recorded = Done.of(Result.PAYMENT_RECORDED, amount.amount());
+    return outcome.map(
+        after -> (after.version() == order.version() ? repeat : recorded).withDetail(reference));
   }
 
   Confirmation markRefunded(PageContext context) {
-    return onRefund(context, Message.MARK_REFUNDED_HINT, Payments::recordManualRefund);
+    return onRefund(
+        context, Message.MARK_REFUNDED_HINT, Result.SAVED, Payments::recordManualRefund);
   }
 
   Confirmation retryRefund(PageContext context) {
     return onRefund(
         context,
         Message.RETRY_REFUND_HINT,
+        Result.RETRY_SCHEDULED,
         (payments, id) -> {
           Outcome<Order> outcome = payments.retryRefund(id);
           if (attempts != null && outcome.isAccepted()) {
@@ -137,34 +149,35 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
    * may have moved money.
    */
   private Confirmation onRefund(
-      PageContext context, Message hint, BiFunction<Payments, Long, Outcome<Order>> command) {
-    Order order = new OrderActions(engine).order(context);
+      PageContext context,
+      Message hint,
+      Result result,
+      BiFunction<Payments, Long, Outcome<Order>> command) {
+    var form = OrderForm.read(engine, context);
+    Order order = form.order();
     PendingRefund refund =
-        RefundTracking.pending(engine, order).stream()
+        RefundsPage.pending(engine, order).stream()
             .filter(each -> each.id() == context.number("repayment"))
             .findAny()
             .orElseThrow(() -> new InvalidInput(context.say(Message.NOT_PENDING, order.id())));
     var html = new LocalizedHtml(context);
     String error = RefundsPage.lastError(refund, attempts);
-    Html content =
+    Html facts =
+        html.facts(
+            Message.ORDER, LocalizedHtml.link(EntityType.ORDER, order.id().value()),
+            Message.AMOUNT, refund.amount(),
+            Message.REFERENCE, refund.paymentId(),
+            Message.STATUS, refund.status(),
+            Message.LAST_ERROR, error);
+    String name = context.say(Message.ORDER) + " " + order.id();
+    Done done =
+        Done.of(result).withDetail(context.text(refund.amount()) + ", " + refund.paymentId());
+    return new Confirmation(
+        new Subject("repayments", name, order.version(), facts, Html.NOTHING),
         tag(
             "div",
-            html.facts(
-                Message.ORDER, LocalizedHtml.link(EntityType.ORDER, order.id().value()),
-                Message.AMOUNT, refund.amount(),
-                Message.REFERENCE, refund.paymentId(),
-                Message.STATUS, refund.status(),
-                Message.LAST_ERROR, error),
             error == null ? null : Html.note("review", context.say(Message.CHECK_PROVIDER)),
-            tag("p", context.say(hint, context.text(refund.amount()))));
-    Done done = Done.of(context.text(refund.amount()) + ", " + refund.paymentId());
-    return new Confirmation(
-        "repayments",
-        context.say(Message.ORDER) + " " + order.id(),
-        order.version(),
-        content,
-        true,
-        "",
-        () -> command.apply(payments(context, order), refund.id()).map(changed -> done));
+            tag("p", context.say(hint, context.text(refund.amount())))),
+        () -> command.apply(form.payments(), refund.id()).map(changed -> done));
   }
 }

@@ -22,6 +22,13 @@ record RefundsPage(
     implements FormPage {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(50);
 
+  /** Returns an order's pending refunds, or none if the shop does not track them. */
+  static List<PendingRefund> pending(OrderingEngine engine, Order order) {
+    return engine.payments().tracksRefunds()
+        ? engine.payments().pendingRefunds(order.id())
+        : List.of();
+  }
+
   /** Returns why the last attempt to send a refund failed, or null. */
   static @Nullable String lastError(PendingRefund refund, @Nullable RepaymentAttempts attempts) {
     return refund.lastError() != null || attempts == null
@@ -42,12 +49,12 @@ record RefundsPage(
     return reads.read(
         () ->
             engine.payments().tracksRefunds()
-                ? pending(new LocalizedHtml(context))
+                ? list(new LocalizedHtml(context))
                 : tag("p", context.say(Message.REFUNDS_OFF)),
         context);
   }
 
-  private Html pending(LocalizedHtml html) {
+  private Html list(LocalizedHtml html) {
     Page<PendingRefund> pending = engine.payments().pendingRefunds(html.request("from", OLDEST));
     return html.section(
         Message.PENDING_REFUNDS,
@@ -91,13 +98,13 @@ record RefundsPage(
    */
   private @Nullable Html markRefunded(LocalizedHtml html, PendingRefund refund, boolean hasFailed) {
     Order order = engine.orders().find(refund.orderId()).orElseThrow();
-    if (!RefundTracking.pending(engine, order).contains(refund)) {
+    if (!pending(engine, order).contains(refund)) {
       return null;
     }
     return html.ask(
         "returned",
         Message.MARK_REFUNDED,
-        Map.of("id", order.id(), "repayment", refund.id(), SingleAction.SEEN, order.version()),
+        Map.of("id", order.id(), "repayment", refund.id(), ActionForm.SEEN, order.version()),
         hasFailed ? Html.note("review", html.context().say(Message.CHECK_PROVIDER)) : null,
         html.hint(Message.MARK_REFUNDED_HINT, html.context().text(refund.amount())));
   }

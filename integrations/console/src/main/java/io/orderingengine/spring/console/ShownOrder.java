@@ -1,6 +1,5 @@
 package io.orderingengine.spring.console;
 
-import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.value.Money;
 import java.util.List;
@@ -14,10 +13,6 @@ import java.util.stream.Stream;
  * @param refund the amount that the customer gets back
  */
 record ShownOrder(OrderId id, long version, Money refund) {
-  static ShownOrder of(Order order) {
-    return new ShownOrder(order.id(), order.version(), OrderActions.netPaid(order));
-  }
-
   static Money sum(List<ShownOrder> orders) {
     return orders.stream().map(ShownOrder::refund).reduce(Money.ZERO, Money::plus);
   }

@@ -3,28 +3,39 @@ package io.orderingengine.spring.console;
 import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.exception.InvalidArgumentException;
-import io.orderingengine.spring.console.Confirmation.Done;
+import io.orderingengine.exception.StoreException;
+import io.orderingengine.exception.StoreTimeoutException;
+import io.orderingengine.spring.console.Confirmation.Subject;
+import io.orderingengine.spring.console.Submissions.Submission;
+import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
-import java.util.Map;
-import java.util.TreeMap;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import org.springframework.http.HttpStatus;
 
 /**
  * An action on one entity, which changes exactly what its confirmation page showed, or asks again.
  *
- * <p>The form carries the state that was shown. On submit, the confirmation is prepared again and
- * compared with the form, and the engine's conditional commands cover the time until the commit. So
- * any process can handle the form, and a repeated form is stale.
+ * <p>The form carries the state that was shown, and an idempotency key. On submit, the confirmation
+ * is prepared again and compared with the form, and the engine's conditional commands cover the
+ * time until the commit. So any process can handle the form. A repeat gets the first result from
+ * {@link Submissions} or from the engine's key, and is otherwise stale.
  *
  * <p>A program may post without the field {@code seen}. It has seen no page, so its request applies
  * to the current state.
+ *
+ * @param timeout how long a submission waits to read the current state
  */
 record SingleAction(
-    Message title, Function<PageContext, Confirmation> prepare, BoundedReads reads, Journal journal)
+    Message title,
+    Function<PageContext, Confirmation> prepare,
+    BoundedReads reads,
+    Journal journal,
+    Submissions submissions,
+    Duration timeout)
     implements FormPage {
-  static final String SEEN = "seen";
-  private static final String REVIEWED = "reviewed";
 
   @Override
   public Html content(PageContext context) {
@@ -36,84 +47,124 @@ record SingleAction(
    * fresh one.
    */
   private Html page(PageContext context, Confirmation now) {
-    return isStale(context, now) ? withoutForm(context, now, Message.STALE) : form(context, now);
-  }
-
-  /** A program may omit what follows an {@code @}: it sends a stock without its time. */
-  private static boolean isStale(PageContext context, Confirmation now) {
-    String seen = context.parameter(SEEN);
-    return !seen.isEmpty() && !(now.seen() + "@").startsWith(seen + "@");
-  }
-
-  private Html withoutForm(PageContext context, Confirmation now, Message reason) {
-    var html = new LocalizedHtml(context);
-    return html.section(
-        title, Html.alert("problem", context.say(reason)), now.content(), tag("p", now.link()));
-  }
-
-  private Html form(PageContext context, Confirmation now) {
-    var html = new LocalizedHtml(context);
-    Html back = html.link(now.address(), Message.BACK);
-    if (!now.isPossible()) {
-      return withoutForm(context, now, Message.NOT_POSSIBLE);
-    }
-    Map<String, Object> fields =
-        new TreeMap<>(context.parameters("do", "id", "on", "repayment", "subject", "event"));
-    fields.put(SEEN, now.seen());
-    fields.put(REVIEWED, now.review());
-    return html.section(
-        title,
-        html.form("act", fields, now.content(), html.buttons(title, context.say(title), back)));
+    var form = new ActionForm(title, context);
+    return form.isStale(now)
+        ? form.withoutForm(now.subject(), Html.alert("problem", context.say(Message.STALE)))
+        : form.of(now);
   }
 
   @Override
   public Reply submit(PageContext context) {
-    Confirmation now = prepare.apply(context);
-    if (isStale(context, now)) {
-      return askAgain(HttpStatus.CONFLICT, context.say(Message.STALE), context, now);
+    Submission submission = submissions.of(context);
+    synchronized (submission) {
+      if (submission.repeat != null) {
+        return submission.repeat;
+      }
+      try {
+        return attempt(new ActionForm(title, context), submission);
+      } catch (InvalidInput | InvalidArgumentException invalid) {
+        throw invalid;
+      } catch (RuntimeException failure) {
+        return failed(context, submission, failure);
+      }
     }
-    if (!context.parameter(SEEN).isEmpty()
-        && !now.review().isEmpty()
-        && !context.parameter(REVIEWED).equals(now.review())) {
+  }
+
+  private Reply attempt(ActionForm form, Submission submission) {
+    PageContext context = form.context();
+    Confirmation now = read(context);
+    if (form.isStale(now)) {
+      return stale(form, now, submission);
+    }
+    if (form.lacksButton() || form.lacksReview(now)) {
       return Reply.page(
-          HttpStatus.OK, Html.alert("notice", context.say(Message.REVIEW)), form(context, now));
+          HttpStatus.OK, Html.alert("notice", context.say(Message.REVIEW)), form.of(now));
     }
     try {
-      return now.command()
-          .get()
-          .fold(done -> done(context, now, done), rejection -> rejected(context, now, rejection));
+      return run(now, submission)
+          .fold(
+              done -> done(context, now.subject(), done, submission),
+              rejection -> rejected(form, rejection, submission));
     } catch (InvalidInput | InvalidArgumentException invalid) {
-      return askAgain(
-          HttpStatus.BAD_REQUEST,
-          context.say(Message.NOT_CHANGED, context.say(invalid)),
-          context,
-          now);
-    } catch (RuntimeException failure) {
-      journal.add(
-          context, title, now.link(), context.say(failure)); // the change may have been stored
-      throw failure;
+      String reason = context.say(Message.NOT_CHANGED, context.say(invalid));
+      return Reply.page(HttpStatus.BAD_REQUEST, Html.alert("problem", reason), form.of(now));
     }
   }
 
-  private Reply done(PageContext context, Confirmation now, Done done) {
-    String notice = done.notice(context);
-    if (notice.isEmpty()) {
-      journal.add(context, title, now.link(), done.detail());
-      return Reply.redirect(
-          now.address() + (now.address().contains("?") ? "&" : "?") + PageFrame.SAVED + "=true");
+  /** Gives up before a connection pool does. No command follows a read that was given up. */
+  private Confirmation read(PageContext context) {
+    try {
+      return new BackgroundRead<>("ordering-engine-console", () -> prepare.apply(context))
+          .get(timeout);
+    } catch (CompletionException failure) {
+      throw failure.getCause() instanceof RuntimeException cause
+          ? cause
+          : new StoreTimeoutException(failure.toString(), failure);
     }
-    journal.add(context, title, now.link(), done.detail() + ". " + notice);
-    return Reply.page(
-        HttpStatus.OK, Html.alert("notice", context.say(Message.SAVED) + " " + notice), now.link());
   }
 
-  private Reply rejected(PageContext context, Confirmation before, Rejection rejection) {
+  private static Outcome<Done> run(Confirmation now, Submission submission) {
+    try {
+      return now.command().get();
+    } catch (StoreException | InvalidInput | InvalidArgumentException nothingWritten) {
+      throw nothingWritten;
+    } catch (RuntimeException other) {
+      submission.isInDoubt = true;
+      throw other;
+    }
+  }
+
+  private Reply stale(ActionForm form, Confirmation now, Submission submission) {
+    PageContext context = form.context();
+    return replay(form, now)
+        .map(done -> done(context, now.subject(), done.repeated(), submission))
+        .orElseGet(
+            () ->
+                Reply.page(
+                    HttpStatus.CONFLICT,
+                    Html.alert("problem", context.say(Message.STALE)),
+                    form.of(now)));
+  }
+
+  private static Optional<Done> replay(ActionForm form, Confirmation now) {
+    try {
+      return form.context().key().isEmpty() ? Optional.empty() : now.replay().get();
+    } catch (InvalidInput | InvalidArgumentException neverAccepted) {
+      return Optional.empty();
+    }
+  }
+
+  private Reply done(PageContext context, Subject subject, Done done, Submission submission) {
+    submission.repeat = reply(context, subject, done.repeated());
+    journal.add(context, title, subject.link(), done.logged(context));
+    return reply(context, subject, done);
+  }
+
+  private static Reply reply(PageContext context, Subject subject, Done done) {
+    return done.notices().isEmpty()
+        ? Reply.redirect(Result.address(subject.address(), done))
+        : Reply.page(HttpStatus.OK, Html.alert("notice", done.text(context)), subject.link());
+  }
+
+  /** Another process may have handled the same form since the state was read. */
+  private Reply rejected(ActionForm form, Rejection rejection, Submission submission) {
+    PageContext context = form.context();
+    Confirmation now = read(context);
+    if (form.isStale(now)) {
+      return stale(form, now, submission);
+    }
     String reason = context.say(Message.NOT_CHANGED, context.say(rejection));
-    journal.add(context, title, before.link(), reason);
-    return askAgain(HttpStatus.CONFLICT, reason, context, prepare.apply(context));
+    journal.add(context, title, now.subject().link(), reason);
+    return Reply.page(HttpStatus.CONFLICT, Html.alert("problem", reason), form.of(now));
   }
 
-  private Reply askAgain(HttpStatus status, String reason, PageContext context, Confirmation now) {
-    return Reply.page(status, Html.alert("problem", reason), form(context, now));
+  private Reply failed(PageContext context, Submission submission, RuntimeException failure) {
+    String verdict =
+        context.say(submission.isInDoubt ? Message.OUTCOME_UNKNOWN : Message.NOT_STORED);
+    journal.add(context, title, tag("span", context.parameter("id")), verdict + " " + failure);
+    return Reply.page(
+        HttpStatus.SERVICE_UNAVAILABLE,
+        Html.alert("problem", verdict),
+        context.key().isEmpty() ? Html.NOTHING : new ActionForm(title, context).again());
   }
 }

@@ -61,7 +61,7 @@ async function keepFresh() {
 /** Submits the batches of a bulk action one after the other. After a failure, the form stays for a retry. */
 async function runBatches(form) {
   while (form) {
-    const body = new URLSearchParams([...new FormData(form), ['brief', 'true']]);
+    const body = new URLSearchParams([...new FormData(form), ['brief', 'true'], ['confirmed', 'true']]);
     const request = { method: 'POST', body, redirect: 'manual', signal: AbortSignal.timeout(120000) };
     form.setAttribute('aria-busy', 'true');
     const response = await fetch(form.action, request).catch(() => null);

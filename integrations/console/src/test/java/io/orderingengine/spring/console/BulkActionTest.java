@@ -59,7 +59,9 @@ final class BulkActionTest {
     unpaid.forEach(order -> shop.engine.orders().pay(order.id()).orElseThrow());
 
     assertThat(textOf(shop.press(form))).contains("|Finished.|Refunded|2|Total refund|$2.00|");
-    assertThat(textOf(shop.press(form))).contains("|Refunded|0|", "|Already done|2|");
+    assertThat(textOf(shop.press(form))).contains("|Finished.|Refunded|2|Total refund|$2.00|");
+    assertThat(textOf(shop.press(form, "key", "another")))
+        .contains("|Refunded|0|", "|Already done|2|");
     assertThat(shown).allMatch(order -> shop.find(order).refundedAmount().equals(Money.of(100)));
     assertThat(count(OrderState.AWAITING_SHIPMENT)).isEqualTo(20);
   }
@@ -107,7 +109,7 @@ final class BulkActionTest {
     store.commitsLeft.set(60);
     String stopped = shop.press(form);
     assertThat(textOf(stopped))
-        .contains("Database error", "|Cancelled|60|", "Continue with 143 orders");
+        .contains("was interrupted", "|Cancelled|60|", "Continue with 143 orders");
     store.commitsLeft.set(Integer.MAX_VALUE);
 
     ShopConsole restarted = ShopConsole.inDollars(store);

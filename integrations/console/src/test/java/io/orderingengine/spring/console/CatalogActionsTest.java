@@ -69,9 +69,9 @@ final class CatalogActionsTest {
     String second = form("Change stock");
     shop.user = "olga";
 
-    assertThat(textOf(shop.press(first, "stock", "50"))).contains("saved", "|40|olga (console)|");
-    assertThat(textOf(ShopConsole.inDollars(store).press(second, "stock", "50")))
-        .contains("out of date", "|Stock|50|");
+    assertThat(textOf(shop.press(first, "onHand", "50"))).contains("saved", "|40|olga (console)|");
+    assertThat(textOf(ShopConsole.inDollars(store).press(second, "onHand", "50")))
+        .contains("out of date", "|On hand|50|");
     assertThat(option().stock()).isEqualTo(50);
   }
 
@@ -81,7 +81,7 @@ final class CatalogActionsTest {
     shop.engine.orders().checkout(Checkout.by(ada).item(mug, 1)).orElseThrow();
 
     String again = shop.press(form, "stock", "0");
-    assertThat(textOf(again)).contains("out of date", "|Stock|999|");
+    assertThat(textOf(again)).contains("out of date", "|Available|999|");
     shop.press(again);
     assertThat(option().stock()).isZero();
   }
@@ -93,27 +93,20 @@ final class CatalogActionsTest {
     shop.press(form, "stock", "1005");
     shop.engine.orders().checkout(Checkout.by(ada).item(mug, 5)).orElseThrow();
 
-    assertThat(textOf(shop.press(form, "stock", "1005"))).contains("out of date");
+    assertThat(textOf(ShopConsole.inDollars(store).press(form, "stock", "1005")))
+        .contains("out of date");
     shop.press(form, "stock", "7", "seen", "1000"); // as a program sends it
     assertThat(option().stock()).isEqualTo(7);
   }
 
   @Test
-  void unchangedValuesAreNoError() throws Exception {
-    for (String link : List.of("Change stock", "Change price")) {
-      assertThat(shop.press(form(link))).contains("saved").doesNotContain("problem");
-    }
-    assertThat(option().stock()).isEqualTo(1_000);
-  }
-
-  @Test
   void invalidStockDoesNotBlameTheDatabase() throws Exception {
     for (String stock : List.of("-1", "1.5", "", "9".repeat(18))) {
-      assertThat(textOf(shop.press(form("Change stock"), "stock", stock)))
+      assertThat(textOf(shop.press(form("Change stock"), "onHand", stock)))
           .contains("Nothing was changed")
           .doesNotContainIgnoringCase("database");
     }
-    shop.press(form("Change stock"), "stock", "１,２００");
+    shop.press(form("Change stock"), "onHand", "１,２００");
     assertThat(option().stock()).isEqualTo(1_200);
   }
 

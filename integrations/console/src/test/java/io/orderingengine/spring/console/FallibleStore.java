@@ -1,5 +1,6 @@
 package io.orderingengine.spring.console;
 
+import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** A store whose database can be down. */
 final class FallibleStore extends ForwardingStore {
   volatile boolean isDown;
+
+  /** Whether the database goes down after the next commit, before it has responded. */
+  volatile boolean losesResponse;
 
   /** The number of commits that succeed before all others fail. */
   final AtomicInteger commitsLeft = new AtomicInteger(Integer.MAX_VALUE);
@@ -45,6 +49,11 @@ final class FallibleStore extends ForwardingStore {
     }
     super.commit(changes);
     commitsLeft.decrementAndGet();
+    if (losesResponse) {
+      losesResponse = false;
+      isDown = true;
+      throw new OutcomeUnknownException("the connection was reset", null);
+    }
   }
 
   @Override

@@ -73,6 +73,6 @@ class FindCustomersTest {
     shop.engine.catalog().limitPerCustomer(both, 3).orElseThrow();
     assertThat(shop.page("find?q=" + console.id()))
         .contains("data-label=\"Limit per customer\"")
-        .contains(">3</td>", "3 together with " + both.get(0));
+        .contains("3 together with " + both.get(0));
   }
 }

@@ -39,7 +39,7 @@ final class OrderActionsTest {
     shop.press(form, "amount", "8");
 
     for (ShopConsole process : List.of(shop, ShopConsole.inDollars(store))) {
-      assertThat(textOf(process.press(form, "amount", "8")))
+      assertThat(textOf(process.press(form, "amount", "9")))
           .contains("out of date", "|Refunded|$8.00|", "|Refunded to balance|$8.00|");
     }
     assertThat(shop.find(order).refundedAmount()).isEqualTo(Money.of(800));
@@ -52,7 +52,7 @@ final class OrderActionsTest {
     OrderingEngine other = ShopConsole.inDollars(store).engine;
     store.beforeNextCommit(() -> other.orders().refund(order.id(), Money.of(800)).orElseThrow());
 
-    assertThat(textOf(shop.press(form, "amount", "8"))).contains("Order changed in the meantime");
+    assertThat(textOf(shop.press(form, "amount", "8"))).contains("out of date", "|Refunded|$8.00|");
     assertThat(shop.find(order).refundedAmount()).isEqualTo(Money.of(800));
   }
 
@@ -74,7 +74,7 @@ final class OrderActionsTest {
 
     assertThat(ShopConsole.inDollars(store).text("find?q=%23" + order.id()))
         .contains("|Refund issued|olga (console)|", "|Cancelled|<b>otto</b> ooo");
-    assertThat(shop.press(cancel))
+    assertThat(shop.press(cancel, "key", "another"))
         .contains("out of date", "not available")
         .doesNotContain("<button class");
   }
@@ -150,7 +150,7 @@ final class OrderActionsTest {
         ShopConsole.form(form)
             .header("X-Forwarded-Host", "admin.shop.test")
             .header("Origin", "http://admin.shop.test");
-    assertThat(shop.send(proxied).getStatus()).as("accepted, but stale").isEqualTo(409);
+    assertThat(shop.send(proxied).getStatus()).as("accepted as a repeat").isEqualTo(303);
   }
 
   @Test

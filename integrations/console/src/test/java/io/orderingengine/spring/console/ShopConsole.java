@@ -201,6 +201,9 @@ final class ShopConsole {
         .results()
         .map(MatchResult::group)
         .forEach(input -> fields.put(attribute("name", input), attribute("value", input)));
+    if (main.contains("name=\"confirmed\"")) {
+      fields.put("confirmed", "true"); // the button's value
+    }
     for (int i = 0; i < typed.length; i += 2) {
       fields.put(typed[i], typed[i + 1]);
     }

@@ -1,0 +1,46 @@
+package io.orderingengine.spring.console;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.Refund;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.util.Optional;
+
+/** Adapts the console to shops that use the deprecated payment calls. */
+@SuppressWarnings("deprecation")
+final class DeprecatedPayments {
+
+  private DeprecatedPayments() {}
+
+  /** Returns what a shop that does not track refunds must send after a cancellation. */
+  static Money toReturn(Order cancelled) {
+    return cancelled.toReturn();
+  }
+
+  /** Returns what a shop that does not track refunds must send after a refund. */
+  static Money toReturn(Refund refund) {
+    return refund.toReturn();
+  }
+
+  /** Records a payment of the amount due in a shop that does not track refunds. */
+  static Outcome<Order> confirm(Orders orders, Order order, PaymentEvent payment) {
+    return orders.confirmPayment(order.id(), payment.paymentId(), payment.amount());
+  }
+
+  /**
+   * Finds the order of a payment that {@code confirmPayment} rejected, such as a late or duplicate
+   * one.
+   */
+  static Optional<Order> byRejectedPayment(OrderingEngine engine, String reference) {
+    try {
+      return engine.repayments().findByReference(reference).stream()
+          .findFirst()
+          .flatMap(repayment -> engine.orders().find(repayment.orderId()));
+    } catch (IllegalStateException notKept) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,150 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Refund;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.ReturnedItem.Origin;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Prepares the refund of an amount, or of an order's items. */
+record RefundActions(OrderingEngine engine) {
+
+  /** Returns the largest amount that the engine accepts for a refund. */
+  static Money refundable(Order order) {
+    return order.paymentAmount().minus(order.refundedAmount());
+  }
+
+  static boolean canRefund(Order order) {
+    return order.status() == OrderStatus.PAID && refundable(order).compareTo(order.toPay()) > 0;
+  }
+
+  static boolean canRefundItems(Order order) {
+    boolean isAccepted = order.status() == OrderStatus.PLACED && order.expiresAt() == null;
+    return (order.status() == OrderStatus.PAID || isAccepted)
+        && order.items().stream().anyMatch(item -> item.refunded() < item.quantity());
+  }
+
+  Confirmation refund(PageContext context) {
+    var form = OrderForm.read(engine, context);
+    Order order = form.order();
+    Html inputs =
+        tag(
+            "div",
+            form.items(),
+            form.html().field("amount", Message.AMOUNT, context.money().plain(refundable(order))),
+            warning(form),
+            form.html().hint(Message.REFUND_HINT));
+    return confirmation(
+        form,
+        canRefund(order) ? inputs : null,
+        () ->
+            form.keyedOrders()
+                .refund(order.id(), context.positiveAmount("amount"), context.keyOrNew()));
+  }
+
+  Confirmation refundItems(PageContext context) {
+    var form = OrderForm.read(engine, context);
+    LocalizedHtml html = form.html();
+    Html inputs =
+        tag(
+            "div",
+            html.table(
+                List.of(
+                    Message.ITEM, Message.PRICE, Message.REFUNDABLE_UNITS, Message.UNITS_TO_REFUND),
+                form.order().items().stream().flatMap(item -> rows(html, item)).toList()),
+            html.hint(Message.REFUND_ITEMS_HINT),
+            warning(form),
+            Restocking.choice(html),
+            html.note());
+    return confirmation(
+        form,
+        canRefundItems(form.order()) ? inputs : null,
+        () ->
+            form.keyedOrders()
+                .withReason(context.reason(context.note()))
+                .refundItems(form.order().id(), entered(form), context.keyOrNew()));
+  }
+
+  private Confirmation confirmation(
+      OrderForm form, @Nullable Html inputs, Supplier<Outcome<Refund>> command) {
+    boolean tracksRefunds = engine.payments().tracksRefunds();
+    return new Confirmation(
+            form.subject(),
+            inputs,
+            () -> Done.from(command.get(), refund -> Done.of(refund, tracksRefunds)))
+        .keyed();
+  }
+
+  /** Warns if a part of the refund may not be paid out. */
+  private @Nullable Html warning(OrderForm form) {
+    PageContext context = form.context();
+    Order order = form.order();
+    if (order.toPay().isPositive()) {
+      return Html.note(
+          "review", context.say(Message.REFUND_LOWERS_DUE, context.text(order.toPay())));
+    }
+    Money returned = OrderHistory.read(engine, form.html(), order).alreadyReturned();
+    return returned.isPositive()
+        ? Html.note("review", context.say(Message.REFUND_COVERS_RETURNED, context.text(returned)))
+        : null;
+  }
+
+  /** A partly shipped item has two rows, because the engine must know which units are meant. */
+  private static Stream<List<Object>> rows(LocalizedHtml html, OrderItem item) {
+    return Stream.of(Origin.values())
+        .filter(origin -> units(item, origin) > 0)
+        .map(
+            origin -> {
+              String name =
+                  html.context()
+                      .say(
+                          origin == Origin.FROM_CUSTOMER
+                              ? Message.ITEM_SHIPPED
+                              : Message.ITEM_NOT_SHIPPED,
+                          OrderDetails.name(item));
+              long units = units(item, origin);
+              return List.of(
+                  name, item.unitPrice(), units, html.units(field(item, origin), name, 0, units));
+            });
+  }
+
+  private static long units(OrderItem item, Origin origin) {
+    return origin == Origin.NEVER_SHIPPED
+        ? item.toShip()
+        : item.quantity() - item.refunded() - item.toShip();
+  }
+
+  private static String field(OrderItem item, Origin origin) {
+    return (origin == Origin.FROM_CUSTOMER ? "shipped-" : "unshipped-") + item.id();
+  }
+
+  private static List<ReturnedItem> entered(OrderForm form) {
+    PageContext context = form.context();
+    List<ReturnedItem> items = new ArrayList<>();
+    for (OrderItem item : form.order().items()) {
+      for (Origin origin : Origin.values()) {
+        long units = context.quantityOrZero(field(item, origin));
+        if (units > 0) {
+          items.add(
+              new ReturnedItem(
+                  item.optionId(), units, Restocking.isChosen(context), Money.ZERO, origin));
+        }
+      }
+    }
+    if (items.isEmpty()) {
+      throw new InvalidInput(context.say(Message.NO_UNITS));
+    }
+    return items;
+  }
+}

@@ -1,0 +1,65 @@
+package io.orderingengine.spring.console;
+
+import io.orderingengine.value.Money;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The kinds of result that a form reports on the next page. */
+enum Result {
+  SAVED(Message.SAVED),
+  UNCHANGED(Message.UNCHANGED),
+  REFUNDED(Message.REFUND_DONE),
+  CANCELLED(Message.CANCEL_DONE),
+  SHIPPED(Message.SHIP_DONE),
+  PAYMENT_RECORDED(Message.PAYMENT_DONE),
+  PAYMENT_KNOWN(Message.PAYMENT_KNOWN),
+  COUPON_STOPPED(Message.STOP_COUPON_DONE),
+  RETRY_SCHEDULED(Message.RETRY_DONE);
+
+  private static final String KIND = "saved";
+  private static final String VALUE = "value";
+  private static final String REPEAT = "repeat";
+
+  private final Message message;
+
+  Result(Message message) {
+    this.message = message;
+  }
+
+  /** Returns the address of a page that reports a result. Any process can serve the page. */
+  static String address(String page, Done done) {
+    return "%s%s%s=%s&%s=%s%s"
+        .formatted(
+            page,
+            page.contains("?") ? "&" : "?",
+            KIND,
+            done.result(),
+            VALUE,
+            done.value(),
+            done.isRepeat() ? "&" + REPEAT + "=true" : "");
+  }
+
+  /** Renders the result that the request's {@link #address} names, or returns null. */
+  static @Nullable Html banner(PageContext context) {
+    boolean isRepeat = !context.parameter(REPEAT).isEmpty();
+    return Stream.of(values())
+        .filter(result -> result.name().equals(context.parameter(KIND)))
+        .findAny()
+        .map(
+            result ->
+                Html.alert(
+                    result.isChange() ? "good" : "notice",
+                    result.text(context, context.number(VALUE), isRepeat)))
+        .orElse(null);
+  }
+
+  private boolean isChange() {
+    return this != UNCHANGED && this != PAYMENT_KNOWN;
+  }
+
+  /** Describes the result. The value is a number of units for a shipment, otherwise an amount. */
+  String text(PageContext context, long value, boolean isRepeat) {
+    String text = context.say(message, this == SHIPPED ? value : context.text(Money.of(value)));
+    return isRepeat && isChange() ? text + " " + context.say(Message.APPLIED_ONCE) : text;
+  }
+}

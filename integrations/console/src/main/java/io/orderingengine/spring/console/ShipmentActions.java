@@ -1,0 +1,107 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Shipment;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Prepares a shipment of an order, and the voiding of one. */
+record ShipmentActions(OrderingEngine engine) {
+
+  private static final String UNITS = "units-";
+
+  /** An order whose money was refunded still has its units reserved, and can be shipped. */
+  static boolean canShip(Order order) {
+    return (order.state() == OrderState.AWAITING_SHIPMENT || order.state() == OrderState.REFUNDED)
+        && order.items().stream().anyMatch(item -> item.toShip() > 0);
+  }
+
+  static boolean canVoid(Order order, Shipment shipment) {
+    return shipment.voidedAt() == null && order.status() != OrderStatus.CANCELLED;
+  }
+
+  Confirmation ship(PageContext context) {
+    var form = OrderForm.read(engine, context);
+    Order order = form.order();
+    LocalizedHtml html = form.html();
+    Html inputs =
+        tag(
+            "div",
+            html.table(
+                List.of(Message.ITEM, Message.LEFT_TO_SHIP, Message.UNITS_TO_SHIP),
+                order.items().stream()
+                    .filter(item -> item.toShip() > 0)
+                    .map(item -> row(html, item))
+                    .toList()),
+            html.hint(Message.SHIP_HINT));
+    return new Confirmation(
+            context.parameter("list").isEmpty()
+                ? form.subject()
+                : form.subject(ShippingList.ADDRESS),
+            canShip(order) ? inputs : null,
+            () ->
+                Done.from(
+                    form.keyedOrders().ship(order.id(), entered(form), context.keyOrNew()),
+                    Done::of))
+        .keyed();
+  }
+
+  private static List<Object> row(LocalizedHtml html, OrderItem item) {
+    String name = OrderDetails.name(item);
+    return List.of(
+        name, item.toShip(), html.units(UNITS + item.id(), name, item.toShip(), item.toShip()));
+  }
+
+  /** A program that names no item ships everything that is left. */
+  private static NewShipment entered(OrderForm form) {
+    PageContext context = form.context();
+    NewShipment shipment = NewShipment.ofRest();
+    for (OrderItem item : form.order().items()) {
+      long units = context.quantityOrZero(UNITS + item.id());
+      shipment = units == 0 ? shipment : shipment.item(item.optionId(), units);
+    }
+    if (shipment.items().isEmpty()
+        && context.parameters().keySet().stream().anyMatch(name -> name.startsWith(UNITS))) {
+      throw new InvalidInput(context.say(Message.NO_UNITS));
+    }
+    return shipment;
+  }
+
+  Confirmation voidShipment(PageContext context) {
+    var form = OrderForm.read(engine, context);
+    Order order = form.order();
+    Shipment shipment =
+        context.found(
+            engine.orders().shipments(order.id()).stream()
+                .filter(each -> each.id() == context.number("shipment"))
+                .findAny());
+    String items = items(order, shipment);
+    Html inputs =
+        tag("div", Html.note("review", items), form.html().hint(Message.VOID_SHIPMENT_HINT));
+    return new Confirmation(
+        form.subject(),
+        canVoid(order, shipment) ? inputs : null,
+        () ->
+            form.orders()
+                .voidShipment(order.id(), shipment.id())
+                .map(after -> Done.comparing(order, after)));
+  }
+
+  static String items(Order order, Shipment shipment) {
+    Map<ProductOptionId, String> names = new HashMap<>();
+    order.items().forEach(item -> names.put(item.optionId(), OrderDetails.name(item)));
+    return shipment.items().stream()
+        .map(item -> item.quantity() + " × " + names.get(item.optionId()))
+        .collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,115 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.spring.console.OrderFilter.Found;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists orders to ship, and lets the operator select some. The selection is a GET form that leads
+ * to a confirmation page, so submitting it changes nothing.
+ */
+record ShippingList(OrderingEngine engine, LocalizedHtml html) {
+
+  static final String ADDRESS = "orders?state=" + OrderState.AWAITING_SHIPMENT;
+
+  private static final String SELECTED = "order-";
+  private static final String PAGE = "page";
+  private static final int MAX_SELECTED = 200;
+
+  /** Returns the selected orders in their current state. */
+  static List<Order> selected(OrderingEngine engine, PageContext context) {
+    Stream<String> ids =
+        context.parameter(PAGE).isEmpty()
+            ? context.parameters().keySet().stream()
+                .filter(name -> name.startsWith(SELECTED))
+                .map(name -> name.substring(SELECTED.length()))
+            : Stream.of(context.parameter(PAGE).split("_", -1));
+    return ids.distinct()
+        .limit(MAX_SELECTED)
+        .flatMap(id -> engine.orders().find(id(context, id)).stream())
+        .toList();
+  }
+
+  private static OrderId id(PageContext context, String text) {
+    try {
+      return OrderId.of(Long.parseLong(text));
+    } catch (NumberFormatException damaged) {
+      throw new InvalidInput(context.say(Message.DAMAGED_FORM));
+    }
+  }
+
+  /** Describes the units that are left to ship. */
+  static String items(Order order) {
+    return order.items().stream()
+        .filter(item -> item.toShip() > 0)
+        .map(item -> item.toShip() + " × " + OrderDetails.name(item))
+        .collect(Collectors.joining(", "));
+  }
+
+  /**
+   * Renders one page of the list.
+   *
+   * @param all the orders of all pages, as far as they were searched
+   */
+  Html of(List<Order> orders, Found all) {
+    PageContext context = html.context();
+    String count = context.say(Message.TO_SHIP_COUNT, all.orders().size());
+    return tag(
+        "form",
+        Map.of("action", "act"),
+        Html.hidden(Map.of("do", BulkCommand.SHIP.code)),
+        tag("p", tag("b", all.next() == null ? count : count + "+")),
+        html.table(
+            List.of(
+                Message.ORDER,
+                Message.CREATED,
+                Message.CUSTOMER,
+                Message.LEFT_TO_SHIP,
+                Message.CHANGE),
+            orders.stream().map(this::row).toList()),
+        context.mayAct() && !orders.isEmpty() ? buttons(orders) : null);
+  }
+
+  private List<@Nullable Object> row(Order order) {
+    Html box =
+        tag(
+            "input",
+            Map.of(
+                "type",
+                "checkbox",
+                "name",
+                SELECTED + order.id(),
+                "aria-label",
+                html.context().say(Message.SELECT_ORDER, order.id())));
+    return Arrays.asList(
+        tag(
+            "span",
+            Map.of("class", "selection"),
+            html.context().mayAct() ? box : null,
+            LocalizedHtml.link(EntityType.ORDER, order.id().value())),
+        order.createdAt(),
+        OrderDetails.customer(engine, order),
+        items(order),
+        html.act("ship", Message.SHIP, Map.of("id", order.id(), "list", true)));
+  }
+
+  private Html buttons(List<Order> orders) {
+    PageContext context = html.context();
+    String ids = orders.stream().map(order -> "" + order.id()).collect(Collectors.joining("_"));
+    return tag(
+        "p",
+        Map.of("class", "buttons"),
+        tag("button", context.say(Message.SHIP_SELECTED)),
+        tag("button", Map.of("name", PAGE, "value", ids), context.say(Message.SHIP_PAGE)));
+  }
+}

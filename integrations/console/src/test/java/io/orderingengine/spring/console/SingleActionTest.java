@@ -1,0 +1,35 @@
+package io.orderingengine.spring.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+final class SingleActionTest {
+
+  @Test
+  void submissionGivesUpOnADatabaseThatHangs() {
+    var hanging = new CompletableFuture<Confirmation>();
+    var action =
+        new SingleAction(
+            Message.REFUND_ORDER,
+            context -> hanging.join(),
+            new BoundedReads(),
+            new Journal(Clock.systemUTC()),
+            new Submissions(),
+            Duration.ofMillis(1));
+
+    Reply reply =
+        action.submit(
+            new PageContext(
+                Locale.ENGLISH, Map.of("key", "k"), Html.NOTHING, new MoneyFormat(null), "olga"));
+    hanging.cancel(true);
+
+    assertThat(reply.status().value()).isEqualTo(503);
+    assertThat(reply.content().code()).contains("moved no money", "Submit again");
+  }
+}
