@@ -14,7 +14,8 @@ module io.orderingengine.core {
   exports io.orderingengine.catalog;
   exports io.orderingengine.check to
       io.orderingengine.imports,
-      io.orderingengine.jdbi;
+      io.orderingengine.jdbi,
+      io.orderingengine.spring;
   exports io.orderingengine.coupon;
   exports io.orderingengine.event;
   exports io.orderingengine.exception;

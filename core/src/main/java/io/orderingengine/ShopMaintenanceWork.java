@@ -1,5 +1,6 @@
 package io.orderingengine;
 
+import io.orderingengine.check.Echo;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.internal.BestSellers;
@@ -50,7 +51,8 @@ record ShopMaintenanceWork(
     Set<Long> broken = new LinkedHashSet<>();
     int expired = run.count(orders.expire(ORDERS, broken));
     if (!broken.isEmpty()) {
-      run.failed(new IllegalStateException("these unpaid orders cannot expire: " + broken));
+      run.failed(
+          new IllegalStateException("these unpaid orders cannot expire: " + Echo.of(broken)));
     }
     checkUnsentRefunds.run();
     return expired == ORDERS;

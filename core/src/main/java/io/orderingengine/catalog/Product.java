@@ -1,5 +1,6 @@
 package io.orderingengine.catalog;
 
+import io.orderingengine.check.Echo;
 import io.orderingengine.exception.InvalidArgumentException;
 import java.time.Instant;
 import java.util.List;
@@ -37,7 +38,8 @@ public record Product(
    */
   public ProductOption onlyOption() {
     if (options.size() > 1) {
-      throw new IllegalStateException(name + " has " + options.size() + " options: choose one");
+      throw new IllegalStateException(
+          Echo.of(name) + " has " + options.size() + " options: choose one");
     }
     return options.get(0);
   }
@@ -55,7 +57,9 @@ public record Product(
             () -> {
               List<String> known = options.stream().map(ProductOption::value).toList();
               return new InvalidArgumentException(
-                  "value", value, "must be one of " + known + ", but was '" + value + "'");
+                  "value",
+                  value,
+                  "must be one of " + Echo.of(known) + ", but was '" + Echo.of(value) + "'");
             });
   }
 }

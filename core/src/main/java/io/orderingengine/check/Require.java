@@ -154,6 +154,6 @@ public final class Require {
   }
 
   private static String shown(String text) {
-    return text.length() > SHOWN ? "'" + text.substring(0, SHOWN) + "…'" : "'" + text + "'";
+    return "'" + Echo.cut(text, SHOWN) + "'";
   }
 }

@@ -32,7 +32,9 @@ public final class InvalidArgumentException extends IllegalArgumentException {
     return field;
   }
 
-  /** Returns the invalid value, which may be null. */
+  /**
+   * Returns the invalid value, which may be null. The message has only the start of a long value.
+   */
   public @Nullable Object value() {
     return value;
   }

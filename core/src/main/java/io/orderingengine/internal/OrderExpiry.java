@@ -1,5 +1,6 @@
 package io.orderingengine.internal;
 
+import io.orderingengine.check.Echo;
 import io.orderingengine.internal.command.order.ExpireOrders;
 import io.orderingengine.internal.command.order.KnownOrder;
 import io.orderingengine.spi.StoreQueries;
@@ -66,7 +67,7 @@ public final class OrderExpiry {
           Level.WARNING,
           "these unpaid orders cannot expire, because their option or coupon is missing, or"
               + " the refund would overflow the balance: {0}",
-          broken);
+          Echo.of(broken));
     }
     return expired;
   }

@@ -57,6 +57,10 @@ public interface Orders {
    * immediately. Any later failure, including a failure of {@link Checkout#validate}, completes the
    * returned stage exceptionally.
    *
+   * <p>Cancelling the stage's future, or a coroutine that awaits the stage, does not cancel the
+   * command: the order may still be placed and paid. To learn the outcome, use an idempotency key
+   * and repeat the call.
+   *
    * @throws UnsupportedOperationException if the store joins the transaction of the calling thread
    */
   CompletionStage<Outcome<Order>> checkoutAsync(Checkout checkout);

@@ -19,7 +19,10 @@ public interface UserOrders {
   /** Runs {@link #pay(OrderId)} with an idempotency key. */
   Outcome<Order> pay(OrderId orderId, String key);
 
-  /** Runs {@link #pay(OrderId)} asynchronously; see {@link Orders#checkoutAsync}. */
+  /**
+   * Runs {@link #pay(OrderId)} asynchronously; see {@link Orders#checkoutAsync}. Cancelling the
+   * stage's future, or a coroutine that awaits the stage, does not cancel the payment.
+   */
   CompletionStage<Outcome<Order>> payAsync(OrderId orderId);
 
   /** Runs {@link #payAsync(OrderId)} with an idempotency key. */

@@ -1,5 +1,6 @@
 package io.orderingengine.payment;
 
+import io.orderingengine.check.Echo;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
@@ -11,6 +12,13 @@ import io.orderingengine.value.Rejection;
  */
 public record ConflictingPaymentEvent(PaymentEvent event, Money recordedAmount)
     implements Rejection {
+  /** Creates the rejection. A refund key of more than 255 characters is shortened. */
+  public ConflictingPaymentEvent {
+    if (event.refundKey() != null) {
+      event = event.withRefundKey(Echo.of(event.refundKey()));
+    }
+  }
+
   @Override
   public String code() {
     return "CONFLICTING_PAYMENT_EVENT";

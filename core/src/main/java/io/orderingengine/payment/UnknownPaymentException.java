@@ -1,5 +1,7 @@
 package io.orderingengine.payment;
 
+import io.orderingengine.check.Echo;
+
 /**
  * Thrown by a {@link RefundHandler} for a payment that its provider does not have, such as a bank
  * transfer in a shop whose handler refunds cards. The refund {@linkplain
@@ -13,7 +15,7 @@ public final class UnknownPaymentException extends IllegalArgumentException {
 
   /** Creates an exception for the payment with this id. */
   public UnknownPaymentException(String paymentId) {
-    super("the refund handler does not know the payment " + paymentId);
+    super("the refund handler does not know the payment " + Echo.of(paymentId));
     this.paymentId = paymentId;
   }
 

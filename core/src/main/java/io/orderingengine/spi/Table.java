@@ -1,5 +1,6 @@
 package io.orderingengine.spi;
 
+import io.orderingengine.check.Echo;
 import io.orderingengine.spi.Column.Kind;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
@@ -229,7 +230,7 @@ public final class Table<R> {
       return constructor.newInstance(values);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(
-          "cannot create a row of " + name + " from " + Arrays.toString(values), e);
+          "cannot create a row of " + name + " from " + Echo.of(Arrays.toString(values)), e);
     }
   }
 

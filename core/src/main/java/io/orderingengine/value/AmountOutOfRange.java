@@ -1,5 +1,7 @@
 package io.orderingengine.value;
 
+import io.orderingengine.check.Echo;
+
 /**
  * A total would overflow the 64-bit integer in which amounts are stored.
  *
@@ -20,6 +22,6 @@ public record AmountOutOfRange(String field, Money amount) implements Rejection 
 
   @Override
   public String message() {
-    return "The %s would exceed %d; use smaller amounts.".formatted(field, Long.MAX_VALUE);
+    return "The %s would exceed %d; use smaller amounts.".formatted(Echo.of(field), Long.MAX_VALUE);
   }
 }

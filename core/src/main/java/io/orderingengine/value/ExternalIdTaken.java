@@ -1,5 +1,7 @@
 package io.orderingengine.value;
 
+import io.orderingengine.check.Echo;
+
 /**
  * An external id or an application-assigned id is already in use.
  *
@@ -22,6 +24,6 @@ public record ExternalIdTaken(String externalId, String type, long takenBy) impl
   @Override
   public String message() {
     return "External id '%s' already belongs to %s %d; use that one, or choose another external id."
-        .formatted(externalId, type, takenBy);
+        .formatted(Echo.of(externalId), Echo.of(type), takenBy);
   }
 }

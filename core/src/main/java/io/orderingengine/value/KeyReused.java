@@ -1,5 +1,7 @@
 package io.orderingengine.value;
 
+import io.orderingengine.check.Echo;
+
 /**
  * The idempotency key was already used with different arguments.
  *
@@ -19,6 +21,6 @@ public record KeyReused(String key) implements Rejection {
   @Override
   public String message() {
     return "The key or payment reference '%s' was already used for a different request."
-        .formatted(key);
+        .formatted(Echo.of(key));
   }
 }

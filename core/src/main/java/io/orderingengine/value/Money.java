@@ -7,6 +7,10 @@ import io.orderingengine.check.Require;
  * Amounts can be negative, as in a balance history. Arithmetic is exact and throws {@link
  * ArithmeticException} if the result overflows a {@code long}. Immutable.
  *
+ * <p>A plain Jackson 2 {@code ObjectMapper} writes {@link #isPositive} and {@link #isNegative} as
+ * properties, and then fails to read them. The Spring Boot starter has Jackson modules that map an
+ * amount to a number.
+ *
  * @param amount the amount in minor units
  */
 public record Money(long amount) implements Comparable<Money> {

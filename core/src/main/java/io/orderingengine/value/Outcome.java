@@ -4,6 +4,7 @@ import io.orderingengine.check.CanIgnoreReturnValue;
 import io.orderingengine.check.Require;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a command: {@link Accepted} with a value, or {@link Rejected} with a reason. Store
@@ -49,10 +50,10 @@ public sealed interface Outcome<T> {
 
   /**
    * Converts this outcome to a single result. Calls {@code accepted} with the value if the command
-   * was accepted, or {@code rejected} with the reason if it was rejected.
+   * was accepted, or {@code rejected} with the reason if it was rejected. The result may be null.
    */
   @CanIgnoreReturnValue
-  default <R> R fold(
+  default <R extends @Nullable Object> R fold(
       Function<? super T, ? extends R> accepted,
       Function<? super Rejection, ? extends R> rejected) {
     Require.present("accepted", accepted);

@@ -1,5 +1,6 @@
 package io.orderingengine.value;
 
+import io.orderingengine.check.Echo;
 import io.orderingengine.check.Require;
 import io.orderingengine.exception.InvalidArgumentException;
 import java.time.Duration;
@@ -69,7 +70,7 @@ public record PageRequest(int size, boolean newestFirst, @Nullable Position afte
       // Reported below, like a token in another format.
     }
     throw new InvalidArgumentException(
-        "token", token, "must come from PageRequest.token(), but was '" + token + "'");
+        "token", token, "must come from PageRequest.token(), but was '" + Echo.of(token) + "'");
   }
 
   private static PageRequest parsed(String token) {

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.Method;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class OutcomeTest {
@@ -16,6 +20,15 @@ class OutcomeTest {
     assertThat(yes.<String>fold(value -> "yes " + value, Rejection::code)).isEqualTo("yes 7");
     assertThat(no.<String>fold(value -> "yes " + value, Rejection::code))
         .isEqualTo("AMOUNT_OUT_OF_RANGE");
+  }
+
+  /** Kotlin rejects {@code fold({ it }, { null })} unless the bound is nullable. */
+  @Test
+  void foldMayReturnNull() throws NoSuchMethodException {
+    assertThat(no.<@Nullable Integer>fold(value -> value, reason -> null)).isNull();
+    Method fold = Outcome.class.getMethod("fold", Function.class, Function.class);
+    AnnotatedType bound = fold.getTypeParameters()[0].getAnnotatedBounds()[0];
+    assertThat(bound.isAnnotationPresent(Nullable.class)).isTrue();
   }
 
   @Test
