@@ -99,6 +99,10 @@
     <spring-6.version>6.2.19</spring-6.version>
     <jackson-2.version>2.21.4</jackson-2.version>
     <jackson-3.version>3.1.8</jackson-3.version>
+    <springdoc-2.version>2.8.17</springdoc-2.version>
+    <springdoc-3.version>3.2.0</springdoc-3.version>
+    <swagger.version>2.2.47</swagger.version>
+    <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <micrometer.version>1.15.12</micrometer.version>
     <spring-security.version>6.5.11</spring-security.version>
     <tomcat.version>10.1.50</tomcat.version>

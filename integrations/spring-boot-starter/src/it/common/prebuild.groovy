@@ -22,4 +22,8 @@ common.resolve('src').toFile().eachFileRecurse(groovy.io.FileType.FILES) { file 
   copy.parentFile.mkdirs()
   copy.text = file.text
 }
+
+def samples = 'src/test/java/io/orderingengine/spring/SampleRecords.java'
+new File(basedir, samples).parentFile.mkdirs()
+new File(basedir, samples).text = new File(root, "integrations/spring-boot-starter/$samples").text
 return true

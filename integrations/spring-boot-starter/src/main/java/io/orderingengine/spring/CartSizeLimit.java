@@ -4,13 +4,8 @@ import io.orderingengine.order.CheckoutItem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.Ordered;
@@ -35,7 +30,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAd
 class CartSizeLimit extends RequestBodyAdviceAdapter {
   private final int maxBytes;
 
-  /** Has at most one entry for each parameter of a controller method. */
+  /** Has at most one entry for each type of request body. */
   private final Map<Type, Boolean> isCart = new ConcurrentReferenceHashMap<>();
 
   CartSizeLimit(DataSize max) {
@@ -71,33 +66,14 @@ class CartSizeLimit extends RequestBodyAdviceAdapter {
   @Override
   public boolean supports(
       MethodParameter parameter, Type type, Class<? extends HttpMessageConverter<?>> converter) {
-    Type resolved = GenericTypeResolver.resolveType(type, parameter.getContainingClass());
-    return Boolean.TRUE.equals(
-        isCart.computeIfAbsent(
-            resolved, key -> hasItems(ResolvableType.forType(key), new HashSet<>())));
+    return isCart(GenericTypeResolver.resolveType(type, parameter.getContainingClass()));
   }
 
-  /** Searches the type, its type arguments and, outside the JDK, its fields and supertypes. */
-  private static boolean hasItems(ResolvableType type, Set<Type> seen) {
-    Class<?> raw = type.resolve();
-    if (raw == null || !seen.add(type.getType())) {
-      return false;
-    }
-    if (raw == CheckoutItem.class
-        || hasItems(type.getComponentType(), seen)
-        || Arrays.stream(type.getGenerics()).anyMatch(argument -> hasItems(argument, seen))) {
-      return true;
-    }
-    if (raw.getName().startsWith("java.")) {
-      return false;
-    }
-    for (Field field : raw.getDeclaredFields()) {
-      if (!Modifier.isStatic(field.getModifiers())
-          && hasItems(ResolvableType.forField(field), seen)) {
-        return true;
-      }
-    }
-    return hasItems(type.getSuperType(), seen);
+  boolean isCart(Type type) {
+    return Boolean.TRUE.equals(
+        isCart.computeIfAbsent(
+            type,
+            key -> NestedTypes.anyMatch(ResolvableType.forType(key), CheckoutItem.class::equals)));
   }
 
   @Override
@@ -107,10 +83,14 @@ class CartSizeLimit extends RequestBodyAdviceAdapter {
       Type type,
       Class<? extends HttpMessageConverter<?>> converter)
       throws IOException {
+    return new BufferedMessage(message.getHeaders(), new ByteArrayInputStream(read(message)));
+  }
+
+  byte[] read(HttpInputMessage message) throws IOException {
     byte[] body = message.getBody().readNBytes(maxBytes + 1);
     if (body.length > maxBytes) {
       throw new TooLargeException(maxBytes);
     }
-    return new BufferedMessage(message.getHeaders(), new ByteArrayInputStream(body));
+    return body;
   }
 }

@@ -26,6 +26,7 @@ import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
 import java.time.Instant;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Mix-ins that define the JSON format of the engine's types: ids and money are numbers, and the
@@ -54,6 +55,15 @@ final class OrderingJson {
           entry(RecordedPaymentEvent.class, Recorded.class));
 
   private OrderingJson() {}
+
+  /** Returns the class of the single JSON value that represents a type, or null if it has none. */
+  static @Nullable Class<?> scalar(Class<?> type) {
+    Class<?> mixIn = ANNOTATIONS.get(type);
+    if (mixIn == Id.class || mixIn == Amount.class) {
+      return Long.class;
+    }
+    return mixIn == Token.class ? String.class : null;
+  }
 
   private abstract static class Id {
     @JsonCreator(mode = PROPERTIES)

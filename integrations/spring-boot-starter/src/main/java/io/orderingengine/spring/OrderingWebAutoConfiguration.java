@@ -15,11 +15,14 @@ import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
  */
 @AutoConfiguration
 class OrderingWebAutoConfiguration {
+  /** The name of a bean that exists only on Spring MVC. */
+  static final String CART_LIMIT = "orderingCartSizeLimit";
+
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
   @ConditionalOnClass(ResponseBodyAdvice.class)
   @ConditionalOnProperty(name = "ordering-engine.problem-details", matchIfMissing = true)
-  @Import(ProblemResponses.class)
+  @Import({ProblemResponses.class, CartTooLargeResponse.class})
   static class Mvc {}
 
   @Configuration(proxyBeanMethods = false)
@@ -34,9 +37,14 @@ class OrderingWebAutoConfiguration {
   @ConditionalOnClass(ResponseBodyAdvice.class)
   @EnableConfigurationProperties(OrderingEngineProperties.class)
   static class Carts {
-    @Bean
+    @Bean(CART_LIMIT)
     CartSizeLimit orderingCartSizeLimit(OrderingEngineProperties properties) {
       return new CartSizeLimit(properties.maxCartSize());
+    }
+
+    @Bean
+    RouterCartSizeLimit orderingRouterCartSizeLimit(CartSizeLimit limit) {
+      return new RouterCartSizeLimit(limit);
     }
   }
 }

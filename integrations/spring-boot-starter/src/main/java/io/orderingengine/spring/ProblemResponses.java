@@ -64,11 +64,6 @@ class ProblemResponses implements ResponseBodyAdvice<Object> {
     return Problems.invalid(invalid);
   }
 
-  @ExceptionHandler
-  ProblemDetail tooLarge(CartSizeLimit.TooLargeException tooLarge) {
-    return tooLarge.getBody();
-  }
-
   @ExceptionHandler({
     StoreUnavailableException.class,
     StoreTimeoutException.class,

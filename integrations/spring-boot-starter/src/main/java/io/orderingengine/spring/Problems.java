@@ -1,5 +1,6 @@
 package io.orderingengine.spring;
 
+import io.orderingengine.check.Echo;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.value.RejectedException;
@@ -66,7 +67,7 @@ final class Problems {
    */
   static ResponseEntity<ProblemDetail> unavailable(
       RuntimeException failure, HttpMethod method, HttpHeaders headers) {
-    LOGGER.log(Level.WARNING, "responding with status 503: {0}", failure.toString());
+    LOGGER.log(Level.WARNING, "responding with status 503: " + Echo.failure(failure));
     if (READS.contains(method)) {
       return tryAgain("The shop is busy. Try again in a moment.");
     }

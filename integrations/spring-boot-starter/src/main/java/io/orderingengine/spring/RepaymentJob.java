@@ -1,5 +1,6 @@
 package io.orderingengine.spring;
 
+import io.orderingengine.check.Echo;
 import io.orderingengine.order.Repayment;
 import io.orderingengine.order.Repayments;
 import io.orderingengine.value.Page;
@@ -148,7 +149,8 @@ final class RepaymentJob {
       LOGGER.log(
           Level.WARNING,
           "repayment %d of order %s, %s through %s, is still due: %s"
-              .formatted(due.id(), due.orderId(), due.amount(), due.reference(), failure),
+              .formatted(
+                  due.id(), due.orderId(), due.amount(), due.reference(), Echo.failure(failure)),
           before.count() == 0 ? failure : null);
     }
   }

@@ -1,6 +1,7 @@
 package io.orderingengine.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.web.servlet.function.ServerResponse.ok;
 
 import io.orderingengine.order.CheckoutItem;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.springframework.boot.autoconfigure.http.HttpMessageConvertersAutoConf
 import org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration;
 import org.springframework.boot.autoconfigure.web.servlet.WebMvcAutoConfiguration;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.http.MediaType;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
@@ -18,6 +20,9 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.context.WebApplicationContext;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.RouterFunctions;
+import org.springframework.web.servlet.function.ServerResponse;
 
 /** Which request bodies are limited, and to what size. */
 final class CartSizeLimitTest {
@@ -31,7 +36,8 @@ final class CartSizeLimitTest {
                   HttpMessageConvertersAutoConfiguration.class,
                   WebMvcAutoConfiguration.class,
                   OrderingWebAutoConfiguration.class))
-          .withBean(Shop.class);
+          .withBean(Shop.class)
+          .withBean(RouterFunction.class, CartSizeLimitTest::routes);
 
   record Basket(List<Basket> parts, List<CheckoutItem> items) {}
 
@@ -53,6 +59,15 @@ final class CartSizeLimitTest {
     int trees(@RequestBody List<Tree> trees) {
       return trees.size();
     }
+  }
+
+  private static RouterFunction<ServerResponse> routes() {
+    var cart = new ParameterizedTypeReference<List<CheckoutItem>>() {};
+    return RouterFunctions.route()
+        .POST("/fn/cart/{user}", in -> ok().body(in.pathVariable("user") + in.body(cart)))
+        .POST("/fn/baskets", in -> ok().body(in.body(Basket[].class).length))
+        .POST("/fn/trees", in -> ok().body(in.body(Tree[].class).length))
+        .build();
   }
 
   private static MockHttpServletResponse post(WebApplicationContext context, String path, int bytes)
@@ -80,6 +95,19 @@ final class CartSizeLimitTest {
   }
 
   @Test
+  void routerFunctionsHaveTheSameLimit() {
+    application.run(
+        context -> {
+          assertThat(post(context, "/fn/cart/7", MEGABYTE).getContentAsString()).isEqualTo("7[]");
+          MockHttpServletResponse refused = post(context, "/fn/cart/7", MEGABYTE + 1);
+          assertThat(refused.getStatus()).isEqualTo(413);
+          assertThat(refused.getContentAsString()).contains("CART_TOO_LARGE");
+          assertThat(post(context, "/fn/baskets", MEGABYTE + 1).getStatus()).isEqualTo(413);
+          assertThat(post(context, "/fn/trees", MEGABYTE + 1).getStatus()).isEqualTo(200);
+        });
+  }
+
+  @Test
   void theLimitIsConfigurableAndNeedsNoProblemDetails() {
     application
         .withPropertyValues(
@@ -88,6 +116,7 @@ final class CartSizeLimitTest {
             context -> {
               assertThat(post(context, "/cart", 10).getStatus()).isEqualTo(200);
               assertThat(post(context, "/cart", 11).getStatus()).isEqualTo(413);
+              assertThat(post(context, "/fn/cart/7", 11).getStatus()).isEqualTo(413);
             });
   }
 }

@@ -1,8 +1,10 @@
 package io.orderingengine.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductId;
@@ -146,6 +148,15 @@ final class OrderingJsonTest {
         }
       }
     }
+  }
+
+  @Test
+  void aPlainJackson2MapperNeedsTheModuleToReadItsOwnMoney() throws Exception {
+    String json = new ObjectMapper().writeValueAsString(Money.of(7));
+    assertThatThrownBy(() -> new ObjectMapper().readValue(json, Money.class))
+        .isInstanceOf(UnrecognizedPropertyException.class);
+    ObjectMapper mapper = new ObjectMapper().registerModule(new OrderingJackson2Module());
+    assertThat(mapper.readValue(json, Money.class)).isEqualTo(Money.of(7));
   }
 
   @Test

@@ -10,8 +10,11 @@ import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.ProblemDetail;
 import org.springframework.test.web.reactive.server.WebTestClient;
 import org.springframework.test.web.servlet.client.MockMvcWebTestClient;
@@ -87,6 +90,15 @@ final class ProblemsTest {
     assertThat(unknown.getProperties()).containsEntry("code", "OUTCOME_UNKNOWN");
     assertThat(unknown.getDetail()).contains("Check before you send it again");
     client.post().uri("/unknown").exchange().expectHeader().doesNotExist("Retry-After");
+  }
+
+  @Test
+  void aHugeFailureIsShortenedInTheLog() {
+    try (var log = new LoggedMessages()) {
+      var failure = new StoreUnavailableException("x".repeat(100_000));
+      var unused = Problems.unavailable(failure, HttpMethod.GET, new HttpHeaders());
+      assertThat(log.soFar()).anyMatch(line -> line.endsWith("x…") && line.length() < 1_100);
+    }
   }
 
   @ParameterizedTest

@@ -95,6 +95,15 @@ class ShopApplicationTests {
   }
 
   @Test
+  void aRouterFunctionRefusesAHugeCartToo() {
+    assertThat(http.post("/quote", "", "[{\"optionId\": 4, \"quantity\": 2}]").at("$[0].optionId"))
+        .isEqualTo(4);
+    Answer huge = http.postChunked("/quote", "", "[" + " ".repeat(1 << 20) + "]");
+    assertThat(huge.status()).isEqualTo(413);
+    assertThat(huge.at("$.code")).isEqualTo("CART_TOO_LARGE");
+  }
+
+  @Test
   void aControllerMayReturnAnOutcome() {
     String cancel = "/orders/" + buy("cart-0", mug, 1).at("$.id") + "/cancel";
     assertThat(http.post(cancel, "", "").at("$.status")).isEqualTo("CANCELLED");

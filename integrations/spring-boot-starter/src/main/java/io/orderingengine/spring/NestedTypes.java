@@ -1,0 +1,45 @@
+package io.orderingengine.spring;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.springframework.core.ResolvableType;
+
+/** Searches a type, its type arguments and, outside the JDK, its fields and supertypes. */
+final class NestedTypes {
+  private final Predicate<Class<?>> wanted;
+  private final Set<Type> seen = new HashSet<>();
+
+  private NestedTypes(Predicate<Class<?>> wanted) {
+    this.wanted = wanted;
+  }
+
+  static boolean anyMatch(ResolvableType type, Predicate<Class<?>> wanted) {
+    return new NestedTypes(wanted).search(type);
+  }
+
+  private boolean search(ResolvableType type) {
+    Class<?> raw = type.resolve();
+    if (raw == null || !seen.add(type.getType())) {
+      return false;
+    }
+    if (wanted.test(raw)
+        || search(type.getComponentType())
+        || Arrays.stream(type.getGenerics()).anyMatch(this::search)) {
+      return true;
+    }
+    if (raw.getName().startsWith("java.")) {
+      return false;
+    }
+    for (Field field : raw.getDeclaredFields()) {
+      if (!Modifier.isStatic(field.getModifiers()) && search(ResolvableType.forField(field))) {
+        return true;
+      }
+    }
+    return search(type.getSuperType());
+  }
+}

@@ -1,0 +1,94 @@
+package io.orderingengine.spring;
+
+import io.orderingengine.order.ReturnedItem;
+import io.swagger.v3.oas.models.media.ComposedSchema;
+import io.swagger.v3.oas.models.media.JsonSchema;
+import io.swagger.v3.oas.models.media.ObjectSchema;
+import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.media.StringSchema;
+import java.lang.reflect.RecordComponent;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds to the schema of an engine's record which properties are required, nullable or derived. The
+ * resolver may pass the same schema several times.
+ *
+ * @param is31 whether the document is OpenAPI 3.1, rather than 3.0
+ */
+record OpenApiRecords(boolean is31) {
+  void complete(Class<?> type, Schema<?> schema) {
+    if (schema.getProperties() != null) {
+      schema.getProperties().replaceAll((name, property) -> complete(type, schema, name, property));
+    }
+  }
+
+  private Schema<?> complete(Class<?> type, Schema<?> parent, String name, Schema<?> property) {
+    RecordComponent component = component(type, name).orElse(null);
+    if (component == null) {
+      return property.readOnly(true);
+    }
+    Schema<?> corrected = corrected(component.getType(), property);
+    if (isNullable(component)) {
+      return nullable(corrected);
+    }
+    boolean isListed = parent.getRequired() != null && parent.getRequired().contains(name);
+    if (!isListed && !hasDefault(component)) {
+      parent.addRequiredItem(name);
+    }
+    return corrected;
+  }
+
+  /** Also finds the component if a naming strategy has changed its case. */
+  private static Optional<RecordComponent> component(Class<?> type, String property) {
+    return Arrays.stream(type.getRecordComponents())
+        .filter(component -> component.getName().equalsIgnoreCase(property.replaceAll("[-_.]", "")))
+        .findFirst();
+  }
+
+  private static boolean isNullable(RecordComponent component) {
+    return component.getType() == Optional.class
+        || component.getAnnotatedType().isAnnotationPresent(Nullable.class);
+  }
+
+  private static boolean hasDefault(RecordComponent component) {
+    return component.getDeclaringRecord() == ReturnedItem.class
+        && component.getName().equals("kept");
+  }
+
+  /** Replaces the schemas that the resolver derives from the getters of JDK classes. */
+  private static Schema<?> corrected(Class<?> type, Schema<?> property) {
+    if (property.getProperties() != null && type.getPackageName().equals("java.time")) {
+      return new StringSchema().format(type == Duration.class ? "duration" : null);
+    }
+    return type == Throwable.class ? new ObjectSchema().additionalProperties(true) : property;
+  }
+
+  private Schema<?> nullable(Schema<?> property) {
+    if (property.get$ref() != null) {
+      return new ComposedSchema().addOneOfItem(property).addOneOfItem(onlyNull());
+    }
+    if (property.getEnum() != null && property.getEnum().stream().noneMatch(any -> any == null)) {
+      property.addEnumItemObject(null);
+    }
+    if (!is31) {
+      property.setNullable(true);
+    } else if (property.getTypes() != null) {
+      property.addType("null");
+    }
+    return property;
+  }
+
+  /** OpenAPI 3.0 has no null type, and ignores {@code nullable} next to a reference. */
+  private Schema<?> onlyNull() {
+    if (is31) {
+      return new JsonSchema().types(Set.of("null"));
+    }
+    Schema<?> schema = new ObjectSchema().nullable(true);
+    schema.addEnumItemObject(null);
+    return schema;
+  }
+}

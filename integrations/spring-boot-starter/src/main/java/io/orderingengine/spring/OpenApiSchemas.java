@@ -1,0 +1,164 @@
+package io.orderingengine.spring;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.Rejection;
+import io.swagger.v3.core.converter.AnnotatedType;
+import io.swagger.v3.core.converter.ModelConverter;
+import io.swagger.v3.core.converter.ModelConverterContext;
+import io.swagger.v3.core.jackson.ModelResolver;
+import io.swagger.v3.oas.models.media.BooleanSchema;
+import io.swagger.v3.oas.models.media.ObjectSchema;
+import io.swagger.v3.oas.models.media.Schema;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes the engine's types as {@link OrderingJson} writes them. Swagger's resolver has its own
+ * mapper, without the mix-ins. This converter moves itself directly ahead of that resolver, so that
+ * the application's converters come first however they were registered. Thread-safe.
+ */
+final class OpenApiSchemas implements ModelConverter {
+  private static final Map<Class<?>, String> DESCRIPTIONS =
+      Map.of(
+          Money.class, "An amount in minor units, such as cents.",
+          PageRequest.class, "A page token: n20 is the newest 20 items, and o20 the oldest 20.");
+
+  static boolean isEngineType(Class<?> type) {
+    return type.getName().startsWith("io.orderingengine.")
+        && (type.isRecord() || type == Outcome.class || type == Rejection.class);
+  }
+
+  static boolean isScalar(Class<?> type) {
+    return OrderingJson.scalar(type) != null;
+  }
+
+  /** Returns the schema of an outcome's value, or null if the schema is not an outcome's. */
+  static @Nullable Schema<?> outcomeValue(@Nullable Schema<?> schema) {
+    return schema != null
+            && schema.getProperties() != null
+            && schema.getProperties().keySet().equals(Set.of("accepted", "value", "reason"))
+        ? schema.getProperties().get("value")
+        : null;
+  }
+
+  /** Returns the schema of any rejection. It is open, because a new version may add rejections. */
+  static Schema<?> rejection() {
+    return new ObjectSchema()
+        .additionalProperties(true)
+        .description("The details of a rejection, which depend on its code.");
+  }
+
+  @Override
+  public @Nullable Schema<?> resolve(
+      AnnotatedType type, ModelConverterContext context, Iterator<ModelConverter> chain) {
+    if (type.getType() == null || !isEngineType(javaType(type).getRawClass())) {
+      return next(type, context, chain);
+    }
+    List<ModelConverter> converters = new ArrayList<>();
+    chain.forEachRemaining(converters::add);
+    converters.stream()
+        .filter(ModelResolver.class::isInstance)
+        .findFirst()
+        .ifPresent(
+            resolver ->
+                converters.add(converters.indexOf(resolver), new Last(resolver.isOpenapi31())));
+    return next(type, context, converters.iterator());
+  }
+
+  private static @Nullable Schema<?> next(
+      AnnotatedType type, ModelConverterContext context, Iterator<ModelConverter> chain) {
+    return chain.hasNext() ? chain.next().resolve(type, context, chain) : null;
+  }
+
+  private static JavaType javaType(AnnotatedType type) {
+    return TypeFactory.defaultInstance().constructType(type.getType());
+  }
+
+  /** Describes a type that no other converter has described. */
+  private record Last(boolean is31) implements ModelConverter {
+    @Override
+    public @Nullable Schema<?> resolve(
+        AnnotatedType type, ModelConverterContext context, Iterator<ModelConverter> chain) {
+      JavaType java = javaType(type);
+      Class<?> scalar = OrderingJson.scalar(java.getRawClass());
+      if (scalar != null) {
+        return scalar(type, scalar, context, chain);
+      }
+      if (isReplaced(type)) {
+        return next(type, context, chain);
+      }
+      if (java.hasRawClass(Outcome.class)) {
+        return outcome(java.containedTypeOrUnknown(0), context);
+      }
+      if (java.hasRawClass(Rejection.class)) {
+        return rejection();
+      }
+      Schema<?> schema = next(type, context, chain);
+      if (schema != null && java.getRawClass().isRecord()) {
+        new OpenApiRecords(is31).complete(java.getRawClass(), definition(schema, context));
+      }
+      return schema;
+    }
+
+    /** Lets the resolver describe a number or a string, with the application's annotations. */
+    private static @Nullable Schema<?> scalar(
+        AnnotatedType type,
+        Class<?> scalar,
+        ModelConverterContext context,
+        Iterator<ModelConverter> chain) {
+      Type original = type.getType();
+      String description = DESCRIPTIONS.get(javaType(type).getRawClass());
+      try {
+        Schema<?> schema = next(type.type(scalar), context, chain);
+        if (schema != null && schema.getDescription() == null && !isReplaced(type)) {
+          schema.setDescription(description);
+        }
+        return schema;
+      } finally {
+        type.setType(original);
+      }
+    }
+
+    /** Returns whether the application's {@code @Schema} names another type. */
+    private static boolean isReplaced(AnnotatedType type) {
+      return !type.isSkipOverride()
+          && type.getCtxAnnotations() != null
+          && Arrays.stream(type.getCtxAnnotations())
+              .anyMatch(
+                  any ->
+                      any instanceof io.swagger.v3.oas.annotations.media.Schema own
+                          && (own.implementation() != Void.class
+                              || !(own.type() + own.ref()).isEmpty()));
+    }
+
+    /**
+     * Describes an outcome as Jackson writes it, if {@link ProblemResponses} does not unwrap it.
+     */
+    private static Schema<?> outcome(JavaType value, ModelConverterContext context) {
+      Schema<?> schema = new ObjectSchema().addRequiredItem("accepted");
+      schema.addProperty("accepted", new BooleanSchema());
+      schema.addProperty("value", context.resolve(new AnnotatedType(value).resolveAsRef(true)));
+      schema.addProperty("reason", rejection());
+      return schema;
+    }
+
+    private static Schema<?> definition(Schema<?> schema, ModelConverterContext context) {
+      String ref = schema.get$ref();
+      return ref == null
+          ? schema
+          : context
+              .getDefinedModels()
+              .getOrDefault(ref.substring(ref.lastIndexOf('/') + 1), schema);
+    }
+  }
+}

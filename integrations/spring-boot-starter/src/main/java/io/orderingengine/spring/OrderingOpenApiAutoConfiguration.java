@@ -1,0 +1,36 @@
+package io.orderingengine.spring;
+
+import io.swagger.v3.core.converter.ModelConverter;
+import org.springdoc.core.customizers.GlobalOperationCustomizer;
+import org.springdoc.core.utils.SpringDocUtils;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/** Describes the engine's JSON format and problem details to springdoc, if it is present. */
+@AutoConfiguration
+@ConditionalOnWebApplication
+@ConditionalOnClass({GlobalOperationCustomizer.class, ModelConverter.class})
+@ConditionalOnProperty(name = "springdoc.api-docs.enabled", matchIfMissing = true)
+class OrderingOpenApiAutoConfiguration {
+  @Bean
+  OpenApiSchemas orderingOpenApiSchemas() {
+    // Otherwise a @ParameterObject would have parameters such as "userId.value".
+    SpringDocUtils.getConfig().addSimpleTypePredicateForParameterObject(OpenApiSchemas::isScalar);
+    return new OpenApiSchemas();
+  }
+
+  @Bean
+  OpenApiDefaults orderingOpenApiDefaults() {
+    return new OpenApiDefaults();
+  }
+
+  @Bean
+  @ConditionalOnProperty(name = "ordering-engine.problem-details", matchIfMissing = true)
+  OpenApiResponses orderingOpenApiResponses(ApplicationContext context) {
+    return new OpenApiResponses(context.containsBean(OrderingWebAutoConfiguration.CART_LIMIT));
+  }
+}

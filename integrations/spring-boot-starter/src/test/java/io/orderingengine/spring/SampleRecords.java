@@ -1,0 +1,116 @@
+package io.orderingengine.spring;
+
+import io.orderingengine.order.OrderId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Position;
+import java.io.IOException;
+import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.util.ClassUtils;
+
+/** An instance of each record that the API takes or returns. The projects in src/it use it too. */
+public final class SampleRecords {
+  private static final Instant TIME = Instant.parse("2026-03-01T10:00:00.123456Z");
+  private static final String ROOT = "io/orderingengine/";
+
+  /** Packages without such records. */
+  private static final Set<String> OTHERS =
+      Set.of("internal", "monitoring", "spi", "spring", "testing");
+
+  /** They hold a value or reason of any type. */
+  private static final List<Class<?>> OPEN =
+      List.of(Outcome.Accepted.class, Outcome.Rejected.class);
+
+  /** Has the kinds of components that a new record of the API may have. */
+  public record Unusual(
+      LocalDate day,
+      ZoneId zone,
+      List<Money> amounts,
+      @Nullable Duration delay,
+      @Nullable Position position,
+      Optional<OrderId> orderId) {}
+
+  private SampleRecords() {}
+
+  public static Stream<Class<?>> records() throws IOException {
+    List<Class<?>> records = new ArrayList<>(List.of(Unusual.class));
+    for (Resource file :
+        new PathMatchingResourcePatternResolver()
+            .getResources("classpath*:" + ROOT + "*/*.class")) {
+      String path = file.getURL().getPath();
+      String name = path.substring(path.lastIndexOf(ROOT), path.length() - ".class".length());
+      if (OTHERS.contains(Path.of(name).getName(2).toString())) {
+        continue;
+      }
+      Class<?> type = ClassUtils.resolveClassName(name.replace('/', '.'), null);
+      if (type.isRecord() && Modifier.isPublic(type.getModifiers()) && !OPEN.contains(type)) {
+        records.add(type);
+      }
+    }
+    return records.stream();
+  }
+
+  /** A record with a value in each component, or only where it must have one. */
+  public static Object sample(Class<?> type, boolean whole) throws ReflectiveOperationException {
+    RecordComponent[] components = type.getRecordComponents();
+    Class<?>[] types = Stream.of(components).map(RecordComponent::getType).toArray(Class[]::new);
+    Object[] values = new Object[components.length];
+    for (int i = 0; i < values.length; i++) {
+      AnnotatedType component = components[i].getAnnotatedType();
+      values[i] =
+          whole || !component.isAnnotationPresent(Nullable.class)
+              ? value(component.getType(), whole)
+              : null;
+    }
+    return type.getDeclaredConstructor(types).newInstance(values);
+  }
+
+  private static Object value(Type type, boolean whole) throws ReflectiveOperationException {
+    if (type instanceof ParameterizedType container) {
+      Type content = container.getActualTypeArguments()[0];
+      if (container.getRawType() == Set.class) {
+        return Set.of(value(content, whole));
+      }
+      return container.getRawType() == List.class
+          ? List.of(value(content, whole))
+          : Optional.of(value(content, whole)).filter(any -> whole);
+    }
+    if (type == long.class || type == Long.class) {
+      return 7L;
+    } else if (type == int.class || type == Integer.class) {
+      return 7;
+    } else if (type == boolean.class) {
+      return true;
+    } else if (type == Instant.class) {
+      return TIME;
+    } else if (type == LocalDate.class) {
+      return LocalDate.of(2026, 3, 1);
+    } else if (type == ZoneId.class) {
+      return ZoneId.of("Asia/Seoul");
+    } else if (type == Duration.class) {
+      return Duration.ofDays(7);
+    } else if (type instanceof Class<?> known && known.isRecord()) {
+      return sample(known, whole);
+    } else if (type instanceof Class<?> known && known.isEnum()) {
+      return known.getEnumConstants()[0];
+    }
+    return "text";
+  }
+}
