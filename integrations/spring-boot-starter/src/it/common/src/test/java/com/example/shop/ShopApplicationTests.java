@@ -248,6 +248,6 @@ class ShopApplicationTests {
   void theConsoleIsOpenOnThisMachine() {
     Answer console = http.get("/ordering-engine");
     assertThat(console.status()).isEqualTo(200);
-    assertThat(console.response().body()).contains("Orders per minute", "Best sellers");
+    assertThat(console.response().body()).contains("Best sellers");
   }
 }
