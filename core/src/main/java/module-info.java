@@ -22,6 +22,7 @@ module io.orderingengine.core {
   exports io.orderingengine.monitoring;
   exports io.orderingengine.order;
   exports io.orderingengine.payment;
+  exports io.orderingengine.report;
   exports io.orderingengine.spi;
   exports io.orderingengine.user;
   exports io.orderingengine.value;

@@ -11,6 +11,7 @@ import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Repayments;
 import io.orderingengine.payment.Payments;
+import io.orderingengine.report.Reports;
 import io.orderingengine.user.Users;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Outcome;
@@ -39,9 +40,9 @@ import java.util.function.DoubleConsumer;
  * <p>An idempotency key makes a command safe to retry. The key is the last argument: 1 to 255
  * characters that identify one call, such as the id of a web request. A retry with the same key and
  * the same arguments changes nothing. The retry returns the first call's result, such as an order,
- * including any changes made to that order since. A call with the same key and different arguments
- * is rejected with {@link KeyReused}. Rejections are not stored, so a rejected command runs again
- * when it is retried.
+ * including any changes made to that order since, and {@link Outcome#wasReplayed} tells it from the
+ * first call. A call with the same key and different arguments is rejected with {@link KeyReused}.
+ * Rejections are not stored, so a rejected command runs again when it is retried.
  *
  * <p>A command takes a key if the command creates or adds something, or if a retry without a key
  * would be rejected. These commands take no key:
@@ -87,6 +88,11 @@ public interface OrderingEngine extends AutoCloseable {
   /** Returns the API for recording provider payments and managing pending refunds. */
   default Payments payments() {
     throw new UnsupportedOperationException("this engine has no payment ledger");
+  }
+
+  /** Returns the API for the shop's totals and its open work. */
+  default Reports reports() {
+    throw new UnsupportedOperationException("this engine has no reports");
   }
 
   /**

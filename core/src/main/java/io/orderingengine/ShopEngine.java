@@ -14,6 +14,7 @@ import io.orderingengine.internal.EngineCoupons;
 import io.orderingengine.internal.EngineEvents;
 import io.orderingengine.internal.EngineOrders;
 import io.orderingengine.internal.EnginePayments;
+import io.orderingengine.internal.EngineReports;
 import io.orderingengine.internal.EngineUsers;
 import io.orderingengine.internal.IdempotencyKeys;
 import io.orderingengine.internal.OrderCalls;
@@ -41,6 +42,7 @@ import io.orderingengine.internal.sales.SoldUnits;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Repayments;
 import io.orderingengine.payment.Payments;
+import io.orderingengine.report.Reports;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.Users;
@@ -64,6 +66,7 @@ final class ShopEngine implements OrderingEngine {
   private final Balances balances;
   private final EngineOrders orders;
   private final EnginePayments payments;
+  private final Reports reports;
   private final ShopTracking tracking;
   private final LegacyRepayments repayments;
   private final EngineEvents events;
@@ -100,6 +103,7 @@ final class ShopEngine implements OrderingEngine {
         new EngineOrders(
             calls, LegacyConfirmations::new, settings.unpaidFor, settings.sharesRefunds);
     payments = new EnginePayments(calls);
+    reports = new EngineReports(calls, settings.openPaymentGracePeriod);
     repayments = new LegacyRepayments(calls);
     events = new EngineEvents(gateway, new Outbox(store, clock, ids, retry));
     hasEvents = settings.events;
@@ -180,6 +184,11 @@ final class ShopEngine implements OrderingEngine {
   @Override
   public Payments payments() {
     return payments;
+  }
+
+  @Override
+  public Reports reports() {
+    return reports;
   }
 
   @Deprecated

@@ -76,6 +76,10 @@ class ArchitectureTest {
       knowsOnly("event", "value", "user", "catalog", "coupon", "balance", "order");
 
   @ArchTest
+  static final ArchRule report =
+      knowsOnly("report", "value", "catalog", "order", "payment", "event");
+
+  @ArchTest
   static final ArchRule spi =
       knowsOnly("spi", "value", "user", "catalog", "coupon", "balance", "order", "event");
 
@@ -91,6 +95,7 @@ class ArchitectureTest {
           "order",
           "payment",
           "event",
+          "report",
           "spi",
           "audit",
           "monitoring");

@@ -50,6 +50,23 @@ public interface Balances {
   /** Returns a user's balance, or empty if the user does not exist. */
   Optional<Balance> find(UserId userId);
 
-  /** Returns one page of a user's balance history. The page is empty if the user does not exist. */
+  /**
+   * Returns one page of a user's balance history. The oldest entry is the opening balance: a {@code
+   * TOP_UP}, whose amount is 0 if the user registered without money. The page is empty if the user
+   * does not exist.
+   */
   Page<BalanceEntry> history(UserId userId, PageRequest request);
+
+  /**
+   * Returns one page of the {@linkplain #history history}, with the balance after each entry. If
+   * you continue with {@link Page#next} or its token, a page costs the same at any depth, apart
+   * from summing the entries of the last five minutes. A request that you position yourself sums
+   * all newer entries.
+   *
+   * <p>The token carries the running balance, so a client that edits it sees wrong balances. Use
+   * them for display only.
+   */
+  default Page<StatementLine> statement(UserId userId, PageRequest request) {
+    throw new UnsupportedOperationException("these balances have no statement");
+  }
 }

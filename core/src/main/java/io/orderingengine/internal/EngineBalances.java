@@ -3,6 +3,7 @@ package io.orderingengine.internal;
 import io.orderingengine.balance.Balance;
 import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.Balances;
+import io.orderingengine.balance.StatementLine;
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.user.MoveBalance;
@@ -74,5 +75,10 @@ public final class EngineBalances implements Balances {
         (queries, keyset) -> queries.balanceHistory(userId.value(), keyset),
         CommandGateway::position,
         FromRows::balanceEntry);
+  }
+
+  @Override
+  public Page<StatementLine> statement(UserId userId, PageRequest request) {
+    return new Statements(gateway).page(Require.present("userId", userId).value(), request);
   }
 }

@@ -14,6 +14,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.EventSubject;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Page;
@@ -22,7 +23,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 public final class EngineEvents implements Events {
@@ -80,10 +83,14 @@ public final class EngineEvents implements Events {
 
   @Override
   public Page<DelayedEvents> delayed(PageRequest request) {
+    return page(gateway, request, StoreQueries::eventDelays);
+  }
+
+  static Page<DelayedEvents> page(
+      CommandGateway gateway, PageRequest request, CommandGateway.PageQuery<EventDelayRow> query) {
     return gateway.page(
         request,
-        (queries, keyset) ->
-            queries.eventDelays(keyset).stream().map(row -> Delayed.of(row, queries)).toList(),
+        (queries, keyset) -> Delayed.of(query.rows(queries, keyset), queries),
         delayed -> CommandGateway.position(delayed.row),
         Delayed::view);
   }
@@ -94,15 +101,18 @@ public final class EngineEvents implements Events {
     return gateway.find(
         queries -> {
           EventDelayRow row = queries.find(Table.EVENT_DELAYS.key(subject));
-          return row == null ? null : Delayed.of(row, queries);
+          return row == null ? null : Delayed.of(List.of(row), queries).get(0);
         },
         Delayed::view);
   }
 
   /** A delay, and the first of its events, unless that was delivered in the meantime. */
   private record Delayed(EventDelayRow row, @Nullable EventRow event) {
-    static Delayed of(EventDelayRow row, StoreQueries queries) {
-      return new Delayed(row, queries.find(Table.EVENTS, row.eventId()));
+    static List<Delayed> of(List<EventDelayRow> rows, StoreQueries queries) {
+      Map<Long, EventRow> events =
+          queries.find(Table.EVENTS, RowIds.of(rows, EventDelayRow::eventId)).stream()
+              .collect(Collectors.toMap(EventRow::id, event -> event));
+      return rows.stream().map(row -> new Delayed(row, events.get(row.eventId()))).toList();
     }
 
     DelayedEvents view() {

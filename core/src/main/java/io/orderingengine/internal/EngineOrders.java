@@ -5,9 +5,11 @@ import io.orderingengine.internal.command.order.ChangeOptions;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.OrderViews;
 import io.orderingengine.internal.command.order.PlaceOrder;
+import io.orderingengine.internal.history.OrderHistories;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderReason;
@@ -251,6 +253,12 @@ public final class EngineOrders extends OrderAccess implements Orders {
       next = page.next().orElse(null);
     }
     return Math.min(count, max);
+  }
+
+  @Override
+  public List<OrderHistoryEntry> history(OrderId orderId) {
+    long id = Require.present("orderId", orderId).value();
+    return gateway.read(queries -> OrderHistories.of(id, queries));
   }
 
   @Override

@@ -109,11 +109,7 @@ public record OrderCalls(
 
   Page<Order> page(PageRequest request, CommandGateway.PageQuery<OrderRows> query) {
     return pageOfFacts(
-        request,
-        (queries, keyset) ->
-            query.rows(queries, keyset).stream()
-                .map(rows -> OrderFacts.read(rows, queries))
-                .toList());
+        request, (queries, keyset) -> OrderFacts.read(query.rows(queries, keyset), queries));
   }
 
   Page<Order> pageOfFacts(PageRequest request, CommandGateway.PageQuery<OrderFacts> query) {

@@ -32,11 +32,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * Answers an {@link OrderQuery}. A state is derived from amounts, so no store can select by it.
  * Each state has filters on plain columns that find all of its orders and few others. The search
- * merges their results, derives each order's state, and reads on until the page is full.
+ * merges their results, derives each order's state, and reads on until the page is full. Orders
+ * with a reversal are found through their ledger rows instead.
+ *
+ * @param isAmountDue whether only orders with an amount due after a reversal match
  */
-record OrderSearch(OrderQuery query) {
+record OrderSearch(OrderQuery query, boolean isAmountDue) {
+  OrderSearch(OrderQuery query) {
+    this(query, false);
+  }
+
+  /** Returns the search for paid and cancelled orders with an amount due after a reversal. */
+  static OrderSearch reversed() {
+    return new OrderSearch(
+        OrderQuery.all()
+            .inState(OrderState.PAYMENT_REVERSED, OrderState.CANCELLED, OrderState.EXPIRED),
+        true);
+  }
+
   List<OrderFacts> orders(StoreQueries queries, Keyset wanted) {
-    List<OrderFilter> filters = filters();
+    List<OrderFilter> filters = isAmountDue ? List.of() : filters();
     List<OrderFacts> found = new ArrayList<>();
     Keyset next = wanted;
     while (true) {
@@ -51,11 +66,16 @@ record OrderSearch(OrderQuery query) {
   }
 
   /** An order that changes between two queries may be in both results; the later one counts. */
-  private static List<OrderRows> candidates(
+  private List<OrderRows> candidates(
       List<OrderFilter> filters, StoreQueries queries, Keyset keyset) {
     Map<Long, OrderRows> byId = new LinkedHashMap<>();
     for (OrderFilter filter : filters) {
       queries.orders(filter, keyset).forEach(rows -> byId.put(rows.order().id(), rows));
+    }
+    if (query.states().contains(OrderState.PAYMENT_REVERSED) && !isInAnyState()) {
+      queries
+          .reversedOrders(filter(null), keyset)
+          .forEach(rows -> byId.put(rows.order().id(), rows));
     }
     return keyset.page(byId.values().stream(), OrderRows::order);
   }
@@ -63,11 +83,18 @@ record OrderSearch(OrderQuery query) {
   private Stream<OrderFacts> matching(List<OrderRows> candidates, StoreQueries queries) {
     Map<Long, Long> coupons = query.couponId() == null ? Map.of() : coupons(candidates, queries);
     OrderFilter inAnyState = filter(null);
-    return candidates.stream()
-        .filter(rows -> inAnyState.matches(rows, issued -> coupons.getOrDefault(issued, 0L)))
-        .filter(this::mayHaveState)
-        .map(rows -> OrderFacts.read(rows, queries))
-        .filter(order -> query.states().contains(order.state()));
+    List<OrderRows> possible =
+        candidates.stream()
+            .filter(rows -> inAnyState.matches(rows, issued -> coupons.getOrDefault(issued, 0L)))
+            .filter(this::mayHaveState)
+            .toList();
+    return OrderFacts.read(possible, queries).stream()
+        .filter(order -> query.states().contains(order.state()))
+        .filter(order -> !isAmountDue || order.amountDue() > 0);
+  }
+
+  private boolean isInAnyState() {
+    return query.states().size() == OrderState.values().length;
   }
 
   /** Avoids reading the ledger of an order that matches neither with nor without an amount due. */
@@ -94,7 +121,7 @@ record OrderSearch(OrderQuery query) {
    * queries is found by the second.
    */
   private List<OrderFilter> filters() {
-    if (query.states().size() < OrderState.values().length) {
+    if (!isInAnyState()) {
       return query.states().stream()
           .sorted()
           .flatMap(this::filters)
@@ -116,7 +143,7 @@ record OrderSearch(OrderQuery query) {
               filter(PAID, Condition.NOT_SHIPPED, Condition.NOT_REFUNDED));
       case SHIPPED_UNPAID -> Stream.of(filter(PLACED, Condition.SHIPPED));
       case SHIPPED -> Stream.of(filter(PAID, Condition.SHIPPED));
-      case PAYMENT_REVERSED -> Stream.of(filter(PAID, Condition.HAS_OUTSIDE_AMOUNT));
+      case PAYMENT_REVERSED -> Stream.empty();
       case REFUNDED ->
           Stream.of(
               filter(PAID, Condition.HAS_REFUNDS), filter(PAID, Condition.HAS_OUTSIDE_AMOUNT));

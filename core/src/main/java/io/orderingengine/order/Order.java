@@ -4,6 +4,7 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,11 @@ import org.jspecify.annotations.Nullable;
  * @param state the order's lifecycle state, such as awaiting shipment
  * @param refundedAmount the total refunded so far by {@link Orders#refundItems} and {@link
  *     Orders#refund}; never more than {@code paymentAmount}
+ * @param heldFromBalance the money from the user's balance that the order holds now: payments minus
+ *     refunds. A cancellation credits it back
+ * @param heldFromProviders the provider money that the order holds now: payments minus chargebacks
+ *     and minus refunds, whether sent or pending. A cancellation refunds it. Negative if the
+ *     customer got back more than was paid
  */
 public record Order(
     OrderId id,
@@ -67,7 +73,9 @@ public record Order(
     Money toPay,
     Money toReturn,
     OrderState state,
-    Money refundedAmount) {
+    Money refundedAmount,
+    Money heldFromBalance,
+    Money heldFromProviders) {
   /**
    * Creates an order with an immutable copy of the items. Values that are null, as in JSON written
    * by an earlier version, are derived from the other arguments.
@@ -92,6 +100,71 @@ public record Order(
       boolean isRefunded = OrderDefaults.isRefunded(items, refundedAmount, paymentAmount);
       state = OrderDefaults.state(status, expiresAt, shippedAt, toPay, isRefunded);
     }
+    Money kept = status == OrderStatus.CANCELLED ? Money.ZERO : paymentAmount.minus(refundedAmount);
+    if (heldFromBalance == null) {
+      heldFromBalance = Collections.min(List.of(balanceAmount, kept));
+    }
+    if (heldFromProviders == null) {
+      heldFromProviders = kept.minus(heldFromBalance).minus(toPay);
+    }
+  }
+
+  /**
+   * Creates an order, and derives what it holds. That assumes that refunds went to the provider
+   * payment before the balance, and that none was made outside the engine.
+   *
+   * @deprecated Use the canonical constructor.
+   */
+  @Deprecated
+  @SuppressWarnings("NullAway") // the last amounts follow from the others
+  public Order(
+      OrderId id,
+      UserId userId,
+      @Nullable IssuedCouponId issuedCouponId,
+      OrderStatus status,
+      Money totalAmount,
+      Money discountAmount,
+      Money paymentAmount,
+      @Nullable String externalId,
+      @Nullable Instant expiresAt,
+      long version,
+      Instant createdAt,
+      Instant modifiedAt,
+      List<OrderItem> items,
+      Payment payment,
+      @Nullable Instant shippedAt,
+      Money feeAmount,
+      Money balanceAmount,
+      Money otherRefunds,
+      Money toPay,
+      Money toReturn,
+      OrderState state,
+      Money refundedAmount) {
+    this(
+        id,
+        userId,
+        issuedCouponId,
+        status,
+        totalAmount,
+        discountAmount,
+        paymentAmount,
+        externalId,
+        expiresAt,
+        version,
+        createdAt,
+        modifiedAt,
+        items,
+        payment,
+        shippedAt,
+        feeAmount,
+        balanceAmount,
+        otherRefunds,
+        toPay,
+        toReturn,
+        state,
+        refundedAmount,
+        /* heldFromBalance= */ null,
+        /* heldFromProviders= */ null);
   }
 
   /**

@@ -418,8 +418,9 @@ public interface Orders {
    * Returns one page of the orders that match a query, ordered by creation time.
    *
    * <p>Queries by user, product option or coupon use an index, as do queries for orders that await
-   * payment or shipment. Other queries by state can be slow if few orders match, because the store
-   * may scan all paid or all cancelled orders in the query's time range.
+   * payment or shipment, or whose payment was reversed. Other queries by state can be slow if few
+   * orders match, because the store may scan all paid or all cancelled orders in the query's time
+   * range.
    */
   default Page<Order> page(OrderQuery query, PageRequest request) {
     throw new UnsupportedOperationException("these orders cannot be queried");
@@ -476,6 +477,15 @@ public interface Orders {
    */
   default Orders withoutRestocking() {
     throw new UnsupportedOperationException("these orders always restock");
+  }
+
+  /**
+   * Returns what has happened to an order, oldest first; empty if the order does not exist. Orders
+   * from before schema version 7 show each provider payment only with its last total, and a
+   * restored coupon only if that has a reason.
+   */
+  default List<OrderHistoryEntry> history(OrderId orderId) {
+    throw new UnsupportedOperationException("these orders have no history");
   }
 
   /** Returns the reasons recorded for an order with {@link #withReason}, oldest first. */

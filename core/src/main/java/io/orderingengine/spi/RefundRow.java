@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     to settle a chargeback; or null. Not included in {@code balanceAmount}
  * @param returnedAmount the part of the provider's share that was not sent, because the customer
  *     already had it through a refund outside the engine or a chargeback; or null
+ * @param units the number of refunded units, or null before schema version 7
  */
 public record RefundRow(
     long id,
@@ -23,12 +24,13 @@ public record RefundRow(
     @Nullable Long balanceAmount,
     @Nullable Long deductedAmount,
     @Nullable Long releasedAmount,
-    @Nullable Long returnedAmount)
+    @Nullable Long returnedAmount,
+    @Nullable Long units)
     implements Row {
   /**
-   * Creates a refund of which the customer had no part yet.
+   * Creates a refund with the columns of schema version 6.
    *
-   * @deprecated Use the canonical constructor, which also takes {@code returnedAmount}.
+   * @deprecated Use the canonical constructor.
    */
   @Deprecated
   public RefundRow(
@@ -39,7 +41,7 @@ public record RefundRow(
       @Nullable Long balanceAmount,
       @Nullable Long deductedAmount,
       @Nullable Long releasedAmount) {
-    this(id, orderId, amount, createdAt, balanceAmount, deductedAmount, releasedAmount, null);
+    this(id, orderId, amount, createdAt, balanceAmount, deductedAmount, releasedAmount, null, null);
   }
 
   /**

@@ -121,6 +121,27 @@ public interface StoreQueries {
   List<BalanceHistoryRow> balanceHistory(long userId, Keyset keyset);
 
   /**
+   * Returns the entries of a user's balance history that name an order, in any order. Entries from
+   * outside {@code from} and {@code until}, both inclusive, may be omitted. The default
+   * implementation loads the user's whole history.
+   */
+  default List<BalanceHistoryRow> balanceHistory(
+      long userId, long orderId, Instant from, Instant until) {
+    return new Scans(this)
+        .wholeHistory(userId).stream()
+            .filter(row -> Objects.equals(row.orderId(), orderId))
+            .toList();
+  }
+
+  /**
+   * Returns a page of a user's balance history with the balance where it starts. The default
+   * implementation loads the user's whole history.
+   */
+  default StatementRows statement(long userId, Keyset keyset) {
+    return new Scans(this).statement(userId, keyset);
+  }
+
+  /**
    * Returns a page of an option's stock adjustments. The default implementation loads the whole
    * table.
    */
@@ -253,6 +274,15 @@ public interface StoreQueries {
   }
 
   /**
+   * Returns a page of the {@linkplain #expiredOrders(Instant, Instant, int) overdue orders}. The
+   * default implementation loads all of them.
+   */
+  default List<OrderRows> expiredOrders(Instant time, Instant withOpenPayments, Keyset keyset) {
+    return keyset.page(
+        expiredOrders(time, withOpenPayments, Integer.MAX_VALUE).stream(), OrderRows::order);
+  }
+
+  /**
    * Returns an order's open and closed {@code open_payment} rows, ordered by id. The default
    * implementation loads the whole table.
    */
@@ -356,6 +386,82 @@ public interface StoreQueries {
    */
   default List<RepaymentRow> repayments(String reference) {
     throw new UnsupportedOperationException("this store cannot look up repayments");
+  }
+
+  /** Returns the refunds of several orders. The default implementation scans the whole table. */
+  default List<RefundRow> refunds(RowIds orderIds) {
+    return new Scans(this).ofOrders(Table.REFUNDS, RefundRow::orderId, orderIds);
+  }
+
+  /**
+   * Returns the {@code order_change} rows of several orders. The default implementation scans the
+   * whole table.
+   */
+  default List<OrderChangeRow> orderChanges(RowIds orderIds) {
+    return new Scans(this).ofOrders(Table.ORDER_CHANGES, OrderChangeRow::orderId, orderIds);
+  }
+
+  /**
+   * Returns the sums for each interval in which an order was paid. The default implementation scans
+   * all orders.
+   *
+   * @param bounds 2 to 367 times, in order; interval {@code i} is from {@code bounds[i]},
+   *     inclusive, to {@code bounds[i + 1]}
+   */
+  default List<PaidSums> paidSums(List<Instant> bounds) {
+    return new Scans(this).paidSums(bounds);
+  }
+
+  /**
+   * Returns the ids of the orders whose payment is {@code PARTLY_REFUNDED} or {@code REFUNDED}, or
+   * that have {@code repayment} rows. Orders that did not change from {@code from}, inclusive, to
+   * {@code before} may be omitted. The default implementation scans both tables.
+   */
+  default RowIds refundedOrders(Instant from, Instant before) {
+    return new Scans(this).refundedOrders();
+  }
+
+  /**
+   * Returns a page of the orders with a {@code repayment} row that may be a reversal: {@code
+   * failed_at} is null, and the kind is {@code REVERSAL} or {@code NET_REVERSAL}, or null with a
+   * {@code movement}. Orders that do not match the filter or have no amount due may be omitted. The
+   * default implementation scans that table.
+   */
+  default List<OrderRows> reversedOrders(OrderFilter filter, Keyset keyset) {
+    return new Scans(this).reversedOrders(keyset);
+  }
+
+  /**
+   * Returns a page of the pending provider refunds that were created at or before {@code time}, or
+   * have had at least this many attempts. The default implementation scans the whole table.
+   */
+  default List<RepaymentRow> stuckRepayments(Instant time, long attempts, Keyset keyset) {
+    return keyset.page(
+        new Scans(this)
+            .all(Table.REPAYMENTS)
+            .filter(row -> row.doneAt() == null)
+            .filter(
+                row ->
+                    !row.createdAt().isAfter(time)
+                        || (row.attempts() != null && row.attempts() >= attempts)));
+  }
+
+  /**
+   * Returns a page of the options whose {@code shortage} is set. The default implementation scans
+   * the whole table.
+   */
+  default List<ProductOptionRow> shortages(Keyset keyset) {
+    return keyset.page(
+        new Scans(this).all(Table.PRODUCT_OPTIONS).filter(row -> row.shortage() != null));
+  }
+
+  /**
+   * Returns a page of the event delays without {@code retry_at}. The default implementation scans
+   * the whole table.
+   */
+  default List<EventDelayRow> deadLetters(Keyset keyset) {
+    return keyset.page(
+        new Scans(this).all(Table.EVENT_DELAYS).filter(row -> row.retryAt() == null));
   }
 
   /**

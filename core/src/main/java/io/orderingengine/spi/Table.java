@@ -98,9 +98,13 @@ public final class Table<R> {
   public static final Table<ShipmentItemRow> SHIPMENT_ITEMS =
       new Table<>(22, "shipment_item", ShipmentItemRow.class);
 
+  /** The steps of orders that their other rows cannot tell. */
+  public static final Table<OrderChangeRow> ORDER_CHANGES =
+      new Table<>(23, "order_change", OrderChangeRow.class);
+
   /** Used idempotency keys. This is the only table whose rows have no id. */
   public static final Table<CommandKeyRow> COMMAND_KEYS =
-      new Table<>(23, "command_key", CommandKeyRow.class);
+      new Table<>(24, "command_key", CommandKeyRow.class);
 
   /** All tables whose rows have an id, parent tables before their child tables. */
   public static final List<Table<? extends Row>> WITH_ID =
@@ -127,7 +131,8 @@ public final class Table<R> {
           SETTINGS,
           ORDER_REASONS,
           OPEN_PAYMENTS,
-          SHIPMENT_ITEMS);
+          SHIPMENT_ITEMS,
+          ORDER_CHANGES);
 
   /** All tables, indexed by {@link #ordinal}. */
   public static final List<Table<?>> ALL =

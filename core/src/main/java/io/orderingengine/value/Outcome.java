@@ -43,6 +43,15 @@ public sealed interface Outcome<T> {
     return new Accepted<>(value);
   }
 
+  /**
+   * Returns an accepted outcome that {@linkplain #wasReplayed was replayed}, such as for a test.
+   */
+  static <T> Outcome<T> replayed(T value) {
+    Outcome<T> outcome = accepted(value);
+    Replays.add(outcome);
+    return outcome;
+  }
+
   /** Returns a rejected outcome with the given reason. */
   static <T> Outcome<T> rejected(Rejection reason) {
     return new Rejected<>(reason);
@@ -66,16 +75,35 @@ public sealed interface Outcome<T> {
 
   /**
    * Returns an outcome with {@code conversion} applied to the value. A rejected outcome keeps its
-   * reason.
+   * reason, and a replay stays a replay.
    */
   default <R> Outcome<R> map(Function<? super T, ? extends R> conversion) {
     Require.present("conversion", conversion);
-    return fold(value -> accepted(conversion.apply(value)), Outcome::rejected);
+    Function<R, Outcome<R>> wrap = wasReplayed() ? Outcome::replayed : Outcome::accepted;
+    return fold(value -> wrap.apply(conversion.apply(value)), Outcome::rejected);
   }
 
   /** Returns whether the command was accepted. */
   default boolean isAccepted() {
     return this instanceof Accepted;
+  }
+
+  /**
+   * Returns whether the command changed nothing, because an earlier call with the same idempotency
+   * key had succeeded. Among all calls with one key, in any number of threads and processes, only
+   * the one that took effect is not a replay. Recording a payment event that the ledger already has
+   * is also a replay. Use this method to write your own rows only once:
+   *
+   * <pre>{@code
+   * Outcome<Order> outcome = engine.orders().checkout(cart, "request-1");
+   * boolean isNewOrder = outcome.isAccepted() && !outcome.wasReplayed();
+   * }</pre>
+   *
+   * <p>A replay equals the outcome of a first success with the same value. Only this instance and
+   * the results of {@link #map} have the flag; a copy does not.
+   */
+  default boolean wasReplayed() {
+    return isAccepted() && Replays.contains(this);
   }
 
   /** Returns the reason for the rejection, or empty if the command was accepted. */

@@ -21,14 +21,23 @@ import org.jspecify.annotations.Nullable;
  * @param size the maximum number of items on the page, 1 to {@link #MAX_SIZE}
  * @param newestFirst whether the newest items come first
  * @param after the position after which the page starts, or null for the first page
+ * @param runningTotal the running total at that position, which only the pages of a balance's
+ *     statement pass on; otherwise null
  */
-public record PageRequest(int size, boolean newestFirst, @Nullable Position after) {
+public record PageRequest(
+    int size, boolean newestFirst, @Nullable Position after, @Nullable Money runningTotal) {
   /** The maximum page size. */
   public static final int MAX_SIZE = 1_000;
 
   /** Creates a request. The size must be from 1 to {@link #MAX_SIZE}. */
   public PageRequest {
     Require.within(1, MAX_SIZE, "size", size);
+    runningTotal = after == null ? null : runningTotal;
+  }
+
+  /** Creates a request without a running total. */
+  public PageRequest(int size, boolean newestFirst, @Nullable Position after) {
+    this(size, newestFirst, after, null);
   }
 
   /** Returns a request for the first page, with the oldest items first. */
@@ -51,7 +60,8 @@ public record PageRequest(int size, boolean newestFirst, @Nullable Position afte
   /** Returns this request as a short, URL-safe token that {@link #of(String)} parses. */
   public String token() {
     String begin = (newestFirst ? "n" : "o") + size;
-    return after == null ? begin : begin + "_" + micros(after.createdAt()) + "_" + after.id();
+    String end = runningTotal == null ? "" : "_" + runningTotal;
+    return after == null ? begin : begin + "_" + micros(after.createdAt()) + "_" + after.id() + end;
   }
 
   /**
@@ -74,12 +84,13 @@ public record PageRequest(int size, boolean newestFirst, @Nullable Position afte
   }
 
   private static PageRequest parsed(String token) {
-    String[] parts = token.substring(1).split("_", 3);
+    String[] parts = token.substring(1).split("_", 4);
     boolean newestFirst = token.charAt(0) == 'n';
-    PageRequest begin = new PageRequest(Integer.parseInt(parts[0]), newestFirst, null);
-    return parts.length == 1
-        ? begin
-        : begin.after(new Position(time(parts[1]), Long.parseLong(parts[2])));
+    return new PageRequest(
+        Integer.parseInt(parts[0]),
+        newestFirst,
+        parts.length == 1 ? null : new Position(time(parts[1]), Long.parseLong(parts[2])),
+        parts.length == 4 ? Money.of(parts[3]) : null);
   }
 
   private static long micros(Instant time) {

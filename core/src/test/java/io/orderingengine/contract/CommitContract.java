@@ -219,6 +219,7 @@ public abstract class CommitContract extends StoreContract {
     OrderId order =
         engine.orders().place(cart(ada, option, 1).externalId("o"), "k").orElseThrow().id();
     engine.payments().open(order, "card").orElseThrow();
+    receive(engine, order, "card", 4);
     receive(engine, order, "card", 10);
     engine.orders().ship(order, NewShipment.ofRest(), "parcel").orElseThrow();
     List<ReturnedItem> returned = List.of(ReturnedItem.discarded(option, 1));

@@ -10,6 +10,7 @@ import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.OpenPaymentRow;
+import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
@@ -17,6 +18,7 @@ import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
+import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.SalesRow;
@@ -206,6 +208,12 @@ final class Commit {
     }
     if (row instanceof ShipmentItemRow item) {
       return item.orderId();
+    }
+    if (row instanceof RefundRow refund) {
+      return refund.orderId();
+    }
+    if (row instanceof OrderChangeRow change) {
+      return change.orderId();
     }
     if (row instanceof OrderReasonRow reason) {
       return reason.orderId();

@@ -12,6 +12,7 @@ import io.orderingengine.spi.EventSubject;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OpenPaymentRow;
+import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderFilter;
 import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
@@ -19,8 +20,10 @@ import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
+import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.SalesRow;
 import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.spi.StockAdjustmentRow;
@@ -35,6 +38,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -187,6 +191,25 @@ final class InMemoryQueries implements StoreQueries {
   @Override
   public List<OrderReasonRow> orderReasons(long orderId) {
     return reading.read(() -> tables.timeline(orderId).rows(Table.ORDER_REASONS, tables.rows()));
+  }
+
+  @Override
+  public List<RefundRow> refunds(RowIds orderIds) {
+    return ofOrders(Table.REFUNDS, orderIds);
+  }
+
+  @Override
+  public List<OrderChangeRow> orderChanges(RowIds orderIds) {
+    return ofOrders(Table.ORDER_CHANGES, orderIds);
+  }
+
+  private <R extends Row> List<R> ofOrders(Table<R> table, RowIds orderIds) {
+    return reading.read(
+        () ->
+            LongStream.of(orderIds.toArray())
+                .boxed()
+                .flatMap(id -> tables.timeline(id).rows(table, tables.rows()).stream())
+                .toList());
   }
 
   /** Runs the default's queries on one snapshot. */

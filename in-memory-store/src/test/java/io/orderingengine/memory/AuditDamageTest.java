@@ -121,6 +121,8 @@ class AuditDamageTest {
               "refund.returned_amount",
               "no total is stored, so any part of the provider's share is possible",
               damage -> true),
+          new Excuse("refund.units", "only the order's history shows it", damage -> true),
+          new Excuse("order_change.amount", "only the order's history shows it", damage -> true),
           new Excuse(
               "outside_payment.is_refused",
               "the payment is owed in full either way, or another payment covers the order",

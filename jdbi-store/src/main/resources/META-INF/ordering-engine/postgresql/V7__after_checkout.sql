@@ -1,4 +1,4 @@
--- Open payments, shipments, the application's own discounts, and the part of a refund that the customer already had.
+-- Open payments, shipments, the application's own discounts, the details of refunds, order histories and reports.
 -- It only adds, so processes of version 6 keep running.
 
 ALTER TABLE ${prefix}order
@@ -11,7 +11,8 @@ ALTER TABLE ${prefix}order_item
   ADD COLUMN IF NOT EXISTS returned BIGINT;
 
 ALTER TABLE ${prefix}refund
-  ADD COLUMN IF NOT EXISTS returned_amount BIGINT;
+  ADD COLUMN IF NOT EXISTS returned_amount BIGINT,
+  ADD COLUMN IF NOT EXISTS units BIGINT;
 
 ALTER TABLE ${prefix}product_details
   ADD COLUMN IF NOT EXISTS count_version BIGINT;
@@ -51,6 +52,24 @@ CREATE INDEX IF NOT EXISTS ${prefix}shipment_item_order_id ON ${prefix}shipment_
 CREATE INDEX IF NOT EXISTS ${prefix}shipment_item_option ON ${prefix}shipment_item (product_detail_id, created_at);
 
 CREATE INDEX IF NOT EXISTS ${prefix}order_shipped_at ON ${prefix}order (shipped_at) WHERE shipped_at IS NOT NULL;
+
+CREATE TABLE IF NOT EXISTS ${prefix}order_change (
+  id BIGINT NOT NULL,
+  order_id BIGINT NOT NULL,
+  kind VARCHAR(20) NOT NULL,
+  amount BIGINT NOT NULL,
+  reference VARCHAR(255),
+  created_at TIMESTAMP(6) WITH TIME ZONE NOT NULL,
+  CONSTRAINT ${prefix}order_change_pk PRIMARY KEY (id),
+  CONSTRAINT ${prefix}order_change_order_id_fk FOREIGN KEY (order_id) REFERENCES ${prefix}order (id)
+);
+CREATE INDEX IF NOT EXISTS ${prefix}order_change_order_id ON ${prefix}order_change (order_id, id);
+
+CREATE INDEX IF NOT EXISTS ${prefix}refund_order_id ON ${prefix}refund (order_id);
+
+CREATE INDEX IF NOT EXISTS ${prefix}repayment_reversals ON ${prefix}repayment (order_id) WHERE failed_at IS NULL AND (kind IN ('REVERSAL', 'NET_REVERSAL') OR (kind IS NULL AND movement IS NOT NULL));
+
+CREATE INDEX IF NOT EXISTS ${prefix}product_details_shortage ON ${prefix}product_details (created_at, id) WHERE shortage > 0;
 
 INSERT INTO ${prefix}schema_version (version, installed_at)
 SELECT -7, CURRENT_TIMESTAMP WHERE NOT EXISTS (SELECT 1 FROM ${prefix}schema_version WHERE version = -7);

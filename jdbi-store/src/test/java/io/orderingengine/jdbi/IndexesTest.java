@@ -19,6 +19,7 @@ import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OrderFilter;
 import io.orderingengine.spi.OrderFilter.Condition;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -88,6 +89,7 @@ class IndexesTest {
               + " SELECT x, x, CONCAT('x-', x), AT, AT, AT",
           "shipment_item (id, shipment_id, order_id, order_item_id, product_detail_id, quantity,"
               + " created_at) SELECT x, x, x, x, x, 1, AT",
+          "order_change (id, order_id, kind, amount, created_at) SELECT x, x, 'SHIPPED', 0, AT",
           "setting (id, name, created_at) SELECT x, 'unused', AT",
           "order_reason (id, order_id, version, kind, reason, created_at)"
               + " SELECT x, x, 1, 'PLACED', 'by phone', AT",
@@ -204,6 +206,9 @@ class IndexesTest {
     queries.openPayments(id);
     queries.dueOpenPayments(START, 3);
     queries.shipmentItems(id);
+    queries.refunds(RowIds.of(id));
+    queries.orderChanges(RowIds.of(id, id + 1));
+    queries.balanceHistory(id, id, START, START);
     queries.repayments(id);
     queries.repayments("x-" + id);
     for (Boolean down : List.of(true, false)) {
@@ -216,6 +221,13 @@ class IndexesTest {
         queries.orders(id, keyset);
         queries.eventDelays(keyset);
         queries.dueRepayments(keyset);
+        queries.statement(id, keyset);
+        queries.stuckRepayments(START, 10, keyset);
+        queries.expiredOrders(START, START, keyset);
+        queries.shortages(keyset);
+        queries.deadLetters(keyset);
+        queries.reversedOrders(
+            new OrderFilter(null, Set.of(), null, null, null, null, null), keyset);
         queries.orders(OrderStatus.PLACED, keyset);
         queries.holders(id, keyset);
         queries.orders(new OrderFilter(null, Set.of(), null, null, id, null, null), keyset);

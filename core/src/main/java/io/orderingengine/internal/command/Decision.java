@@ -107,6 +107,15 @@ public sealed interface Decision<T> {
     }
   }
 
+  /** Accepted without changes, because an earlier command has made them. */
+  record Replay<T>(Decision<T> accepted) implements Decision<T> {
+    @Override
+    public Outcome<T> outcome(
+        Function<Function<StoreQueries, T>, T> read, Supplier<Instant> clock) {
+      return Outcome.replayed(accepted.outcome(read, clock).orElseThrow());
+    }
+  }
+
   static <T> Decision<T> more(RepeatableCommand<T> command) {
     return new More<>(queries -> command);
   }

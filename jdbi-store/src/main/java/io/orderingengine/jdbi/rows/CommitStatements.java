@@ -45,7 +45,8 @@ public final class CommitStatements {
           Table.REPAYMENTS,
           Table.OUTSIDE_PAYMENTS,
           Table.OPEN_PAYMENTS,
-          Table.SHIPMENT_ITEMS);
+          Table.SHIPMENT_ITEMS,
+          Table.ORDER_CHANGES);
 
   /** The tables with a unique key that commands compete for, whose rows reference no new row. */
   private static final List<Table<?>> CONTESTED =

@@ -9,9 +9,7 @@ import io.orderingengine.jdbi.sql.SqlType;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
-import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.PaymentRow;
-import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.Table;
@@ -38,20 +36,15 @@ final class OrderBatches {
   private final TableMapping<OrderRow> orders;
   private final TableMapping<PaymentRow> payments;
   private final TableMapping<OrderItemRow> items;
-  private final TableMapping<OutsidePaymentRow> outsidePayments;
-  private final TableMapping<RepaymentRow> repayments;
+  private final Database database;
   private final String selectOrders;
-  private final String selectOutsidePayments;
-  private final String selectRepayments;
 
   OrderBatches(QueryRunner runner, StoreTables tables) {
     this.runner = runner;
-    Database database = tables.database();
+    database = tables.database();
     orders = new TableMapping<>(Table.ORDERS, tables);
     payments = new TableMapping<>(Table.PAYMENTS, tables);
     items = new TableMapping<>(Table.ORDER_ITEMS, tables);
-    outsidePayments = new TableMapping<>(Table.OUTSIDE_PAYMENTS, tables);
-    repayments = new TableMapping<>(Table.REPAYMENTS, tables);
     String joins =
         database.join(payments.name, "p", "order_id", "t.id")
             + database.join(items.name, "i", "order_id", "t.id");
@@ -60,15 +53,6 @@ final class OrderBatches {
             + String.join(", ", orders.select("t"), payments.select("p"), items.select("i"))
             + database.from(orders.name, joins, ID)
             + database.fresh();
-    selectOutsidePayments = selectByOrder(outsidePayments, database);
-    selectRepayments = selectByOrder(repayments, database);
-  }
-
-  private static String selectByOrder(TableMapping<?> table, Database database) {
-    return "SELECT "
-        + table.select("t")
-        + database.from(table.name, "", ORDER_ID)
-        + database.fresh();
   }
 
   List<OrderRows> orders(RowIds ids) {
@@ -100,15 +84,13 @@ final class OrderBatches {
         .toList();
   }
 
-  List<OutsidePaymentRow> outsidePayments(RowIds orderIds) {
-    return byOrder(selectOutsidePayments, outsidePayments, orderIds);
-  }
-
-  List<RepaymentRow> repayments(RowIds orderIds) {
-    return byOrder(selectRepayments, repayments, orderIds);
-  }
-
-  private <R extends Row> List<R> byOrder(String sql, TableMapping<R> table, RowIds orderIds) {
+  /** Returns the rows of a table with an {@code order_id}, in the order of their ids. */
+  <R extends Row> List<R> byOrder(TableMapping<R> table, RowIds orderIds) {
+    if (orderIds.isEmpty()) {
+      return List.of();
+    }
+    String sql =
+        "SELECT " + table.select("t") + database.from(table.name, "", ORDER_ID) + database.fresh();
     List<R> found = new ArrayList<>();
     select(sql, ORDER_ID, orderIds, row -> found.add(table.read(row, 1)));
     return byId(found).toList();

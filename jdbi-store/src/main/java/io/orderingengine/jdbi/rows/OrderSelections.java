@@ -3,6 +3,7 @@ package io.orderingengine.jdbi.rows;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OrderFilter;
 import io.orderingengine.spi.OrderFilter.Condition;
+import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,21 +20,41 @@ record OrderSelections(Function<Table<?>, String> names) {
   /**
    * Returns selections that together find a page of the matching orders. There are two for a
    * coupon, because orders from before version 6 name only their issued coupon.
+   *
+   * @param also a further condition, or the empty string
    */
-  List<RowSelection> of(OrderFilter filter, Keyset keyset) {
+  List<RowSelection> of(OrderFilter filter, String also, Keyset keyset) {
     if (filter.couponId() == null) {
-      return List.of(of(filter, "", keyset));
+      return List.of(of(filter, "", also, keyset));
     }
     String issued =
         "t.coupon_id IS NULL AND t.issued_coupon_id IN (SELECT c.id FROM %s AS c WHERE c.coupon_id = ?)"
             .formatted(names.apply(Table.ISSUED_COUPONS));
     return List.of(
-        of(filter, "t.issued_coupon_id IS NOT NULL AND t.coupon_id = ?", keyset),
-        of(filter, "t.issued_coupon_id IS NOT NULL AND " + issued, keyset));
+        of(filter, "t.issued_coupon_id IS NOT NULL AND t.coupon_id = ?", also, keyset),
+        of(filter, "t.issued_coupon_id IS NOT NULL AND " + issued, also, keyset));
   }
 
-  private RowSelection of(OrderFilter filter, String coupon, Keyset keyset) {
+  /**
+   * Returns the condition of {@link StoreQueries#reversedOrders}. The few reversals drive the
+   * query: it names no single status, so that no index of the orders can. An order has no amount
+   * due if it holds all that the provider had to pay, or if it is cancelled and holds nothing.
+   */
+  String reversed() {
+    return """
+    t.id IN (SELECT r.order_id FROM %s AS r WHERE r.failed_at IS NULL \
+    AND (r.kind IN ('REVERSAL', 'NET_REVERSAL') OR (r.kind IS NULL AND r.movement IS NOT NULL))) \
+    AND t.outside_amount + COALESCE(t.settled_amount, 0) < CASE WHEN t.status = 'PAID' \
+    THEN t.payment_amount - COALESCE(t.chosen_balance_amount, t.balance_amount, 0) ELSE 0 END\
+    """
+        .formatted(names.apply(Table.REPAYMENTS));
+  }
+
+  private RowSelection of(OrderFilter filter, String coupon, String also, Keyset keyset) {
     var where = new Where();
+    if (!also.isEmpty()) {
+      where.add(also);
+    }
     where.add(coupon, filter.couponId());
     where.add("t.user_id = ?", filter.userId());
     where.add("t.created_at >= ?", filter.since());

@@ -12,18 +12,22 @@ import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OpenPaymentRow;
+import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderFilter;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.PaidSums;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRows;
+import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.SalesRow;
 import io.orderingengine.spi.ShipmentItemRow;
+import io.orderingengine.spi.StatementRows;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StockMovements;
 import io.orderingengine.spi.StockRows;
@@ -32,6 +36,8 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TableColumn;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.spi.UserRow;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.argument.Argument;
 import org.jdbi.v3.core.mapper.RowMapper;
 import org.jdbi.v3.core.statement.Query;
@@ -53,6 +60,8 @@ public final class RowQueries implements StoreQueries {
   private final String orders;
   private final OrderBatches batches;
   private final StockSums stock;
+  private final ReportSql reports;
+  private final OrderSelections selections;
 
   /** The clause that ends each SELECT, also a nested one. */
   private final String lock;
@@ -72,6 +81,8 @@ public final class RowQueries implements StoreQueries {
     batches = new OrderBatches(runner, tables);
     database = tables.database();
     stock = new StockSums(database, table -> mapping(table).name, lock);
+    reports = new ReportSql(database, table -> mapping(table).name);
+    selections = new OrderSelections(table -> mapping(table).name);
     mappings =
         Table.ALL.stream()
             .<TableMapping<?>>map(table -> new TableMapping<>(table, tables))
@@ -237,6 +248,31 @@ public final class RowQueries implements StoreQueries {
   }
 
   @Override
+  public List<BalanceHistoryRow> balanceHistory(
+      long userId, long orderId, Instant from, Instant until) {
+    return rows(Table.BALANCE_HISTORIES, RowSelection.balanceEntries(userId, orderId, from, until));
+  }
+
+  @Override
+  public StatementRows statement(long userId, Keyset keyset) {
+    TableMapping<BalanceHistoryRow> entries = mapping(Table.BALANCE_HISTORIES);
+    ReportSql.Query start = reports.balanceAt(userId, keyset);
+    RowSelection page = RowSelection.page("balance_id", userId, keyset);
+    List<Map.Entry<Long, BalanceHistoryRow>> rows =
+        list(
+            "SELECT "
+                + start.sql()
+                + ", "
+                + entries.select("t")
+                + from(entries)
+                + page.sql(database),
+            Stream.concat(start.arguments().stream(), page.arguments().stream()).toList(),
+            (results, context) -> Map.entry(results.getLong(1), entries.read(results, 2)));
+    return new StatementRows(
+        rows.stream().map(Map.Entry::getValue).toList(), rows.isEmpty() ? 0 : rows.get(0).getKey());
+  }
+
+  @Override
   public List<StockAdjustmentRow> stockAdjustments(long optionId, Keyset keyset) {
     return rows(Table.STOCK_ADJUSTMENTS, RowSelection.page("product_detail_id", optionId, keyset));
   }
@@ -258,7 +294,15 @@ public final class RowQueries implements StoreQueries {
 
   @Override
   public List<OrderRows> orders(OrderFilter filter, Keyset keyset) {
-    List<RowSelection> parts = new OrderSelections(table -> mapping(table).name).of(filter, keyset);
+    return page(selections.of(filter, "", keyset), keyset);
+  }
+
+  @Override
+  public List<OrderRows> reversedOrders(OrderFilter filter, Keyset keyset) {
+    return page(selections.of(filter, selections.reversed(), keyset), keyset);
+  }
+
+  private List<OrderRows> page(List<RowSelection> parts, Keyset keyset) {
     return keyset.page(parts.stream().flatMap(part -> orders(part).stream()), OrderRows::order);
   }
 
@@ -329,6 +373,11 @@ public final class RowQueries implements StoreQueries {
   }
 
   @Override
+  public List<OrderRows> expiredOrders(Instant time, Instant withOpenPayments, Keyset keyset) {
+    return orders(RowSelection.expired(time, withOpenPayments, keyset));
+  }
+
+  @Override
   public List<OpenPaymentRow> openPayments(long orderId) {
     return rows(Table.OPEN_PAYMENTS, RowSelection.with("order_id", "?", orderId));
   }
@@ -372,7 +421,7 @@ public final class RowQueries implements StoreQueries {
   @Override
   public List<OutsidePaymentRow> outsidePayments(RowIds orderIds) {
     return isBatch(orderIds)
-        ? batches.outsidePayments(orderIds)
+        ? batches.byOrder(mapping(Table.OUTSIDE_PAYMENTS), orderIds)
         : StoreQueries.super.outsidePayments(orderIds);
   }
 
@@ -389,7 +438,7 @@ public final class RowQueries implements StoreQueries {
   @Override
   public List<RepaymentRow> repayments(RowIds orderIds) {
     return isBatch(orderIds)
-        ? batches.repayments(orderIds)
+        ? batches.byOrder(mapping(Table.REPAYMENTS), orderIds)
         : StoreQueries.super.repayments(orderIds);
   }
 
@@ -398,6 +447,56 @@ public final class RowQueries implements StoreQueries {
     return rows(
         Table.REPAYMENTS,
         RowSelection.with("reference", database.text(), database.argument(reference)));
+  }
+
+  @Override
+  public List<RefundRow> refunds(RowIds orderIds) {
+    return batches.byOrder(mapping(Table.REFUNDS), orderIds);
+  }
+
+  @Override
+  public List<OrderChangeRow> orderChanges(RowIds orderIds) {
+    return batches.byOrder(mapping(Table.ORDER_CHANGES), orderIds);
+  }
+
+  @Override
+  public List<PaidSums> paidSums(List<Instant> bounds) {
+    ReportSql.Query query = reports.paidSums(bounds);
+    return list(
+        query.sql(),
+        query.arguments(),
+        (row, context) ->
+            new PaidSums(
+                row.getInt(1), row.getLong(2), sum(row, 3), sum(row, 4), sum(row, 5), sum(row, 6)));
+  }
+
+  private static long sum(ResultSet row, int column) throws SQLException {
+    return row.getBigDecimal(column).longValueExact();
+  }
+
+  @Override
+  public RowIds refundedOrders(Instant from, Instant before) {
+    ReportSql.Query query = reports.refundedOrders(from, before);
+    return RowIds.of(
+        list(query.sql(), query.arguments(), (row, context) -> row.getLong(1)), id -> id);
+  }
+
+  @Override
+  public List<RepaymentRow> stuckRepayments(Instant time, long attempts, Keyset keyset) {
+    String where = "t.done_at IS NULL AND (t.created_at <= ? OR t.attempts >= ?) AND ";
+    return rows(Table.REPAYMENTS, RowSelection.page(where, List.of(time, attempts), keyset));
+  }
+
+  @Override
+  public List<ProductOptionRow> shortages(Keyset keyset) {
+    return rows(
+        Table.PRODUCT_OPTIONS, RowSelection.page("t.shortage > 0 AND ", List.of(), keyset));
+  }
+
+  @Override
+  public List<EventDelayRow> deadLetters(Keyset keyset) {
+    return rows(
+        Table.EVENT_DELAYS, RowSelection.page("t.retry_at IS NULL AND ", List.of(), keyset));
   }
 
   @Override

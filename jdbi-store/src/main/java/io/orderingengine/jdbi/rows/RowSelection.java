@@ -28,6 +28,10 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
   private static final Instant FIRST = Instant.EPOCH;
   private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999999Z");
 
+  private static final String EXPIRED =
+      "t.status = 'PLACED' AND t.accepted_at IS NULL AND t.expires_at <= ?"
+          + " AND (t.open_payments IS NULL OR t.expires_at <= ?)";
+
   /** {@link EventSubject#of(EventRow)} in SQL. */
   private static final String SUBJECT =
       Arrays.stream(EventType.values())
@@ -72,10 +76,18 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
 
   static RowSelection expired(Instant time, Instant withOpenPayments, int limit) {
     return new RowSelection(
-        "t.status = 'PLACED' AND t.accepted_at IS NULL AND t.expires_at <= ?"
-            + " AND (t.open_payments IS NULL OR t.expires_at <= ?)",
-        List.of("expires_at", "id"),
-        List.of(time, withOpenPayments, limit));
+        EXPIRED, List.of("expires_at", "id"), List.of(time, withOpenPayments, limit));
+  }
+
+  static RowSelection expired(Instant time, Instant withOpenPayments, Keyset keyset) {
+    return page(EXPIRED + " AND ", List.of(time, withOpenPayments), keyset);
+  }
+
+  static RowSelection balanceEntries(long userId, long orderId, Instant from, Instant until) {
+    return new RowSelection(
+        "t.balance_id = ? AND t.order_id = ? AND t.created_at >= ? AND t.created_at <= ?",
+        List.of("created_at", "id"),
+        List.of(userId, orderId, from, until, MOST));
   }
 
   /**

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The attempts to send one refund. {@link RefundAttempts} has the rules for a whole order. */
 public final class Attempts {
-  private static final int MAX = 10;
+  public static final int MAX = 10;
   private static final int MAX_ERROR = 255;
 
   private long count;

@@ -48,7 +48,7 @@ public final class EntryEncoding {
    * Returns the entries of a row. A reversal or reinstatement may have been a refund at first, so a
    * second, reclassified entry keeps the key and the attempts of its row.
    */
-  static List<LedgerEntry> decode(RepaymentRow row, String paymentId) {
+  public static List<LedgerEntry> decode(RepaymentRow row, String paymentId) {
     ProviderRefund refund = refund(row, paymentId);
     if (!refund.is(State.RECLASSIFIED)) {
       return List.of(refund);
@@ -85,6 +85,11 @@ public final class EntryEncoding {
           case NET_REVERSAL -> row.movement() == null || row.failedAt() != null;
           default -> false;
         };
+  }
+
+  /** Returns whether a row is, or may once have been, money that the payer took back. */
+  public static boolean mayBeReversal(RepaymentRow row) {
+    return row.kind() == null ? row.movement() != null : row.kind().endsWith(REVERSAL);
   }
 
   /** Returns the id under which an entry appears in the history. */

@@ -1,6 +1,7 @@
 package io.orderingengine.internal.command.ledger;
 
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
@@ -196,8 +197,18 @@ public final class LedgerRows {
               now);
       context().insert(Table.OUTSIDE_PAYMENTS, row);
     } else {
-      OutsidePaymentRow row = stored.plus(payment.received() - stored.received(), now);
-      context().update(Table.OUTSIDE_PAYMENTS, stored, row);
+      long more = payment.received() - stored.received();
+      context().update(Table.OUTSIDE_PAYMENTS, stored, stored.plus(more, now));
+      context()
+          .insert(
+              Table.ORDER_CHANGES,
+              new OrderChangeRow(
+                  context().nextId(),
+                  stored.orderId(),
+                  OrderChangeRow.Kind.PAYMENT_RAISED,
+                  more,
+                  payment.id(),
+                  now));
     }
   }
 

@@ -15,7 +15,7 @@ public final class Match {
   }
 
   /** Returns the part of the refund that had already been recorded without an id. */
-  long amount() {
+  public long amount() {
     return amount;
   }
 

@@ -139,7 +139,7 @@ public final class ProviderRefund implements LedgerEntry {
   }
 
   /** Returns whether an operator has paid the refund without the provider. */
-  boolean isManual() {
+  public boolean isManual() {
     return manualId().equals(providerId());
   }
 

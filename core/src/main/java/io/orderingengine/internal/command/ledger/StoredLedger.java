@@ -45,7 +45,7 @@ public record StoredLedger(
     return new StoredLedger(payments, entries, paymentIds(order, payments, queries));
   }
 
-  String paymentId(String reference) {
+  public String paymentId(String reference) {
     return paymentIds.getOrDefault(reference, reference);
   }
 

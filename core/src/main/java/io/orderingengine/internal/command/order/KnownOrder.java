@@ -18,7 +18,9 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,29 @@ public record KnownOrder(
         ledger,
         openPayments(rows.order(), queries),
         rows.hasShipmentItems() ? queries.shipmentItems(rows.order().id()) : List.of());
+  }
+
+  /** Reads the ledgers of several orders, but neither their shipments nor their open payments. */
+  public static List<KnownOrder> withLedgers(List<OrderRows> orders, StoreQueries queries) {
+    RowIds ids = RowIds.of(orders, rows -> rows.order().id());
+    Map<Long, List<OutsidePaymentRow>> payments =
+        queries.outsidePayments(ids).stream()
+            .collect(Collectors.groupingBy(OutsidePaymentRow::orderId));
+    Map<Long, List<RepaymentRow>> entries =
+        queries.repayments(ids).stream().collect(Collectors.groupingBy(RepaymentRow::orderId));
+    return orders.stream()
+        .map(
+            rows -> {
+              long id = rows.order().id();
+              var ledger =
+                  StoredLedger.of(
+                      rows,
+                      payments.getOrDefault(id, List.of()),
+                      entries.getOrDefault(id, List.of()),
+                      queries);
+              return new KnownOrder(rows, true, ledger, List.of(), List.of());
+            })
+        .toList();
   }
 
   /** Returns an order's open payments, oldest first. */

@@ -14,6 +14,8 @@ import io.orderingengine.spi.Table;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,9 +77,23 @@ public final class OrderFacts {
   /** Returns the facts of a stored order. Reads the ledger only if the amount due depends on it. */
   public static OrderFacts read(OrderRows rows, StoreQueries queries) {
     var facts = new OrderFacts(rows);
-    return facts.wasPaid() && facts.shortfall() > 0
-        ? KnownOrder.of(rows, true, queries).facts()
-        : facts;
+    return facts.needsLedger() ? KnownOrder.of(rows, true, queries).facts() : facts;
+  }
+
+  /** Returns the facts of several stored orders, and reads their ledgers together. */
+  public static List<OrderFacts> read(List<OrderRows> orders, StoreQueries queries) {
+    List<OrderFacts> plain = orders.stream().map(OrderFacts::new).toList();
+    List<OrderRows> unsure =
+        plain.stream().filter(OrderFacts::needsLedger).map(OrderFacts::rows).toList();
+    Map<Long, OrderFacts> exact =
+        KnownOrder.withLedgers(unsure, queries).stream()
+            .map(KnownOrder::facts)
+            .collect(Collectors.toMap(OrderFacts::id, facts -> facts));
+    return plain.stream().map(facts -> exact.getOrDefault(facts.id(), facts)).toList();
+  }
+
+  private boolean needsLedger() {
+    return wasPaid() && shortfall() > 0;
   }
 
   OrderFacts(OrderRows rows, PaymentLedger ledger) {
@@ -188,7 +204,11 @@ public final class OrderFacts {
     return price - deducted;
   }
 
-  long providerPart() {
+  public long balancePart() {
+    return balancePart;
+  }
+
+  public long providerPart() {
     return payable() - balancePart;
   }
 
@@ -220,7 +240,15 @@ public final class OrderFacts {
   }
 
   long providerRefunds() {
-    long refunds = refunded() - deducted;
+    return providerShareOf(refunded() - deducted);
+  }
+
+  /** Returns the part of a paid order's first refunds that goes to the balance. */
+  public long balanceShareOf(long refunds) {
+    return refunds - providerShareOf(refunds);
+  }
+
+  private long providerShareOf(long refunds) {
     return rows.order().isShared() && refunds > 0
         ? BigInteger.valueOf(refunds)
             .multiply(BigInteger.valueOf(providerPart()))

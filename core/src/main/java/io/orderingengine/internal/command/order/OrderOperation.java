@@ -203,7 +203,9 @@ public record OrderOperation<T>(
         event.paymentId(),
         update -> {
           update.startTracking();
-          return update.decide(update.order().record(event));
+          Decision<Order> decision = update.decide(update.order().record(event));
+          boolean isKnown = decision instanceof Decision.Accept && decision.changes().isEmpty();
+          return isKnown ? new Decision.Replay<>(decision) : decision;
         });
   }
 

@@ -80,7 +80,9 @@ public final class OrderViews {
         Money.of(order.amountDue()),
         Money.of(hidesToReturn ? 0 : toReturn(order)),
         order.state(),
-        Money.of(order.refunded()));
+        Money.of(order.refunded()),
+        Money.of(order.takenFromBalance()),
+        Money.of(order.held));
   }
 
   private static long toReturn(OrderFacts order) {

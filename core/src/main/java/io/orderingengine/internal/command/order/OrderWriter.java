@@ -9,6 +9,7 @@ import io.orderingengine.internal.command.ledger.LedgerRows;
 import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderReasonRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
@@ -68,6 +69,7 @@ final class OrderWriter {
             ? emitEvents(row(row.version() + 1, later(row.modifiedAt())))
             : row(row.version() + 1, row.modifiedAt());
     context.update(Table.ORDERS, row, saved);
+    saveChange();
     Rejection rejection = saveBalance();
     if (rejection != null) {
       return Decision.reject(rejection);
@@ -145,6 +147,32 @@ final class OrderWriter {
     return change.event == EventType.ORDER_MONEY_CHANGED ? order.amountDue() : order.price;
   }
 
+  /** Stores a step for the history, unless the order's other rows tell it and its place. */
+  private void saveChange() {
+    boolean isLatest = context.now().isAfter(before.rows.order().modifiedAt());
+    OrderChangeRow.Kind kind =
+        switch (aggregate.change()) {
+          case COUPON_CHANGED -> OrderChangeRow.Kind.COUPON_CHANGED;
+          case COUPON_RETURNED -> OrderChangeRow.Kind.COUPON_RETURNED;
+          case ACCEPTED -> isLatest ? null : OrderChangeRow.Kind.ACCEPTED;
+          case SHIPPED ->
+              isLatest || !aggregate.changedShipment().isEmpty()
+                  ? null
+                  : OrderChangeRow.Kind.SHIPPED;
+          case CANCELLED, EXPIRED ->
+              isLatest && order.paymentStatus() != before.rows.payment().status()
+                  ? null
+                  : OrderChangeRow.Kind.CANCELLED;
+          default -> null;
+        };
+    if (kind != null) {
+      context.insert(
+          Table.ORDER_CHANGES,
+          new OrderChangeRow(
+              context.nextId(), order.id(), kind, order.price - before.price, null, context.now()));
+    }
+  }
+
   /**
    * Refunds and cancellations of an order that the balance has paid leave an entry even for zero.
    */
@@ -205,7 +233,8 @@ final class OrderWriter {
             /* balanceAmount= */ OrderFacts.nullIfZero(toBalance),
             /* deductedAmount= */ OrderFacts.nullIfZero(order.deducted - before.deducted),
             /* releasedAmount= */ OrderFacts.nullIfZero(before.settled - order.settled),
-            /* returnedAmount= */ OrderFacts.nullIfZero(alreadyReturned));
+            /* returnedAmount= */ OrderFacts.nullIfZero(alreadyReturned),
+            /* units= */ before.unreturnedUnits() - order.unreturnedUnits());
     context.insert(Table.REFUNDS, row);
     return row;
   }

@@ -51,7 +51,8 @@ final class OrderCopy {
     others.insert(Table.PAYMENTS, payment());
     if (refunded > 0) {
       others.insert(
-          Table.REFUNDS, new RefundRow(ids.next(), id, refunded, paidAt(), null, null, null, null));
+          Table.REFUNDS,
+          new RefundRow(ids.next(), id, refunded, paidAt(), null, null, null, null, null));
     }
     OrderRow row = row(userId, coupon, coupons.couponOf(coupon), null);
     if (reference != null) {

@@ -1,0 +1,11 @@
+package io.orderingengine.balance;
+
+import io.orderingengine.value.Money;
+
+/**
+ * An entry in the history of a balance, with the running balance. Immutable.
+ *
+ * @param entry the change
+ * @param balanceAfter the sum of this entry and all earlier entries
+ */
+public record StatementLine(BalanceEntry entry, Money balanceAfter) {}

@@ -1,0 +1,122 @@
+package io.orderingengine.internal;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.check.Require;
+import io.orderingengine.event.DelayedEvents;
+import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.internal.command.ledger.Attempts;
+import io.orderingengine.internal.command.ledger.LedgerViews;
+import io.orderingengine.internal.history.TotalsQuery;
+import io.orderingengine.order.Order;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.report.OpenWork;
+import io.orderingengine.report.PeriodTotals;
+import io.orderingengine.report.Reports;
+import io.orderingengine.report.Shortage;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+
+/**
+ * Reads the totals and the open work. Thread-safe.
+ *
+ * @param grace how long open payments keep an overdue order
+ */
+public record EngineReports(OrderCalls calls, Duration grace) implements Reports {
+  private static final Duration MAX_REFUND_AGE = Duration.ofHours(1);
+
+  /** Far longer than running maintenance takes to find an overdue order. */
+  private static final Duration MAX_EXPIRY_DELAY = Duration.ofMinutes(5);
+
+  private static final PageRequest COUNTED = PageRequest.newestFirst(OpenWork.MAX_COUNT);
+
+  @Override
+  public PeriodTotals totals(LocalDate first, LocalDate last, ZoneId zone) {
+    long days = ChronoUnit.DAYS.between(storable("first", first), storable("last", last)) + 1;
+    if (days < 1 || days > PeriodTotals.MAX_DAYS) {
+      throw new InvalidArgumentException(
+          "last",
+          last,
+          "must end a period of 1 to %s days from %s, but was %s"
+              .formatted(PeriodTotals.MAX_DAYS, first, last));
+    }
+    return new TotalsQuery(first, last, Require.present("zone", zone)).run(gateway()::read);
+  }
+
+  private static LocalDate storable(String field, LocalDate date) {
+    if (Require.present(field, date).getYear() < 1970 || date.getYear() > 9999) {
+      throw new InvalidArgumentException(
+          field, date, "must be in the years 1970 to 9999, but was " + date);
+    }
+    return date;
+  }
+
+  private CommandGateway gateway() {
+    return calls.gateway();
+  }
+
+  @Override
+  public OpenWork openWork() {
+    return new OpenWork(
+        stuckRefunds(COUNTED).items().size(),
+        reversedOrders(COUNTED).items().size(),
+        overdueOrders(COUNTED).items().size(),
+        shortages(COUNTED).items().size(),
+        deadLetters(COUNTED).items().size());
+  }
+
+  @Override
+  public Page<PendingRefund> stuckRefunds(PageRequest request) {
+    Instant now = gateway().now();
+    Instant old = storable(now.minus(MAX_REFUND_AGE));
+    return gateway()
+        .page(
+            request,
+            (queries, keyset) -> queries.stuckRepayments(old, Attempts.MAX, keyset),
+            CommandGateway::position,
+            row -> LedgerViews.pendingRefund(row, now));
+  }
+
+  @Override
+  public Page<Order> reversedOrders(PageRequest request) {
+    return calls.pageOfFacts(request, OrderSearch.reversed()::orders);
+  }
+
+  @Override
+  public Page<Order> overdueOrders(PageRequest request) {
+    Instant time = storable(gateway().now().minus(MAX_EXPIRY_DELAY));
+    Instant withOpenPayments = storable(time.minus(grace));
+    return calls.page(
+        request, (queries, keyset) -> queries.expiredOrders(time, withOpenPayments, keyset));
+  }
+
+  private static Instant storable(Instant time) {
+    return time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time;
+  }
+
+  @Override
+  public Page<Shortage> shortages(PageRequest request) {
+    return gateway()
+        .page(request, StoreQueries::shortages, CommandGateway::position, EngineReports::shortage);
+  }
+
+  private static Shortage shortage(ProductOptionRow option) {
+    return new Shortage(
+        ProductOptionId.of(option.id()),
+        Objects.requireNonNullElse(option.itemName(), option.optionValue()),
+        Objects.requireNonNull(option.shortage()),
+        Objects.requireNonNullElse(option.countedAt(), option.modifiedAt()));
+  }
+
+  @Override
+  public Page<DelayedEvents> deadLetters(PageRequest request) {
+    return EngineEvents.page(gateway(), request, StoreQueries::deadLetters);
+  }
+}

@@ -1,0 +1,82 @@
+package io.orderingengine.internal;
+
+import io.orderingengine.balance.StatementLine;
+import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.StatementRows;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.Position;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a balance's history with the running balance. Thread-safe.
+ *
+ * <p>No entry stores that balance, because commands on one balance would then conflict. The store
+ * derives it from the current balance and the newer entries. Further back, each page passes its
+ * last balance on to the next. That is safe only where no transaction can still commit an entry.
+ */
+record Statements(CommandGateway gateway) {
+  /** Longer than a command or an application's transaction takes to commit. */
+  private static final Duration COMMIT_DELAY = Duration.ofMinutes(5);
+
+  Page<StatementLine> page(long userId, PageRequest request) {
+    Instant settled = gateway.now().minus(COMMIT_DELAY);
+    Page<StatementLine> page =
+        gateway.page(
+            request,
+            (queries, keyset) ->
+                lines(read(userId, request, keyset, queries), keyset.newestFirst()),
+            line -> new Position(line.entry().createdAt(), line.entry().id()),
+            line -> line);
+    return new Page<>(page.items(), page.next().map(next -> carry(next, page.items(), settled)));
+  }
+
+  private static StatementRows read(
+      long userId, PageRequest request, Keyset keyset, StoreQueries queries) {
+    if (request.after() == null && !request.newestFirst()) {
+      return new StatementRows(queries.balanceHistory(userId, keyset), 0);
+    }
+    Money carried = request.runningTotal();
+    return carried != null && belongsTo(userId, request.after(), queries)
+        ? new StatementRows(queries.balanceHistory(userId, keyset), carried.amount())
+        : queries.statement(userId, keyset);
+  }
+
+  private static boolean belongsTo(long userId, @Nullable Position position, StoreQueries queries) {
+    BalanceHistoryRow entry =
+        position == null ? null : queries.find(Table.BALANCE_HISTORIES, position.id());
+    return entry != null && entry.balanceId() == userId;
+  }
+
+  private static List<StatementLine> lines(StatementRows rows, boolean newestFirst) {
+    List<StatementLine> lines = new ArrayList<>();
+    long balance = rows.start();
+    for (BalanceHistoryRow entry : rows.entries()) {
+      balance += newestFirst ? 0 : entry.amount();
+      lines.add(new StatementLine(FromRows.balanceEntry(entry), Money.of(balance)));
+      balance -= newestFirst ? entry.amount() : 0;
+    }
+    return lines;
+  }
+
+  private static PageRequest carry(PageRequest next, List<StatementLine> lines, Instant settled) {
+    StatementLine last = lines.get(lines.size() - 1);
+    if (last.entry().createdAt().isAfter(settled)) {
+      return next;
+    }
+    Money start =
+        next.newestFirst()
+            ? Money.of(last.balanceAfter().amount() - last.entry().amount().amount())
+            : last.balanceAfter();
+    return new PageRequest(next.size(), next.newestFirst(), next.after(), start);
+  }
+}

@@ -1,0 +1,121 @@
+package io.orderingengine.internal.history;
+
+import static io.orderingengine.order.OrderHistoryType.CANCELLED;
+import static io.orderingengine.order.OrderHistoryType.COUPON_CHANGED;
+import static io.orderingengine.order.OrderHistoryType.EXPIRED;
+import static io.orderingengine.order.OrderHistoryType.PAYMENT_RECEIVED;
+import static io.orderingengine.order.OrderHistoryType.REFUNDED;
+import static io.orderingengine.order.OrderHistoryType.REFUND_FAILED;
+import static io.orderingengine.order.OrderHistoryType.REINSTATED;
+import static io.orderingengine.order.OrderHistoryType.RETURNED_TO_BALANCE;
+
+import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.OrderRow;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Adds an order's balance entries to its steps. A debit is a step of its own, and a credit belongs
+ * to the step that caused it. Entries that are missing, because earlier versions did not name the
+ * order or because they were not read, follow from the order's amounts.
+ */
+record BalanceSteps(HistoryRows source, OrderFacts facts) {
+  private static final Set<OrderHistoryType> CAUSES_OF_CREDITS =
+      EnumSet.of(COUPON_CHANGED, REFUNDED, REFUND_FAILED, REINSTATED, CANCELLED, EXPIRED);
+
+  /** Returns all steps in the order in which they were recorded. */
+  List<Step> addTo(Stream<Step> others) {
+    Stream<Step> entries =
+        source.balanceEntries().stream().filter(row -> row.amount() != 0).map(BalanceSteps::step);
+    List<Step> steps = new ArrayList<>();
+    for (Step step :
+        Stream.of(missingDebits(), others, entries)
+            .flatMap(each -> each)
+            .sorted(Step.RECORDED_FIRST)
+            .toList()) {
+      Step previous = steps.isEmpty() ? null : steps.get(steps.size() - 1);
+      if (previous != null && step.is(RETURNED_TO_BALANCE) && hasCaused(previous, step)) {
+        previous.balanceChange = step.balanceChange;
+      } else {
+        steps.add(step);
+      }
+    }
+    addMissingCredits(steps);
+    return steps;
+  }
+
+  private static Step step(BalanceHistoryRow entry) {
+    return change(entry.createdAt(), entry.id(), -entry.amount());
+  }
+
+  private static Step change(Instant time, long id, long amount) {
+    var step = new Step(amount > 0 ? PAYMENT_RECEIVED : RETURNED_TO_BALANCE, time, id);
+    step.balanceChange = amount;
+    return step.amount(Math.abs(amount));
+  }
+
+  /** A provider payment releases what the balance had paid for a chargeback. */
+  private boolean hasCaused(Step step, Step credit) {
+    boolean mayRelease =
+        step.is(PAYMENT_RECEIVED) && step.paymentId != null && isAfterPayment(credit.time);
+    return (CAUSES_OF_CREDITS.contains(step.type) || mayRelease)
+        && step.balanceChange == 0
+        && step.time.equals(credit.time);
+  }
+
+  private boolean isAfterPayment(Instant time) {
+    Instant paidAt = source.rows().payment().paidAt();
+    return paidAt != null && time.isAfter(paidAt);
+  }
+
+  private Stream<Step> missingDebits() {
+    OrderRow order = source.rows().order();
+    boolean addsUp = -sum(source.balanceEntries().stream()) == facts.takenFromBalance();
+    long debited =
+        -sum(
+            source.balanceEntries().stream()
+                .filter(row -> row.amount() < 0 && (addsUp || !isAfterPayment(row.createdAt()))));
+    long missing = Math.max(0, facts.balancePart() - debited);
+    long atPlacement = Math.min(missing, Objects.requireNonNullElse(order.balanceAmount(), 0L));
+    Instant paidAt =
+        Objects.requireNonNullElse(source.rows().payment().paidAt(), order.createdAt());
+    return Stream.of(
+            change(order.createdAt(), 0, atPlacement), change(paidAt, 0, missing - atPlacement))
+        .filter(step -> step.amount > 0);
+  }
+
+  private static long sum(Stream<BalanceHistoryRow> entries) {
+    return entries.mapToLong(BalanceHistoryRow::amount).sum();
+  }
+
+  /** Gives each refund the balance's share, and the cancellation the rest. */
+  private void addMissingCredits(List<Step> steps) {
+    long missing =
+        steps.stream().mapToLong(step -> step.balanceChange).sum() - facts.takenFromBalance();
+    long refunded = 0;
+    for (Step step : steps) {
+      if (step.is(REFUNDED) && step.followsPayment) {
+        long share = facts.balanceShareOf(refunded + step.amount) - facts.balanceShareOf(refunded);
+        refunded += step.amount;
+        missing -= credit(step, Math.min(share, missing));
+      }
+    }
+    for (Step step : steps) {
+      missing -= step.isCancellation() ? credit(step, missing) : 0;
+    }
+  }
+
+  /** Returns the amount that was credited, which is 0 if the step has its own entry. */
+  private static long credit(Step step, long amount) {
+    long credited = step.balanceChange == 0 ? Math.max(0, amount) : 0;
+    step.balanceChange -= credited;
+    return credited;
+  }
+}

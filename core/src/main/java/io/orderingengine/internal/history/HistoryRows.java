@@ -1,0 +1,107 @@
+package io.orderingengine.internal.history;
+
+import io.orderingengine.exception.StoreConflictException;
+import io.orderingengine.internal.command.ledger.EntryEncoding;
+import io.orderingengine.internal.command.order.KnownOrder;
+import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.OrderChangeRow;
+import io.orderingengine.spi.OrderReasonRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.RefundRow;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows that tell what happened to one order.
+ *
+ * @param balanceEntries may be incomplete, since older entries do not name their order
+ */
+record HistoryRows(
+    KnownOrder known,
+    List<RefundRow> refunds,
+    List<OrderChangeRow> changes,
+    List<BalanceHistoryRow> balanceEntries,
+    List<OrderReasonRow> reasons) {
+  /** How much earlier than its order an entry from another process's clock may be dated. */
+  private static final Duration CLOCK_SKEW = Duration.ofDays(1);
+
+  /**
+   * Reads all rows of an order, or returns null if it does not exist.
+   *
+   * @throws StoreConflictException if the order has changed meanwhile, so that the engine retries
+   */
+  static @Nullable HistoryRows read(long orderId, StoreQueries queries) {
+    OrderRows rows = queries.order(orderId);
+    if (rows == null) {
+      return null;
+    }
+    RowIds id = RowIds.of(orderId);
+    var read =
+        new HistoryRows(
+            KnownOrder.of(rows, true, queries),
+            queries.refunds(id),
+            queries.orderChanges(id),
+            balanceEntries(rows.order(), queries),
+            queries.orderReasons(orderId));
+    if (!rows.order().equals(queries.find(Table.ORDERS, orderId))) {
+      throw new StoreConflictException("order " + orderId + " changed while it was read");
+    }
+    return read;
+  }
+
+  /**
+   * Reads only the rows that explain the money of several orders after their payment. An order that
+   * changes meanwhile may get rows of two versions.
+   */
+  static List<HistoryRows> readMoney(RowIds ids, StoreQueries queries) {
+    List<KnownOrder> orders = KnownOrder.withLedgers(queries.orders(ids), queries);
+    Map<Long, List<RefundRow>> refunds =
+        queries.refunds(ids).stream().collect(Collectors.groupingBy(RefundRow::orderId));
+    Map<Long, List<OrderChangeRow>> changes =
+        queries.orderChanges(ids).stream().collect(Collectors.groupingBy(OrderChangeRow::orderId));
+    return orders.stream()
+        .map(
+            known -> {
+              OrderRow order = known.rows().order();
+              return new HistoryRows(
+                  known,
+                  refunds.getOrDefault(order.id(), List.of()),
+                  changes.getOrDefault(order.id(), List.of()),
+                  mayHaveSettled(known) ? balanceEntries(order, queries) : List.of(),
+                  List.of());
+            })
+        .toList();
+  }
+
+  /**
+   * Returns whether the balance may have paid after the order was paid. Any other change of the
+   * balance follows from the refunds.
+   */
+  private static boolean mayHaveSettled(KnownOrder known) {
+    return known.rows().order().settledAmount() != null
+        || known.ledger().entries().stream().anyMatch(EntryEncoding::mayBeReversal);
+  }
+
+  private static List<BalanceHistoryRow> balanceEntries(OrderRow order, StoreQueries queries) {
+    Instant from = Collections.max(List.of(Instant.EPOCH, order.createdAt().minus(CLOCK_SKEW)));
+    return queries.balanceHistory(order.userId(), order.id(), from, order.modifiedAt());
+  }
+
+  OrderRows rows() {
+    return known.rows();
+  }
+
+  Stream<OrderChangeRow> changes(OrderChangeRow.Kind kind) {
+    return changes.stream().filter(change -> change.kind() == kind);
+  }
+}

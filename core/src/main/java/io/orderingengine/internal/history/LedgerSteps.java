@@ -1,0 +1,133 @@
+package io.orderingengine.internal.history;
+
+import static io.orderingengine.order.OrderHistoryType.CHARGED_BACK;
+import static io.orderingengine.order.OrderHistoryType.PAYMENT_RECEIVED;
+import static io.orderingengine.order.OrderHistoryType.REFUND_FAILED;
+import static io.orderingengine.order.OrderHistoryType.REFUND_PAID_MANUALLY;
+import static io.orderingengine.order.OrderHistoryType.REFUND_SENT;
+import static io.orderingengine.order.OrderHistoryType.REINSTATED;
+
+import io.orderingengine.check.CanIgnoreReturnValue;
+import io.orderingengine.internal.command.ledger.EntryEncoding;
+import io.orderingengine.internal.command.ledger.LedgerEntry;
+import io.orderingengine.internal.command.ledger.ProviderRefund;
+import io.orderingengine.internal.command.ledger.Reinstatement;
+import io.orderingengine.internal.command.ledger.Reversal;
+import io.orderingengine.internal.command.ledger.StoredLedger;
+import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.RepaymentReason;
+import io.orderingengine.spi.OrderChangeRow;
+import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.PaymentRow;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the steps of an order's provider payments from its ledger. Used by one thread. */
+final class LedgerSteps {
+  final List<Step> steps = new ArrayList<>();
+
+  /** The payments that have received money, before the first step. */
+  final Map<String, PaymentState> payments = new LinkedHashMap<>();
+
+  private final HistoryRows source;
+
+  LedgerSteps(HistoryRows source, OrderFacts facts) {
+    this.source = source;
+    StoredLedger ledger = source.known().ledger();
+    ledger.payments().stream()
+        .filter(row -> row.received() > 0)
+        .forEach(row -> addPayment(ledger.paymentId(row.reference()), row));
+    PaymentRow payment = source.rows().payment();
+    if (ledger.payments().isEmpty() && payment.reference() != null && payment.paidAt() != null) {
+      payments.put(payment.reference(), new PaymentState(false));
+      addReceipt(payment.reference(), payment.paidAt(), 0, facts.providerPart());
+    }
+    ledger.entries().stream()
+        .flatMap(row -> EntryEncoding.decode(row, ledger.paymentId(row.reference())).stream())
+        .filter(entry -> payments.containsKey(entry.paymentId()))
+        .forEach(this::addEntry);
+  }
+
+  private void addPayment(String id, OutsidePaymentRow row) {
+    if (payments.putIfAbsent(id, new PaymentState(row.isRefused())) != null) {
+      return;
+    }
+    List<OrderChangeRow> raises =
+        source
+            .changes(OrderChangeRow.Kind.PAYMENT_RAISED)
+            .filter(raise -> id.equals(raise.reference()))
+            .toList();
+    long first = row.received() - raises.stream().mapToLong(OrderChangeRow::amount).sum();
+    addReceipt(id, raises.isEmpty() ? timeOfTotal(row) : row.createdAt(), row.id(), first);
+    raises.forEach(raise -> addReceipt(id, raise.createdAt(), raise.id(), raise.amount()));
+  }
+
+  /** Earlier versions stored only a payment's last total, which may have risen after it paid. */
+  private Instant timeOfTotal(OutsidePaymentRow row) {
+    Instant paidAt = source.rows().payment().paidAt();
+    return paidAt != null && !row.createdAt().isAfter(paidAt) && row.modifiedAt().isAfter(paidAt)
+        ? paidAt
+        : row.modifiedAt();
+  }
+
+  private void addReceipt(String paymentId, Instant time, long id, long amount) {
+    if (amount > 0) {
+      var step = new Step(PAYMENT_RECEIVED, time, id);
+      step.paymentId = paymentId;
+      steps.add(step.amount(amount));
+    }
+  }
+
+  private void addEntry(LedgerEntry entry) {
+    if (entry instanceof Reversal reversal) {
+      add(CHARGED_BACK, reversal.recordedAt(), entry, reversal.eventId());
+      if (reversal.undoneAt() != null) {
+        add(REINSTATED, reversal.undoneAt(), entry, reversal.eventId());
+      }
+    } else if (entry instanceof Reinstatement reinstatement) {
+      add(REINSTATED, reinstatement.recordedAt(), entry, reinstatement.eventId());
+    } else if (entry instanceof ProviderRefund refund
+        && (refund.is(ProviderRefund.State.SENT) || refund.is(ProviderRefund.State.FAILED))) {
+      addRefund(refund, Objects.requireNonNull(payments.get(refund.paymentId())));
+    }
+  }
+
+  /**
+   * Without refund tracking, a refund counts as sent once it is owed, and is no step of its own.
+   */
+  private void addRefund(ProviderRefund refund, PaymentState payment) {
+    Instant sentAt = Objects.requireNonNull(refund.progress().closedAt());
+    if (!refund.isReported() && !sentAt.isAfter(refund.entryId().createdAt())) {
+      payment.sentWhenOwed += refund.amount();
+      return;
+    }
+    payment.sentWhenOwed += refund.match().amount();
+    Step sent =
+        refund.isManual()
+            ? add(REFUND_PAID_MANUALLY, sentAt, refund, null)
+            : add(REFUND_SENT, sentAt, refund, refund.providerId());
+    sent.sent = refund.amount() - refund.match().amount();
+    sent.wasOwed = refund.reason() != RepaymentReason.RETURNED_ELSEWHERE;
+    Instant failedAt = refund.progress().voidedAt();
+    if (failedAt != null) {
+      Step failed = add(REFUND_FAILED, failedAt, refund, refund.providerId());
+      failed.sent = -refund.amount();
+    }
+  }
+
+  @CanIgnoreReturnValue
+  private Step add(
+      OrderHistoryType type, Instant time, LedgerEntry entry, @Nullable String reference) {
+    var step = new Step(type, time, entry.id());
+    step.paymentId = entry.paymentId();
+    step.reference = reference;
+    steps.add(step.amount(entry.amount()));
+    return step;
+  }
+}

@@ -1,0 +1,39 @@
+package io.orderingengine.internal.history;
+
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StoreQueries;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+
+/** Reads the histories of orders. */
+public final class OrderHistories {
+  private OrderHistories() {}
+
+  /** Returns an order's history, or an empty list if the order does not exist. */
+  public static List<OrderHistoryEntry> of(long orderId, StoreQueries queries) {
+    HistoryRows rows = HistoryRows.read(orderId, queries);
+    return rows == null ? List.of() : List.copyOf(Replay.of(rows));
+  }
+
+  /**
+   * Passes each order and its history to {@code each}. Only the money from the payment on is exact.
+   * An order whose rows do not add up is read again, because it may have changed meanwhile.
+   */
+  static void forEach(
+      RowIds ids, StoreQueries queries, BiConsumer<OrderRows, List<OrderHistoryEntry>> each) {
+    for (HistoryRows rows : HistoryRows.readMoney(ids, queries)) {
+      List<OrderHistoryEntry> history = Replay.of(rows);
+      if (history.get(history.size() - 1).type() == OrderHistoryType.UNEXPLAINED) {
+        HistoryRows again =
+            Objects.requireNonNull(HistoryRows.read(rows.rows().order().id(), queries));
+        each.accept(again.rows(), Replay.of(again));
+      } else {
+        each.accept(rows.rows(), history);
+      }
+    }
+  }
+}

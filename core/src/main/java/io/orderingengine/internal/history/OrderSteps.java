@@ -1,0 +1,163 @@
+package io.orderingengine.internal.history;
+
+import static io.orderingengine.order.OrderHistoryType.ACCEPTED;
+import static io.orderingengine.order.OrderHistoryType.CANCELLED;
+import static io.orderingengine.order.OrderHistoryType.COUPON_CHANGED;
+import static io.orderingengine.order.OrderHistoryType.COUPON_RETURNED;
+import static io.orderingengine.order.OrderHistoryType.EXPIRED;
+import static io.orderingengine.order.OrderHistoryType.PLACED;
+import static io.orderingengine.order.OrderHistoryType.REFUNDED;
+import static io.orderingengine.order.OrderHistoryType.SHIPMENT_VOIDED;
+import static io.orderingengine.order.OrderHistoryType.SHIPPED;
+
+import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.internal.command.order.OrderViews;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderReason;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.order.ShipmentItem;
+import io.orderingengine.spi.OrderChangeRow;
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderReasonRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.RefundRow;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** Derives the steps that changed an order's price, units and status from its rows. */
+record OrderSteps(HistoryRows source, OrderFacts facts) {
+  Stream<Step> all() {
+    return Stream.of(
+            Stream.of(placed()), couponSteps(), accepted(), shipments(), refunds(), cancellation())
+        .flatMap(steps -> steps);
+  }
+
+  private OrderRow order() {
+    return source.rows().order();
+  }
+
+  /** An imported order may be dated after its payment. */
+  private Step placed() {
+    Instant paidAt = source.rows().payment().paidAt();
+    Instant createdAt = order().createdAt();
+    var step =
+        new Step(PLACED, paidAt != null && paidAt.isBefore(createdAt) ? paidAt : createdAt, -1);
+    step.priceChange =
+        order().paymentAmount()
+            - source
+                .changes(OrderChangeRow.Kind.COUPON_CHANGED)
+                .mapToLong(OrderChangeRow::amount)
+                .sum();
+    return step.amount(step.priceChange).units(sum(OrderItemRow::quantity));
+  }
+
+  private long sum(ToLongFunction<OrderItemRow> units) {
+    return source.rows().items().stream().mapToLong(units).sum();
+  }
+
+  private Stream<Step> couponSteps() {
+    Stream<Step> changed =
+        source
+            .changes(OrderChangeRow.Kind.COUPON_CHANGED)
+            .map(
+                row -> {
+                  var step = new Step(COUPON_CHANGED, row.createdAt(), row.id());
+                  step.priceChange = row.amount();
+                  return step;
+                });
+    return Stream.concat(
+        changed,
+        source
+            .changes(OrderChangeRow.Kind.COUPON_RETURNED)
+            .map(row -> new Step(COUPON_RETURNED, row.createdAt(), row.id())));
+  }
+
+  private Stream<Step> accepted() {
+    return Stream.ofNullable(order().acceptedAt())
+        .map(time -> new Step(ACCEPTED, time, idOf(OrderChangeRow.Kind.ACCEPTED)));
+  }
+
+  private long idOf(OrderChangeRow.Kind kind) {
+    return source.changes(kind).mapToLong(OrderChangeRow::id).findFirst().orElse(0);
+  }
+
+  private Stream<Step> shipments() {
+    return OrderViews.shipments(source.rows().shipmentItems(id -> source.known().shipmentItems()))
+        .stream()
+        .flatMap(
+            shipment ->
+                Stream.concat(
+                    Stream.of(step(SHIPPED, shipment.createdAt(), shipment)),
+                    Stream.ofNullable(shipment.voidedAt())
+                        .map(time -> step(SHIPMENT_VOIDED, time, shipment))));
+  }
+
+  /** The shipment of a whole order has the order's id. */
+  private Step step(OrderHistoryType type, Instant time, Shipment shipment) {
+    long id = shipment.id() == order().id() ? idOf(OrderChangeRow.Kind.SHIPPED) : shipment.id();
+    var step = new Step(type, time, id);
+    step.reference = shipment.reference();
+    step.followsPayment = order().acceptedAt() == null;
+    return step.units(shipment.items().stream().mapToLong(ShipmentItem::quantity).sum());
+  }
+
+  private Stream<Step> refunds() {
+    return source.refunds().stream().flatMap(this::steps);
+  }
+
+  /** A refund beyond the amount due is two steps, between which the order becomes paid. */
+  private Stream<Step> steps(RefundRow row) {
+    long deducted = Objects.requireNonNullElse(row.deductedAmount(), 0L);
+    if (deducted > 0 && deducted < row.amount()) {
+      return Stream.of(
+          refund(row, deducted, false).units(unitsOf(row)),
+          refund(row, row.amount() - deducted, true));
+    }
+    boolean followsPayment = deducted == 0 && (row.amount() > 0 || order().acceptedAt() == null);
+    return Stream.of(refund(row, row.amount(), followsPayment).units(unitsOf(row)));
+  }
+
+  private static Step refund(RefundRow row, long amount, boolean followsPayment) {
+    var step = new Step(REFUNDED, row.createdAt(), row.id());
+    step.priceChange = -amount;
+    step.followsPayment = followsPayment;
+    return step.amount(amount);
+  }
+
+  /** The only refund without stored units has all units that the others do not explain. */
+  private long unitsOf(RefundRow refund) {
+    if (refund.units() != null) {
+      return refund.units();
+    }
+    List<Long> known =
+        source.refunds().stream().map(RefundRow::units).filter(Objects::nonNull).toList();
+    return known.size() == source.refunds().size() - 1
+        ? sum(OrderItemRow::refunded) - known.stream().mapToLong(units -> units).sum()
+        : 0;
+  }
+
+  /** A cancellation is the last change of the payment's row. */
+  private Stream<Step> cancellation() {
+    if (facts.status() != OrderStatus.CANCELLED) {
+      return Stream.empty();
+    }
+    Instant time =
+        Stream.concat(
+                source.changes(OrderChangeRow.Kind.CANCELLED).map(OrderChangeRow::createdAt),
+                source.reasons().stream()
+                    .filter(reason -> reason.kind() == OrderReason.Change.CANCELLED)
+                    .map(OrderReasonRow::createdAt))
+            .findFirst()
+            .orElse(source.rows().payment().modifiedAt());
+    var step =
+        new Step(
+            order().isExpired() ? EXPIRED : CANCELLED, time, idOf(OrderChangeRow.Kind.CANCELLED));
+    step.priceChange = facts.refunded() - order().paymentAmount();
+    step.followsPayment = true;
+    return Stream.of(step.units(sum(item -> item.quantity() - item.refunded())));
+  }
+}

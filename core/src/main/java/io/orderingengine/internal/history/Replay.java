@@ -1,0 +1,192 @@
+package io.orderingengine.internal.history;
+
+import static io.orderingengine.order.OrderHistoryType.ACCEPTED;
+import static io.orderingengine.order.OrderHistoryType.COUPON_CHANGED;
+import static io.orderingengine.order.OrderHistoryType.PAID;
+import static io.orderingengine.order.OrderHistoryType.PAYMENT_RECEIVED;
+import static io.orderingengine.order.OrderHistoryType.PLACED;
+import static io.orderingengine.order.OrderHistoryType.REFUNDED;
+import static io.orderingengine.order.OrderHistoryType.REFUND_FAILED;
+import static io.orderingengine.order.OrderHistoryType.REFUND_PAID_MANUALLY;
+import static io.orderingengine.order.OrderHistoryType.REFUND_SENT;
+import static io.orderingengine.order.OrderHistoryType.SHIPMENT_VOIDED;
+import static io.orderingengine.order.OrderHistoryType.SHIPPED;
+import static io.orderingengine.order.OrderHistoryType.UNEXPLAINED;
+
+import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.value.Money;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs through an order's steps, and notes after each what the order holds. Used once, by one
+ * thread.
+ *
+ * <pre>
+ * from providers = min(what the payments hold, price - refunds - from the balance)
+ * </pre>
+ *
+ * <p>This is the rule of {@code Settlement}: any excess is owed to the customer at once. So pending
+ * refunds play no part, and orders from before refund tracking get the same history.
+ *
+ * <p>Steps are taken in the order of their times and ids. A step waits if it cannot have happened
+ * yet, because clocks differ between processes and providers report in any order.
+ */
+final class Replay {
+  private static final Set<OrderHistoryType> BEFORE_CANCELLATION =
+      EnumSet.of(COUPON_CHANGED, ACCEPTED, SHIPPED, SHIPMENT_VOIDED, REFUNDED);
+
+  private final OrderFacts facts;
+  private final List<Step> remaining;
+  private final Map<String, PaymentState> payments;
+  private final List<OrderHistoryEntry> entries = new ArrayList<>();
+
+  /** When the order became paid; null if it never did, or once the replay has passed that time. */
+  private @Nullable Instant paidAt;
+
+  /** The payment amount less the refunds so far. */
+  private long price;
+
+  private long fromBalance;
+  private long fromProviders;
+
+  /** Returns the history of an order, oldest first. */
+  static List<OrderHistoryEntry> of(HistoryRows source) {
+    return new Replay(source).run();
+  }
+
+  private Replay(HistoryRows source) {
+    facts = new OrderFacts(source.rows());
+    paidAt = source.rows().payment().paidAt();
+    var ledger = new LedgerSteps(source, facts);
+    payments = ledger.payments;
+    remaining =
+        new BalanceSteps(source, facts)
+            .addTo(Stream.concat(new OrderSteps(source, facts).all(), ledger.steps.stream()));
+    ReasonSteps.add(source.reasons(), remaining);
+  }
+
+  private List<OrderHistoryEntry> run() {
+    while (!remaining.isEmpty() || paidAt != null) {
+      Step next = remaining.stream().filter(this::isPossible).findFirst().orElse(null);
+      if (paidAt != null && (next == null || next.time.isAfter(paidAt) || isPaidWithoutPayment())) {
+        apply(new Step(PAID, paidAt, 0));
+      } else {
+        next = next == null ? remaining.get(0) : next;
+        remaining.remove(next);
+        apply(next);
+      }
+    }
+    finish();
+    return entries;
+  }
+
+  private boolean isPossible(Step step) {
+    if (entries.isEmpty()) {
+      return step.is(PLACED);
+    }
+    if (step.followsPayment && paidAt != null) {
+      return false;
+    }
+    if (step.isCancellation()) {
+      return remaining.stream().noneMatch(other -> BEFORE_CANCELLATION.contains(other.type));
+    }
+    return !step.followsReceipt() || (payment(step).isReceived() && !awaitsItsCause(step));
+  }
+
+  /** A command writes a refund that it makes owed before its own row. */
+  private boolean awaitsItsCause(Step step) {
+    if (step.is(REFUND_FAILED)) {
+      return remaining.stream().anyMatch(other -> other.id == step.id && other.is(REFUND_SENT));
+    }
+    return step.wasOwed
+        && !payment(step).isRefused()
+        && excess() < step.sent
+        && remaining.stream()
+            .anyMatch(
+                other -> other.time.equals(step.time) && !other.wasOwed && other.id != step.id);
+  }
+
+  private PaymentState payment(Step step) {
+    return Objects.requireNonNull(payments.get(step.paymentId));
+  }
+
+  private boolean isPaidWithoutPayment() {
+    return !entries.isEmpty() && isCoveredAt(lastTime());
+  }
+
+  private boolean isCoveredAt(Instant time) {
+    return paidAt != null && !time.isBefore(paidAt) && (entitled() == 0 || excess() >= 0);
+  }
+
+  private long entitled() {
+    return Math.max(0, price - fromBalance);
+  }
+
+  /** Returns how much more the payments hold than the shop may keep; negative if they hold less. */
+  private long excess() {
+    return payments.values().stream().mapToLong(PaymentState::held).sum() - entitled();
+  }
+
+  private void apply(Step step) {
+    price += step.priceChange;
+    fromBalance += step.balanceChange;
+    if (step.paymentId != null) {
+      payment(step).apply(step);
+    }
+    boolean pays = step.is(PAID) || (step.is(PAYMENT_RECEIVED) && isCoveredAt(step.time));
+    payments.values().forEach(payment -> payment.send(Math.max(0, excess())));
+    paidAt = pays ? null : paidAt;
+    add(pays ? PAID : step.type, step, entitled() + Math.min(0, excess()));
+  }
+
+  private void add(OrderHistoryType type, Step step, long held) {
+    long providerChange = held - fromProviders;
+    fromProviders = held;
+    long amount = step.is(COUPON_CHANGED) ? price : step.amount;
+    entries.add(
+        new OrderHistoryEntry(
+            type,
+            entries.isEmpty() || step.time.isAfter(lastTime()) ? step.time : lastTime(),
+            Money.of(
+                step.isCancellation() ? Math.max(0, -step.balanceChange - providerChange) : amount),
+            Money.of(step.balanceChange),
+            Money.of(providerChange),
+            step.units,
+            step.is(REFUND_PAID_MANUALLY) ? null : step.paymentId,
+            step.reference,
+            step.reason));
+  }
+
+  private Instant lastTime() {
+    return entries.get(entries.size() - 1).time();
+  }
+
+  /** Adds the refunds that were never owed, as an import writes them, and any other difference. */
+  private void finish() {
+    payments.forEach(
+        (id, payment) -> {
+          var step = new Step(REFUND_SENT, lastTime(), 0).amount(payment.sentWhenOwed);
+          step.paymentId = id;
+          step.sent = payment.sentWhenOwed;
+          payment.sentWhenOwed = 0;
+          if (step.sent > 0) {
+            apply(step);
+          }
+        });
+    if (fromBalance != facts.takenFromBalance() || fromProviders != facts.held()) {
+      var step = new Step(UNEXPLAINED, facts.rows().order().modifiedAt(), 0);
+      step.balanceChange = facts.takenFromBalance() - fromBalance;
+      add(UNEXPLAINED, step, facts.held());
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.orderingengine.internal.history;
+
+import io.orderingengine.order.OrderHistoryType;
+import java.time.Instant;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One fact from an order's rows, and its effect on the order's money. {@link Replay} turns steps
+ * into history entries. Used by one thread.
+ */
+final class Step {
+  /** Ids order the steps of one instant, because a process hands them out in ascending order. */
+  static final Comparator<Step> RECORDED_FIRST =
+      Comparator.<Step, Instant>comparing(step -> step.time).thenComparingLong(step -> step.id);
+
+  final OrderHistoryType type;
+  final Instant time;
+
+  /** The id of the step's row, or 0 if it has none. */
+  final long id;
+
+  long amount;
+  long units;
+  @Nullable String paymentId;
+  @Nullable String reference;
+  @Nullable String reason;
+
+  /** The change of what the customer has to pay in the end. */
+  long priceChange;
+
+  /** The change of the money from the balance. */
+  long balanceChange;
+
+  /** The part of a provider refund that the ledger had not counted before. */
+  long sent;
+
+  /** Whether the step can only have happened to a paid order. */
+  boolean followsPayment;
+
+  /** Whether the step is a refund that the order owed when the refund was created. */
+  boolean wasOwed;
+
+  Step(OrderHistoryType type, Instant time, long id) {
+    this.type = type;
+    this.time = time;
+    this.id = id;
+  }
+
+  Step amount(long value) {
+    amount = value;
+    return this;
+  }
+
+  Step units(long value) {
+    units = value;
+    return this;
+  }
+
+  boolean is(OrderHistoryType other) {
+    return type == other;
+  }
+
+  boolean isCancellation() {
+    return is(OrderHistoryType.CANCELLED) || is(OrderHistoryType.EXPIRED);
+  }
+
+  /** Returns whether the step is a provider's event other than a receipt. */
+  boolean followsReceipt() {
+    return paymentId != null && !is(OrderHistoryType.PAYMENT_RECEIVED);
+  }
+}

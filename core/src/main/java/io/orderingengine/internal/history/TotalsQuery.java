@@ -1,0 +1,160 @@
+package io.orderingengine.internal.history;
+
+import io.orderingengine.check.Require;
+import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.report.Amounts;
+import io.orderingengine.report.DayTotals;
+import io.orderingengine.report.PeriodTotals;
+import io.orderingengine.report.Totals;
+import io.orderingengine.spi.PaidSums;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.value.Money;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Calculates the totals of a period. The store sums the sales, which never change. Everything else
+ * comes from the histories of the orders that had refunds or chargebacks, so the totals and the
+ * histories follow the same rules. Used once, by one thread.
+ */
+public final class TotalsQuery {
+  private static final int BATCH = 1_000;
+  private static final Set<OrderHistoryType> REFUNDS =
+      EnumSet.of(
+          OrderHistoryType.REFUNDED,
+          OrderHistoryType.REFUND_SENT,
+          OrderHistoryType.REFUND_PAID_MANUALLY,
+          OrderHistoryType.REFUND_FAILED,
+          OrderHistoryType.CANCELLED,
+          OrderHistoryType.EXPIRED,
+          OrderHistoryType.UNEXPLAINED);
+
+  /** Runs a query, and retries it after a conflict. */
+  public interface Reader {
+    <R> R read(Function<StoreQueries, R> query);
+  }
+
+  private final List<LocalDate> dates;
+
+  /** The start of each day, and the end of the last. */
+  private final List<Instant> bounds;
+
+  /** Creates a query for at least one day. */
+  public TotalsQuery(LocalDate first, LocalDate last, ZoneId zone) {
+    dates = first.datesUntil(last.plusDays(1)).toList();
+    bounds =
+        first
+            .datesUntil(last.plusDays(2))
+            .map(date -> storable(date.atStartOfDay(zone).toInstant()))
+            .toList();
+  }
+
+  private static Instant storable(Instant time) {
+    return time.isBefore(Instant.EPOCH)
+        ? Instant.EPOCH
+        : time.isAfter(Require.LAST) ? Require.LAST : time;
+  }
+
+  public PeriodTotals run(Reader reader) {
+    Map<Integer, Totals> days = new HashMap<>();
+    reader
+        .read(queries -> queries.paidSums(bounds))
+        .forEach(sums -> days.put(sums.interval(), sales(sums)));
+    long[] ids =
+        reader
+            .read(queries -> queries.refundedOrders(bounds.get(0), bounds.get(dates.size())))
+            .toArray();
+    for (int i = 0; i < ids.length; i += BATCH) {
+      RowIds batch = RowIds.of(Arrays.copyOfRange(ids, i, Math.min(i + BATCH, ids.length)));
+      reader
+          .read(queries -> afterSales(batch, queries))
+          .forEach((day, totals) -> days.merge(day, totals, Totals::plus));
+    }
+    List<DayTotals> all =
+        IntStream.range(0, dates.size())
+            .mapToObj(day -> new DayTotals(dates.get(day), days.getOrDefault(day, Totals.ZERO)))
+            .toList();
+    return new PeriodTotals(
+        all, all.stream().map(DayTotals::totals).reduce(Totals.ZERO, Totals::plus));
+  }
+
+  private static Totals sales(PaidSums sums) {
+    return new Totals(
+        sums.orders(),
+        amounts(sums.fromBalance(), sums.paid() - sums.fromBalance()),
+        Money.of(sums.discounts()),
+        Money.of(sums.fees()),
+        Amounts.ZERO,
+        Money.ZERO,
+        Amounts.ZERO);
+  }
+
+  private Map<Integer, Totals> afterSales(RowIds ids, StoreQueries queries) {
+    Map<Integer, Totals> days = new HashMap<>();
+    OrderHistories.forEach(
+        ids, queries, (order, history) -> add(new OrderFacts(order), history, days));
+    return days;
+  }
+
+  /** Until an order is paid, its money is not the shop's, so only a loss counts. */
+  private void add(OrderFacts order, List<OrderHistoryEntry> history, Map<Integer, Totals> days) {
+    Amounts held = Amounts.ZERO;
+    Amounts counted = Amounts.ZERO;
+    boolean isPaid = false;
+    for (OrderHistoryEntry entry : history) {
+      held = held.plus(new Amounts(entry.balanceChange(), entry.providerChange()));
+      if (entry.type() == OrderHistoryType.PAID) {
+        isPaid = true;
+        counted = counted.plus(amounts(order.balancePart(), order.providerPart()));
+      }
+      Amounts next = isPaid ? held : amounts(0, Math.min(0, held.provider().amount()));
+      days.merge(dayOf(entry.time()), totals(entry, next.minus(counted)), Totals::plus);
+      counted = next;
+    }
+  }
+
+  /** Returns the index of a time's day, which is out of range if the time is outside the period. */
+  private int dayOf(Instant time) {
+    int found = Collections.binarySearch(bounds, time);
+    int day = found < 0 ? -found - 2 : found;
+    while (day + 1 < bounds.size() && bounds.get(day + 1).equals(time)) {
+      day++; // a time zone may skip a whole day
+    }
+    return day;
+  }
+
+  private static Totals totals(OrderHistoryEntry entry, Amounts change) {
+    Money chargebacks =
+        switch (entry.type()) {
+          case CHARGED_BACK -> entry.amount();
+          case REINSTATED -> Money.ZERO.minus(entry.amount());
+          default -> Money.ZERO;
+        };
+    boolean isRefund = REFUNDS.contains(entry.type());
+    return new Totals(
+        0,
+        Amounts.ZERO,
+        Money.ZERO,
+        Money.ZERO,
+        isRefund ? Amounts.ZERO.minus(change) : Amounts.ZERO,
+        chargebacks,
+        isRefund ? Amounts.ZERO : change.plus(new Amounts(Money.ZERO, chargebacks)));
+  }
+
+  private static Amounts amounts(long balance, long provider) {
+    return new Amounts(Money.of(balance), Money.of(provider));
+  }
+}

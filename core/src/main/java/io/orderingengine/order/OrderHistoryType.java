@@ -1,0 +1,61 @@
+package io.orderingengine.order;
+
+/**
+ * The type of an {@link OrderHistoryEntry}. A minor version may add constants, so a {@code switch}
+ * needs a default case.
+ */
+public enum OrderHistoryType {
+  /** The order was placed. The amount is its payment amount at that time. */
+  PLACED,
+  /** The coupon was applied, replaced or removed. The amount is the new payment amount. */
+  COUPON_CHANGED,
+  /** The order was {@linkplain Orders#acceptUnpaid accepted} for shipment before payment. */
+  ACCEPTED,
+  /**
+   * A payment arrived that did not make the order paid: a partial, late or duplicate payment, or
+   * one after a chargeback. Without a payment id, the payment is from the balance.
+   */
+  PAYMENT_RECEIVED,
+  /**
+   * The order became paid. The amount is the payment that completed it, or zero if a coupon or a
+   * refund left nothing to pay.
+   */
+  PAID,
+  /** The customer {@linkplain Orders#payFromBalance lowered} the part paid from the balance. */
+  RETURNED_TO_BALANCE,
+  /** Units were shipped. */
+  SHIPPED,
+  /** A shipment was {@linkplain Orders#voidShipment voided}. */
+  SHIPMENT_VOIDED,
+  /**
+   * The shop granted a refund. The changes are smaller than the amount if the refund lowered an
+   * amount due, or if the customer {@linkplain Refund#alreadyReturned already had} the money.
+   */
+  REFUNDED,
+  /**
+   * The provider made a refund. It changes nothing if the order already owed it; a refund from the
+   * provider's dashboard does.
+   */
+  REFUND_SENT,
+  /** An operator paid a pending refund without the provider, for example by bank transfer. */
+  REFUND_PAID_MANUALLY,
+  /** The provider reported that a refund failed. It changes nothing if the refund is still owed. */
+  REFUND_FAILED,
+  /** A provider payment was charged back or otherwise reversed. */
+  CHARGED_BACK,
+  /** The provider returned charged-back money to the shop. */
+  REINSTATED,
+  /** The coupon was {@linkplain Orders#returnCoupon restored} to the customer. */
+  COUPON_RETURNED,
+  /** The order was cancelled. The amount is what that refunded. */
+  CANCELLED,
+  /** The order was cancelled because it was not paid in time. The amount is what that refunded. */
+  EXPIRED,
+  /** Another change was made with a reason, such as a new deadline or a refund's retry. */
+  OTHER_CHANGE,
+  /**
+   * The order's rows do not tell when or why its money changed by this much. Only rows that were
+   * edited outside the engine have such an entry.
+   */
+  UNEXPLAINED
+}

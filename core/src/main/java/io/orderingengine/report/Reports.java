@@ -1,0 +1,56 @@
+package io.orderingengine.report;
+
+import io.orderingengine.event.DelayedEvents;
+import io.orderingengine.order.Order;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.time.LocalDate;
+import java.time.ZoneId;
+
+/**
+ * Reports on the whole shop: its totals, and the work that is open. All lists are ordered by
+ * creation time. Thread-safe.
+ */
+public interface Reports {
+  /**
+   * Returns the totals of each day of a period. They are calculated from the orders' rows, so they
+   * include older and imported orders. The store scans its orders, which takes seconds in a large
+   * shop: cache the result if you show it often.
+   *
+   * @param first the first day
+   * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days
+   * @param zone the shop's time zone, in which the days begin
+   * @throws ArithmeticException if a sum overflows a {@code long}
+   */
+  PeriodTotals totals(LocalDate first, LocalDate last, ZoneId zone);
+
+  /** Counts the items of the five lists. The call uses indexes, and suits a health check. */
+  OpenWork openWork();
+
+  /**
+   * Returns a page of the pending refunds that {@linkplain PendingRefund.Status#NEEDS_OPERATOR need
+   * an operator}, or have been pending for an hour.
+   */
+  Page<PendingRefund> stuckRefunds(PageRequest request);
+
+  /**
+   * Returns a page of the paid or cancelled orders that have an {@linkplain Order#toPay amount due}
+   * after a chargeback or another reversal. A paid order leaves the list when the customer pays
+   * again, the provider reinstates the money, or the shop refunds the amount due.
+   */
+  Page<Order> reversedOrders(PageRequest request);
+
+  /**
+   * Returns a page of the unpaid orders that should have expired at least five minutes ago. They
+   * keep their stock reserved, and show that no process runs {@code engine.maintenance()}. An order
+   * with an open payment is listed only after its grace period.
+   */
+  Page<Order> overdueOrders(PageRequest request);
+
+  /** Returns a page of the product options that have a shortage. */
+  Page<Shortage> shortages(PageRequest request);
+
+  /** Returns a page of the {@linkplain DelayedEvents#isSetAside dead letters}. */
+  Page<DelayedEvents> deadLetters(PageRequest request);
+}

@@ -1,0 +1,51 @@
+package io.orderingengine.report;
+
+import io.orderingengine.value.Money;
+
+/**
+ * The sales and refunds of a day or a period. An order counts from the moment when it becomes paid.
+ * So partial payments of an order that expires, and duplicate or late payments, are neither sales
+ * nor refunds. Immutable.
+ *
+ * @param orders the number of orders that became paid
+ * @param sales what those orders cost: after discounts and returns before payment, and including
+ *     charges and fees
+ * @param discounts the discounts of those orders, including coupons
+ * @param fees the order-level fees of those orders
+ * @param refunds the refunds and cancellations of paid orders, on the day when the money became
+ *     owed, and the refunds that were made in a provider's dashboard. Negative if such a refund
+ *     failed later
+ * @param chargebacks the chargebacks and other reversals of provider payments, minus reinstatements
+ * @param recovered the part of the chargebacks that the shop did not lose, because the customer
+ *     paid again or the money was owed anyway; negative after a reinstatement. Includes payments
+ *     that replace a dashboard refund
+ */
+public record Totals(
+    long orders,
+    Amounts sales,
+    Money discounts,
+    Money fees,
+    Amounts refunds,
+    Money chargebacks,
+    Amounts recovered) {
+  /** The totals of a day on which nothing happened. */
+  public static final Totals ZERO =
+      new Totals(0, Amounts.ZERO, Money.ZERO, Money.ZERO, Amounts.ZERO, Money.ZERO, Amounts.ZERO);
+
+  /** Returns the revenue: {@code sales - refunds - chargebacks + recovered}. */
+  public Amounts net() {
+    return sales.minus(refunds).minus(new Amounts(Money.ZERO, chargebacks)).plus(recovered);
+  }
+
+  /** Returns the sums of these totals and {@code other}. */
+  public Totals plus(Totals other) {
+    return new Totals(
+        orders + other.orders,
+        sales.plus(other.sales),
+        discounts.plus(other.discounts),
+        fees.plus(other.fees),
+        refunds.plus(other.refunds),
+        chargebacks.plus(other.chargebacks),
+        recovered.plus(other.recovered));
+  }
+}

@@ -1,0 +1,32 @@
+package io.orderingengine.spi;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row of {@code order_change}: a step in an order's history that its other rows cannot tell. Most
+ * orders have no such row. A step that a time column records gets one only if that time does not
+ * put it after the previous step; the row's id then does.
+ *
+ * @param amount the change of the payment amount or of a payment's total, or 0
+ * @param reference the id of the provider payment whose total rose, or null
+ */
+public record OrderChangeRow(
+    long id, long orderId, Kind kind, long amount, @Nullable String reference, Instant createdAt)
+    implements Row {
+  /** The kind of step. */
+  public enum Kind {
+    /** The coupon was applied, replaced or removed. */
+    COUPON_CHANGED,
+    /** The coupon was restored after a return. */
+    COUPON_RETURNED,
+    /** A provider reported a higher total for a known payment. */
+    PAYMENT_RAISED,
+    /** The order was accepted unpaid. */
+    ACCEPTED,
+    /** The order was shipped without {@link ShipmentItemRow}s. */
+    SHIPPED,
+    /** The order was cancelled or expired. */
+    CANCELLED
+  }
+}

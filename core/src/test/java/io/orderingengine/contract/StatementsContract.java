@@ -1,0 +1,93 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The balance after each entry of a history. */
+public abstract class StatementsContract extends StoreContract {
+  private UserId ada;
+
+  /** The balances are 0, 10, 30, 60, 100 and 150. */
+  @BeforeEach
+  void topUp() {
+    ada = user(0);
+    for (int i = 1; i <= 5; i++) {
+      clock.advance(Duration.ofSeconds(i % 2));
+      engine.balances().topUp(ada, Money.of(10L * i)).orElseThrow();
+    }
+  }
+
+  private static List<Long> balances(OrderingEngine engine, UserId user, PageRequest first) {
+    return Page.stream(
+            first, next -> engine.balances().statement(user, PageRequest.of(next.token())))
+        .map(line -> line.balanceAfter().amount())
+        .toList();
+  }
+
+  private PageRequest second(PageRequest first) {
+    return engine.balances().statement(ada, first).next().orElseThrow();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void everyPageShowsTheRunningBalance(int daysLater) {
+    clock.advance(Duration.ofDays(daysLater));
+    for (int size : List.of(1, 4, 9)) {
+      assertThat(balances(engine, ada, PageRequest.oldestFirst(size)))
+          .containsExactly(0L, 10L, 30L, 60L, 100L, 150L);
+      assertThat(balances(engine, ada, PageRequest.newestFirst(size)))
+          .containsExactly(150L, 100L, 60L, 30L, 10L, 0L);
+    }
+    assertThat(balances(engine, UserId.of(987_654), PageRequest.newestFirst(1))).isEmpty();
+  }
+
+  @Test
+  void pagesOfOldEntriesSumNothing() {
+    clock.advance(Duration.ofHours(1));
+    PageRequest second = second(PageRequest.newestFirst(2));
+    engine.balances().topUp(ada, Money.of(1)).orElseThrow();
+    var watched = new OvertakingStore(store);
+    watched.beforeTheNextQuery(
+        "statement",
+        () -> {
+          throw new AssertionError("the store had to sum");
+        });
+    OrderingEngine other = engine(watched, clock);
+
+    assertThat(balances(other, ada, second)).containsExactly(60L, 30L, 10L, 0L);
+    assertThatThrownBy(() -> balances(other, ada, PageRequest.newestFirst(2)))
+        .hasRootCauseMessage("the store had to sum");
+  }
+
+  @Test
+  void entryThatCommitsLateIsIncludedInFurtherPages() {
+    PageRequest second = second(PageRequest.newestFirst(2));
+    clock.set(START.plusMillis(1));
+    engine.balances().topUp(ada, Money.of(1)).orElseThrow();
+
+    assertThat(balances(engine, ada, second)).containsExactly(61L, 31L, 11L, 1L, 0L);
+  }
+
+  @Test
+  void requestsOfOtherListsAndUsersGiveTheRightBalances() {
+    UserId bob = user(7);
+    clock.advance(Duration.ofHours(1));
+    PageRequest ofHistory =
+        engine.balances().history(ada, PageRequest.oldestFirst(4)).next().orElseThrow();
+
+    assertThat(balances(engine, ada, ofHistory)).containsExactly(100L, 150L);
+    assertThat(balances(engine, bob, second(PageRequest.oldestFirst(4)))).containsExactly(7L);
+  }
+}
