@@ -271,7 +271,7 @@ final class NightOnDutyTest {
     Order twice = payByCard(place(), "ch_2");
     payByCard(twice, "ch_3");
     find("#" + twice.id());
-    isNamed("Additional payment received");
+    isNamed("ch_3");
     ended("an order is paid twice (goes back by itself)");
 
     incident();
@@ -279,7 +279,7 @@ final class NightOnDutyTest {
     engine.orders().cancel(late.id()).orElseThrow();
     payByCard(late, "ch_4");
     find("ch_4");
-    isNamed("Late payment received");
+    isNamed("Payment received");
     ended("an order is paid too late (goes back by itself)");
 
     incident();

@@ -67,7 +67,7 @@ enum BulkCommand {
   ShownOrder show(Order order) {
     Money refund =
         switch (this) {
-          case CANCEL -> OrderActions.netPaid(order);
+          case CANCEL -> OrderActions.held(order);
           case REFUND -> RefundActions.refundable(order);
           case SHIP -> Money.ZERO;
         };

@@ -4,6 +4,8 @@ import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
+import io.orderingengine.balance.BalanceEntry;
+import io.orderingengine.balance.StatementLine;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderQuery;
@@ -13,6 +15,7 @@ import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A customer with orders, balance and coupons. */
@@ -34,7 +37,7 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
                 Message.BALANCE, balance(user),
                 Message.CREATED, user.createdAt())),
         orders(user, here + "&orders="),
-        new RunningBalance(engine, html).of(user.id(), here),
+        statement(user, here + "&history="),
         coupons(user, here + "&coupons="));
   }
 
@@ -55,21 +58,50 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
                 Message.REFUNDED,
                 Message.REFUND_PENDING,
                 Message.CREATED),
-            orders.items().stream()
-                .map(order -> row(OrderHistory.read(engine, html, order)))
-                .toList()),
+            orders.items().stream().map(this::row).toList()),
         html.more(more, orders));
   }
 
-  private static List<@Nullable Object> row(OrderHistory history) {
-    Order order = history.order();
+  private List<@Nullable Object> row(Order order) {
     return Arrays.asList(
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
         order.state(),
         order.paymentAmount(),
-        OrderDetails.ifAny(history.refunded()),
-        OrderDetails.ifAny(history.owed()),
+        OrderDetails.ifAny(order.refundedAmount()),
+        RefundsPage.pending(engine, order).stream()
+            .map(refund -> html.context().text(refund.amount()))
+            .collect(Collectors.joining(" + ")),
         order.createdAt());
+  }
+
+  private Html statement(User user, String more) {
+    Page<StatementLine> lines =
+        engine
+            .balances()
+            .statement(user.id(), html.request("history", PageRequest.newestFirst(20)));
+    return html.section(
+        Message.HISTORY,
+        html.table(
+            List.of(
+                Message.CREATED,
+                Message.TYPE,
+                Message.AMOUNT,
+                Message.BALANCE_AFTER,
+                Message.REASON),
+            lines.items().stream().map(CustomerDetails::lineRow).toList()),
+        html.more(more, lines));
+  }
+
+  private static List<@Nullable Object> lineRow(StatementLine line) {
+    BalanceEntry entry = line.entry();
+    return Arrays.asList(
+        entry.createdAt(),
+        entry.type(),
+        entry.amount(),
+        line.balanceAfter(),
+        entry.orderId() == null
+            ? entry.reason()
+            : LocalizedHtml.link(EntityType.ORDER, entry.orderId().value()));
   }
 
   private Html coupons(User user, String more) {
@@ -79,11 +111,11 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
         Message.COUPONS,
         html.table(
             List.of(Message.COUPON, Message.STATUS, Message.EXPIRES, Message.CREATED),
-            coupons.items().stream().map(CustomerDetails::row).toList()),
+            coupons.items().stream().map(CustomerDetails::couponRow).toList()),
         html.more(more, coupons));
   }
 
-  private static List<@Nullable Object> row(IssuedCoupon coupon) {
+  private static List<@Nullable Object> couponRow(IssuedCoupon coupon) {
     return Arrays.asList(
         LocalizedHtml.link(EntityType.COUPON, coupon.couponId().value()),
         coupon.status(),

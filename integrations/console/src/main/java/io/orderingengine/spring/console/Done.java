@@ -32,7 +32,7 @@ record Done(
 
   /** Converts the outcome of a keyed command. */
   static <T> Outcome<Done> from(Outcome<T> outcome, Function<T, Done> conversion) {
-    return outcome.map(conversion);
+    return outcome.map(conversion).map(done -> outcome.wasReplayed() ? done.repeated() : done);
   }
 
   /** Returns the result of an idempotent command that was conditional on the order's version. */
@@ -73,7 +73,7 @@ record Done(
   }
 
   Done repeated() {
-    return new Done(result, value, detail, notices, true);
+    return new Done(result, value, "", notices, true);
   }
 
   Money amountOf(Message notice) {

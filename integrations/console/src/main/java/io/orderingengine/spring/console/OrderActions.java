@@ -28,10 +28,10 @@ record OrderActions(OrderingEngine engine) {
     return order.state() == OrderState.SHIPPED_UNPAID;
   }
 
-  /** Returns what the customer has paid, less chargebacks and the refunds made in the engine. */
-  static Money netPaid(Order order) {
-    Money net = order.paymentAmount().minus(order.toPay()).minus(order.refundedAmount());
-    return order.status() != OrderStatus.CANCELLED && net.isPositive() ? net : Money.ZERO;
+  /** Returns what a cancellation refunds. A negative provider part is a debt, not a deduction. */
+  static Money held(Order order) {
+    Money providers = order.heldFromProviders();
+    return order.heldFromBalance().plus(providers.isPositive() ? providers : Money.ZERO);
   }
 
   Confirmation cancel(PageContext context) {
@@ -55,10 +55,7 @@ record OrderActions(OrderingEngine engine) {
   private Confirmation cancellation(
       OrderForm form, boolean isPossible, Supplier<Outcome<Order>> command) {
     PageContext context = form.context();
-    String refund =
-        context.text(
-            netPaid(form.order())
-                .minus(OrderHistory.read(engine, form.html(), form.order()).alreadyReturned()));
+    String refund = context.text(held(form.order()));
     boolean tracksRefunds = engine.payments().tracksRefunds();
     Html inputs =
         tag(

@@ -8,6 +8,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Shipment;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import java.util.Arrays;
@@ -17,9 +18,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Renders an order with its amounts, history and items. */
-record OrderDetails(OrderingEngine engine, LocalizedHtml html, Order order, OrderHistory history) {
+record OrderDetails(
+    OrderingEngine engine, LocalizedHtml html, Order order, List<PendingRefund> pending) {
   static OrderDetails of(OrderingEngine engine, LocalizedHtml html, Order order) {
-    return new OrderDetails(engine, html, order, OrderHistory.read(engine, html, order));
+    return new OrderDetails(engine, html, order, RefundsPage.pending(engine, order));
   }
 
   static @Nullable Money ifAny(Money money) {
@@ -30,9 +32,13 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html, Order order, Orde
     return tag(
         "div",
         html.section(Message.ORDER, facts(), actions()),
-        html.section(Message.ORDER_HISTORY, history.table()),
+        history(),
         html.section(Message.ITEMS, amounts(), items()),
         shipments());
+  }
+
+  Html history() {
+    return new HistoryTable(engine, html, order, pending).section();
   }
 
   Html facts() {
@@ -44,9 +50,10 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html, Order order, Orde
         Message.COUPON, order.issuedCouponId() == null ? null : coupon(order.issuedCouponId()),
         Message.TOTAL, order.paymentAmount(),
         Message.AMOUNT_DUE, ifAny(order.toPay()),
-        Message.REFUNDED, ifAny(history.refunded()),
-        Message.REFUND_PENDING, ifAny(history.owed()),
-        Message.PAYMENT, history.pending().isEmpty() ? order.payment().status() : null);
+        Message.REFUNDED, ifAny(order.refundedAmount()),
+        Message.PAYMENT, pending.isEmpty() ? order.payment().status() : Message.REFUND_PENDING,
+        Message.HELD_FROM_BALANCE, ifAny(order.heldFromBalance()),
+        Message.HELD_FROM_PROVIDERS, ifAny(order.heldFromProviders()));
   }
 
   /** Links to the actions that the order's current state allows. */
@@ -73,17 +80,10 @@ record OrderDetails(OrderingEngine engine, LocalizedHtml html, Order order, Orde
   }
 
   private Html amounts() {
-    Money charges = order.items().stream().map(OrderItem::charge).reduce(Money.ZERO, Money::plus);
     return html.facts(
-        Message.SUBTOTAL, order.totalAmount().minus(charges).minus(order.feeAmount()),
-        Message.DISCOUNT, ifAny(order.discountAmount()),
-        Message.CHARGES, ifAny(charges),
+        Message.SUBTOTAL, order.totalAmount(),
         Message.FEE, ifAny(order.feeAmount()),
-        Message.FROM_BALANCE, ifAny(order.balanceAmount()),
-        Message.PROVIDER_PART,
-            order.payment().reference() == null
-                ? null
-                : ifAny(order.paymentAmount().minus(order.balanceAmount())),
+        Message.DISCOUNT, ifAny(order.discountAmount()),
         Message.WITHOUT_UNITS, ifAny(order.otherRefunds()));
   }
 

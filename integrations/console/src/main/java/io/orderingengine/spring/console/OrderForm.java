@@ -58,7 +58,7 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
         context.say(Message.ORDER) + " " + order.id(),
         order.version(),
         details.facts(),
-        html().section(Message.ORDER_HISTORY, details.history().table()));
+        details.history());
   }
 
   Html items() {

@@ -87,16 +87,16 @@ record RefundActions(OrderingEngine engine) {
   }
 
   /** Warns if a part of the refund may not be paid out. */
-  private @Nullable Html warning(OrderForm form) {
+  private static @Nullable Html warning(OrderForm form) {
     PageContext context = form.context();
     Order order = form.order();
     if (order.toPay().isPositive()) {
       return Html.note(
           "review", context.say(Message.REFUND_LOWERS_DUE, context.text(order.toPay())));
     }
-    Money returned = OrderHistory.read(engine, form.html(), order).alreadyReturned();
-    return returned.isPositive()
-        ? Html.note("review", context.say(Message.REFUND_COVERS_RETURNED, context.text(returned)))
+    Money held = OrderActions.held(order);
+    return held.compareTo(refundable(order)) < 0
+        ? Html.note("review", context.say(Message.REFUND_COVERS_RETURNED, context.text(held)))
         : null;
   }
 

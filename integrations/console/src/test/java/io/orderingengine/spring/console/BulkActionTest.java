@@ -119,7 +119,7 @@ final class BulkActionTest {
     assertThat(shop.engine.balances().find(ada).orElseThrow().amount())
         .isEqualTo(Money.of(100_000_000));
     assertThat(restarted.text("find?q=%23" + orders.get(0).id()))
-        .contains("|Cancelled|localhost (console), bulk action of 203|");
+        .contains("|Cancelled|$1.00|-$1.00|Units: 1|localhost (console), bulk action of 203|");
   }
 
   @Test

@@ -181,10 +181,10 @@ class ConsoleTest {
     assertThat(page("/find?q=<b>"))
         .contains("<dd>" + order.id() + "</dd>", "&lt;b&gt;", "Excess or late payment")
         .contains(
-            "<dd>2,001</dd>", "<dd>3,002</dd>", "<dd>5,008</dd>", "<dd>7</dd>", "<dd>5,001</dd>");
+            ">2,001</td>", "<dd>3,002</dd>", "<dd>5,008</dd>", "<dd>7</dd>", "<dd>5,001</dd>");
     engine.orders().cancel(order.id()).orElseThrow();
     assertThat(page("/find?q=card"))
-        .contains("<dt>Refund pending</dt>")
+        .contains("<dd>Refund pending</dd>")
         .doesNotContain("Fully refunded");
     assertThat(page("/repayments")).contains("&lt;b&gt;", "Cancellation", "5,001");
     for (Repayment due : engine.repayments().of(order.id())) {

@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.event.EventType;
-import io.orderingengine.order.OrderReason;
+import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.RepaymentReason;
-import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,8 +48,7 @@ final class MessageTest {
         List.of(
             OrderState.class,
             PaymentStatus.class,
-            OrderReason.Change.class,
-            PaymentEvent.Type.class,
+            OrderHistoryType.class,
             PendingRefund.Status.class,
             RepaymentReason.class,
             BalanceEntryType.class,

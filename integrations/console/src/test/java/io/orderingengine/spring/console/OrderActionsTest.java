@@ -40,7 +40,7 @@ final class OrderActionsTest {
 
     for (ShopConsole process : List.of(shop, ShopConsole.inDollars(store))) {
       assertThat(textOf(process.press(form, "amount", "9")))
-          .contains("out of date", "|Refunded|$8.00|", "|Refunded to balance|$8.00|");
+          .contains("out of date", "|Refunded|$8.00|", "|Refund issued|$8.00|");
     }
     assertThat(shop.find(order).refundedAmount()).isEqualTo(Money.of(800));
   }
@@ -73,7 +73,9 @@ final class OrderActionsTest {
     shop.press(cancel);
 
     assertThat(ShopConsole.inDollars(store).text("find?q=%23" + order.id()))
-        .contains("|Refund issued|olga (console)|", "|Cancelled|<b>otto</b> ooo");
+        .contains(
+            "|Refund issued|$8.00|-$8.00|olga (console)|",
+            "|Cancelled|$30.00|-$30.00|Units: 1|<b>otto</b> ooo");
     assertThat(shop.press(cancel, "key", "another"))
         .contains("out of date", "not available")
         .doesNotContain("<button class");
@@ -110,7 +112,7 @@ final class OrderActionsTest {
 
     orders.withReason("wrong order").voidShipment(order.id(), parcel.id()).orElseThrow();
     assertThat(shop.text("find?q=%23" + order.id()))
-        .contains("|Shipment voided|wrong order", "Cancel order");
+        .contains("|Shipment voided|Units: 1|wrong order", "Cancel order");
   }
 
   @Test

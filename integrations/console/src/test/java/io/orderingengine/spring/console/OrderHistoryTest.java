@@ -2,6 +2,7 @@ package io.orderingengine.spring.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
@@ -12,6 +13,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Repayment;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
@@ -69,13 +71,14 @@ class OrderHistoryTest {
         .contains("|Status|Shipped|", "|Ada|", "|Spring|")
         .containsSubsequence(
             "Order placed|500|",
-            "Paid from balance|77|",
+            "Payment received|77|77|",
             "Payment received|5|card-0|",
-            "Payment received|423|card-1|",
-            "Additional payment received|423|card-2|",
-            "Shipped|",
-            "Payment refunded|5|card-0|",
-            "Now|Refund pending|423|card-2, Excess or late payment|",
+            "Paid in full|423|423|card-1|",
+            "Payment received|423|card-2|",
+            "Shipped|Units: 2|",
+            "Refund issued|250|-250|Units: 1|",
+            "Refunded by provider|5|card-0|",
+            "Now|Refund pending|423|card-2, Excess or late payment, Queued|",
             "Now|All events delivered|");
   }
 
@@ -91,12 +94,11 @@ class OrderHistoryTest {
         .contains("|Expired|", "may not be delivered yet")
         .containsSubsequence(
             "Order placed|300|",
-            "Paid from balance|100|",
-            "Expired|",
-            "Refunded to balance|100|",
-            "Late payment received|200|late|",
+            "Payment received|100|100|",
+            "Expired|100|-100|",
+            "Payment received|200|late|",
             "Refund pending|200|");
-    assertThat(shop.text("find?q=" + ada)).contains("|Expired|300|100|200|");
+    assertThat(shop.text("find?q=" + ada)).contains("|Expired|300|200|");
   }
 
   @Test
@@ -107,28 +109,21 @@ class OrderHistoryTest {
   }
 
   @Test
-  void onlyEntriesOfThisOrderAreShown() throws Exception {
-    Checkout cart = Checkout.by(ada).item(mug, 1);
-    OrderId first = shop.engine.orders().checkout(cart).orElseThrow().id();
-    OrderId second = shop.engine.orders().checkout(cart).orElseThrow().id();
-    shop.engine.orders().cancel(second).orElseThrow();
-    assertThat(shop.text("find?q=" + first))
-        .containsOnlyOnce("Z|Paid from balance|300|")
-        .contains("|Status|To ship|")
-        .doesNotContain("Refunded to balance");
-  }
-
-  @Test
-  void aRefundIsFoundAmongThousandsOfEntries() throws Exception {
-    OrderId order = shop.engine.orders().checkout(Checkout.by(ada).item(mug, 1)).orElseThrow().id();
-    for (int i = 0; i < 1_100; i++) {
-      shop.pass(MINUTE);
-      shop.engine.balances().topUp(ada, Money.of(1)).orElseThrow();
-    }
+  void pendingRefundShowsItsError() throws Exception {
+    OrderId order = place(Checkout.by(ada).item(mug, 1)).id();
+    shop.engine
+        .payments()
+        .record(order, PaymentEvent.received("card", Money.of(300)))
+        .orElseThrow();
     shop.engine.orders().cancel(order).orElseThrow();
-    shop.pass(MINUTE);
-    shop.engine.balances().topUp(ada, Money.of(1)).orElseThrow();
-    assertThat(shop.text("find?q=" + order))
-        .contains("|Paid from balance|300|", "|Refunded to balance|300|", "may be missing");
+    MaintenanceSettings.of(shop.engine.maintenance())
+        .refundHandler(
+            request -> {
+              throw new IllegalStateException("the card has expired");
+            });
+    var unused = shop.engine.maintenance().runOnce();
+
+    assertThat(shop.text("find?q=%23" + order))
+        .containsSubsequence("|Now|Refund pending|300|card", "the card has expired");
   }
 }

@@ -12,6 +12,7 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,7 @@ final class PaymentActionsTest {
     String form = form(order, "Record payment");
     assertThat(textOf(shop.press(form))).contains("Enter the payment reference");
     assertThat(textOf(shop.press(form, "reference", "ch_9")))
-        .contains("|Payment received|$38.00|ch_9|", "|Payment updated|localhost (console)|");
+        .contains("|Paid in full|$38.00|$38.00|ch_9|localhost (console)|");
     assertThat(shop.find(order).status()).isEqualTo(OrderStatus.PAID);
   }
 
@@ -123,7 +124,7 @@ final class PaymentActionsTest {
     assertThat(textOf(shop.press(form))).contains("no longer pending");
     assertThat(shop.text("find?q=%23" + order.id()))
         .containsOnlyOnce("|Chargeback or reversal|$38.00|")
-        .doesNotContain("Payment refunded", "|Refunded|");
+        .doesNotContain("Refunded by provider", "|Refunded|");
   }
 
   @Test
@@ -181,7 +182,7 @@ final class PaymentActionsTest {
     shop.press(shop.page("repayments"));
     assertThat(shop.text("find?q=%23" + order.id()))
         .contains("|Refunded manually|$38.00|")
-        .doesNotContain("Payment refunded", "Refunded manually|$38.00|ch_1");
+        .doesNotContain("Refunded by provider", "Refunded manually|$38.00|ch_1");
     shop.language = "ko";
     assertThat(shop.text("find?q=%23" + order.id())).contains("|수동 환불|");
   }
@@ -197,7 +198,7 @@ final class PaymentActionsTest {
   void dashboardRefundIsNotDueAndLowersTheCancellationsRefund() throws Exception {
     Order order = withDashboardRefund();
     assertThat(shop.text("find?q=%23" + order.id()))
-        .contains("|Status|To ship|", "|Refunded|$3.00|")
+        .contains("|Status|To ship|", "|Refunded by provider|$3.00|-$3.00|")
         .doesNotContain("Amount due", "Record payment");
     String form = form(order, "Cancel order");
     assertThat(textOf(form)).contains("The customer is refunded $35.00");
@@ -206,14 +207,34 @@ final class PaymentActionsTest {
   }
 
   @Test
+  void cancellationCreditsTheWholeBalancePartAfterTheProviderReturnedTooMuch() throws Exception {
+    UserId ada = shop.customer("Ada", 1_000);
+    Checkout cart = Checkout.by(ada).item(shop.mug(3_800), 1).fromBalance(Money.of(1_000));
+    Order order = shop.engine.orders().place(cart).orElseThrow();
+    pay(order, "ch_1", 2_800);
+    for (PaymentEvent event :
+        List.of(
+            PaymentEvent.refunded("ch_1", "re_1", Money.of(500)),
+            PaymentEvent.reversed("ch_1", "dp_1", Money.of(2_800)))) {
+      shop.engine.payments().record(order.id(), event).orElseThrow();
+    }
+    String form = form(order, "Cancel order");
+
+    shop.press(form);
+
+    assertThat(textOf(form)).contains("The customer is refunded $10.00");
+    assertThat(shop.engine.balances().find(ada).orElseThrow().amount()).isEqualTo(Money.of(1_000));
+  }
+
+  @Test
   void refundReportsWhatTheCustomerAlreadyHas() throws Exception {
     Order order = withDashboardRefund();
     String form = form(order, "Refund");
-    assertThat(textOf(form)).contains("Up to $3.00 of the refund is not sent");
+    assertThat(textOf(form)).contains("The order holds only $35.00");
     assertThat(textOf(shop.press(form, "amount", "10")))
         .contains("$3.00 of the refund is not sent");
     assertThat(pending(order)).extracting(PendingRefund::amount).containsExactly(Money.of(700));
-    assertThat(textOf(form(order, "Refund"))).doesNotContain("is not sent,");
+    assertThat(textOf(form(order, "Refund"))).doesNotContain("holds only");
     assertThat(textOf(form(order, "Cancel order"))).contains("The customer is refunded $28.00");
   }
 

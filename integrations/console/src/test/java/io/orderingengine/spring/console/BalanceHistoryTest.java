@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Each entry of a balance says what the balance was after it. */
-class RunningBalanceTest {
+class BalanceHistoryTest {
   private static final Pattern BALANCE = Pattern.compile("Ending balance[^>]*>([\\d,]+)<");
 
   private final ShopConsole shop = new ShopConsole();
