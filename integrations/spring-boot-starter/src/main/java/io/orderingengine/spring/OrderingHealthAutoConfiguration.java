@@ -1,5 +1,6 @@
 package io.orderingengine.spring;
 
+import io.orderingengine.OrderingEngine;
 import java.util.concurrent.CompletionException;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -10,7 +11,7 @@ import org.springframework.context.annotation.Configuration;
 /**
  * Reports whether event delivery is stuck. The shop can still sell, so this has its own status,
  * {@value #STUCK}, which does not change the application's status. Without a database it cannot,
- * and is DOWN.
+ * and is DOWN. The details also count the open work, which never changes the status.
  */
 @AutoConfiguration
 @ConditionalOnExpression(
@@ -23,13 +24,15 @@ class OrderingHealthAutoConfiguration {
   static class SpringBoot3 {
     @Bean
     org.springframework.boot.actuate.health.HealthIndicator orderingEngineHealthIndicator(
-        EventBacklog backlog) {
+        EventBacklog backlog, OrderingEngine engine) {
+      var openWork = new OpenWorkCounts(engine);
       return () -> {
         var health = org.springframework.boot.actuate.health.Health.up();
         try {
           EventBacklog.State state = backlog.state();
           return (state.isStuck() ? health.status(STUCK) : health)
               .withDetails(state.details())
+              .withDetails(openWork.read())
               .build();
         } catch (CompletionException unreadable) {
           return health.down(unreadable).build();
@@ -43,13 +46,15 @@ class OrderingHealthAutoConfiguration {
   static class SpringBoot4 {
     @Bean
     org.springframework.boot.health.contributor.HealthIndicator orderingEngineHealthIndicator(
-        EventBacklog backlog) {
+        EventBacklog backlog, OrderingEngine engine) {
+      var openWork = new OpenWorkCounts(engine);
       return () -> {
         var health = org.springframework.boot.health.contributor.Health.up();
         try {
           EventBacklog.State state = backlog.state();
           return (state.isStuck() ? health.status(STUCK) : health)
               .withDetails(state.details())
+              .withDetails(openWork.read())
               .build();
         } catch (CompletionException unreadable) {
           return health.down(unreadable).build();

@@ -34,4 +34,9 @@ class OrderingMetricsAutoConfiguration {
   MeterBinder orderingEngineRepaymentMetrics(OrderingEngine engine, ObjectProvider<Clock> clock) {
     return new RepaymentMetrics(engine, clock.getIfUnique(Clock::systemUTC));
   }
+
+  @Bean
+  MeterBinder orderingEngineOpenWorkMetrics(OrderingEngine engine) {
+    return new OpenWorkMetrics(new OpenWorkCounts(engine), System::nanoTime);
+  }
 }

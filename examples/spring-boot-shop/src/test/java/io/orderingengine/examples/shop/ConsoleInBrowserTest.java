@@ -12,8 +12,10 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
@@ -70,17 +72,30 @@ final class ConsoleInBrowserTest {
       visit.engine().orders().refund(paid.id(), Money.of(100)).orElseThrow();
       ProductOptionId option = paid.items().get(0).optionId();
       Map<String, String> pages =
-          Map.of(
-              "overview", "",
-              "orders", "orders?option=" + option,
-              "order", "find?of=order&q=" + cancelled(visit).id(),
-              "customer", "find?of=customer&q=" + paid.userId(),
-              "option", "find?of=option&q=" + option,
-              "refunds", "repayments",
-              "refund", "act?do=refund&id=" + paid.id(),
-              "bulk", "act?do=cancel-orders&option=" + option,
-              "price", "act?do=price&price=1200&id=" + option,
-              "audit", "audit");
+          new HashMap<>(
+              Map.of(
+                  "overview",
+                  "",
+                  "orders",
+                  "orders?option=" + option,
+                  "order",
+                  "find?of=order&q=" + cancelled(visit).id(),
+                  "customer",
+                  "find?of=customer&q=" + paid.userId(),
+                  "option",
+                  "find?of=option&q=" + option,
+                  "refunds",
+                  "repayments",
+                  "refund",
+                  "act?do=refund&id=" + paid.id(),
+                  "bulk",
+                  "act?do=cancel-orders&option=" + option,
+                  "price",
+                  "act?do=price&price=1200&id=" + option,
+                  "audit",
+                  "audit"));
+      Stream.of("reports", "products", "coupons", "shortages", "engine")
+          .forEach(page -> pages.put(page, page));
       visit.browser.executeCdpCommand("Network.enable", Map.of());
       for (String variant : List.of("en-1280", "en-390", "ko-390")) {
         int width = Integer.parseInt(variant.substring(3));

@@ -208,6 +208,7 @@ final class NightOnDutyTest {
     incident();
     Night.warehouseFails = true;
     buy(product.options().get(0));
+    Night.passed = Night.passed.plusSeconds(11);
     isNamed("the warehouse is closed");
     Night.warehouseFails = false;
     click("Undelivered events");

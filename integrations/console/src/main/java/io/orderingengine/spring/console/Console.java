@@ -60,7 +60,16 @@ final class Console {
     var reads = new BoundedReads();
     var journal = new Journal(clock);
     var warnings = new Warnings(engine, nightly.audits(), attempts, clock);
-    pages.put("", new NowPage(engine, reads, warnings, new LatestOrders(engine, clock)));
+    var today = new TodaysSales(engine, clock, zone);
+    var lists = new OpenWorkLists(engine, reads);
+    var reports = new ReportsPage(engine, reads, clock, zone);
+    pages.put(
+        "", new OverviewPage(engine, reads, today, warnings, new LatestOrders(engine, clock)));
+    pages.put("/reversed-orders", lists::reversedOrders);
+    pages.put("/overdue-orders", lists::overdueOrders);
+    pages.put("/shortages", lists::shortages);
+    pages.put("/reports", reports);
+    exports.put("/reports.csv", reports::file);
     pages.put("/products", new ProductsPage(engine, reads));
     pages.put("/coupons", new CouponsPage(engine, reads, clock));
     pages.put("/engine", new EnginePage(recent));
@@ -129,6 +138,13 @@ final class Console {
                 ? HttpStatus.SERVICE_UNAVAILABLE
                 : HttpStatus.BAD_REQUEST;
         return page(status, request, context, 0, Html.alert("problem", context.say(failure)));
+      } catch (UnsupportedOperationException wrapped) {
+        return page(
+            HttpStatus.NOT_IMPLEMENTED,
+            request,
+            context,
+            0,
+            Html.alert("problem", context.say(wrapped)));
       }
     };
   }

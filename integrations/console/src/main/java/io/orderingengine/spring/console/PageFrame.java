@@ -88,7 +88,8 @@ record PageFrame(String path, String base, @Nullable String user, PageContext co
             link(base + "/orders", Message.ORDERS),
             link(base + "/repayments", Message.REFUNDS),
             link(base + "/products", Message.PRODUCTS),
-            link(base + "/coupons", Message.COUPONS)),
+            link(base + "/coupons", Message.COUPONS),
+            link(base + "/reports", Message.REPORTS)),
         tag(
             "div",
             link(base + "/actions", Message.ACTIONS),

@@ -55,9 +55,14 @@ record RefundsPage(
   }
 
   private Html list(LocalizedHtml html) {
-    Page<PendingRefund> pending = engine.payments().pendingRefunds(html.request("from", OLDEST));
+    boolean onlyStuck = !html.context().parameter("stuck").isEmpty();
+    PageRequest request = html.request("from", OLDEST);
+    Page<PendingRefund> pending =
+        onlyStuck
+            ? engine.reports().stuckRefunds(request)
+            : engine.payments().pendingRefunds(request);
     return html.section(
-        Message.PENDING_REFUNDS,
+        onlyStuck ? Message.STUCK_REFUNDS : Message.PENDING_REFUNDS,
         html.table(
             List.of(
                 Message.ORDER,
@@ -69,7 +74,7 @@ record RefundsPage(
                 Message.LAST_ERROR,
                 Message.CHANGE),
             pending.items().stream().map(refund -> row(html, refund)).toList()),
-        html.more("repayments?from=", pending));
+        html.more(onlyStuck ? "repayments?stuck=true&from=" : "repayments?from=", pending));
   }
 
   private List<@Nullable Object> row(LocalizedHtml html, PendingRefund refund) {

@@ -5,7 +5,6 @@ import static io.orderingengine.spring.console.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
-import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.event.Events;
 import io.orderingengine.event.WaitingEvents;
 import io.orderingengine.payment.PendingRefund;
@@ -21,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the shop's current problems. Each warning links to the relevant page. */
+/** The problems that the engine's open work does not count. Each warning links to its page. */
 record Warnings(
     OrderingEngine engine, Audits audits, @Nullable RepaymentAttempts attempts, Clock clock) {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(100);
@@ -29,36 +28,19 @@ record Warnings(
   /** An event that has waited longer than this is late, whether or not an attempt has failed. */
   private static final Duration LATE_EVENT = Duration.ofSeconds(10);
 
-  /**
-   * The number of failures that causes a warning. One or two are normal and clear up in seconds.
-   */
-  private static final int MANY_FAILURES = 3;
-
-  /** The starter tries to return money each minute. */
-  private static final Duration LATE_REPAYMENT = Duration.ofMinutes(3);
-
-  /** Returns the warnings, and the time of the last audit. */
-  Html read(PageContext context, LatestOrders.State orders) {
-    List<Html> warnings =
-        Stream.concat(
-                orders.surges().stream()
-                    .map(surge -> surge(context, surge, orders.recent().size())),
-                Stream.of(events(context), repayments(context), audit(context))
-                    .flatMap(Optional::stream))
-            .toList();
-    return tag(
-        "div",
-        warnings.isEmpty()
-            ? tag("p", context.say(Message.NO_WARNINGS))
-            : tag("div", Map.of("class", "warnings"), warnings),
-        lastAudit(context));
+  List<Html> read(PageContext context, LatestOrders.State orders) {
+    return Stream.concat(
+            orders.surges().stream().map(surge -> surge(context, surge, orders.recent().size())),
+            Stream.of(events(context), failedRefund(context), audit(context))
+                .flatMap(Optional::stream))
+        .toList();
   }
 
   /**
    * Says how recent the audit is, because without one the absence of warnings says nothing about
    * the stored data.
    */
-  private Html lastAudit(PageContext context) {
+  Html lastAudit(PageContext context) {
     Ended last = audits.report();
     var html = new LocalizedHtml(context);
     return last == null
@@ -106,14 +88,13 @@ record Warnings(
     }
     WaitingEvents waiting = events.waiting();
     Duration age = age(waiting.since());
-    List<DelayedEvents> delayed = events.delayed(OLDEST).items();
-    if (age.compareTo(LATE_EVENT) < 0 && delayed.stream().noneMatch(Warnings::keepsFailing)) {
+    if (age.compareTo(LATE_EVENT) < 0) {
       return Optional.empty();
     }
-    String count = count(waiting.count(), WaitingEvents.MAX_COUNT);
+    String count = waiting.count() + (waiting.count() == WaitingEvents.MAX_COUNT ? "+" : "");
     String late = context.say(Message.EVENTS_LATE, count, context.say(age));
     String reason =
-        delayed.stream()
+        events.delayed(OLDEST).items().stream()
             .flatMap(each -> Stream.ofNullable(each.reason()))
             .findFirst()
             .map(error -> " " + context.say(Message.LAST_ERROR) + ": " + error)
@@ -121,11 +102,8 @@ record Warnings(
     return warning("events", late + reason);
   }
 
-  private static boolean keepsFailing(DelayedEvents events) {
-    return events.isSetAside() || events.failures() >= MANY_FAILURES;
-  }
-
-  private Optional<Html> repayments(PageContext context) {
+  /** Warns of a failed attempt at once, before the refund counts as stuck. */
+  private Optional<Html> failedRefund(PageContext context) {
     List<PendingRefund> due =
         engine.payments().tracksRefunds()
             ? engine.payments().pendingRefunds(OLDEST).items()
@@ -138,11 +116,7 @@ record Warnings(
             "repayments", context.say(Message.REFUND_FAILED, money, each.orderId(), reason));
       }
     }
-    Duration age = age(due.isEmpty() ? null : due.get(0).createdAt());
-    String count = count(due.size(), OLDEST.size());
-    return age.compareTo(LATE_REPAYMENT) < 0
-        ? Optional.empty()
-        : warning("repayments", context.say(Message.REFUNDS_LATE, count, context.say(age)));
+    return Optional.empty();
   }
 
   private Optional<Html> audit(PageContext context) {
@@ -157,10 +131,6 @@ record Warnings(
 
   private Duration age(@Nullable Instant since) {
     return since == null ? Duration.ZERO : Duration.between(since, clock.instant());
-  }
-
-  private static String count(int counted, int most) {
-    return counted + (counted == most ? "+" : "");
   }
 
   private static Optional<Html> warning(String page, String words) {

@@ -9,12 +9,16 @@ import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.report.Reports;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,6 +89,31 @@ final class ShopConsole {
 
   ShopConsole(
       OrderingStore store, UnaryOperator<OrderingEngineBuilder> settings, MoneyFormat money) {
+    this(store, settings, money, UnaryOperator.identity());
+  }
+
+  /** Starts a console whose engine gets its reports from {@code reports}. */
+  static ShopConsole withReports(UnaryOperator<Reports> reports) {
+    return new ShopConsole(
+        InMemoryStore.create(),
+        builder -> builder.repayments(true),
+        new MoneyFormat(null),
+        engine ->
+            (OrderingEngine)
+                Proxy.newProxyInstance(
+                    OrderingEngine.class.getClassLoader(),
+                    new Class<?>[] {OrderingEngine.class},
+                    (proxy, method, arguments) ->
+                        method.getName().equals("reports")
+                            ? reports.apply(engine.reports())
+                            : method.invoke(engine, arguments)));
+  }
+
+  private ShopConsole(
+      OrderingStore store,
+      UnaryOperator<OrderingEngineBuilder> settings,
+      MoneyFormat money,
+      UnaryOperator<OrderingEngine> wrapper) {
     var recent = new RecentActivity(nanos::get);
     OrderingEngineBuilder builder =
         settings.apply(OrderingEngine.builder().store(store).clock(clock));
@@ -92,7 +121,14 @@ final class ShopConsole {
     nightly = new NightlyAudit(new Audits(engine, clock), clock, ZoneOffset.UTC, 4);
     var console =
         new Console(
-            engine, recent, new Access("ADMIN", "OPERATOR"), nightly, money, attempts, clock, ZONE);
+            wrapper.apply(engine),
+            recent,
+            new Access("ADMIN", "OPERATOR"),
+            nightly,
+            money,
+            attempts,
+            clock,
+            ZONE);
     routes = console.routes();
     web = MockMvcBuilders.routerFunctions(routes).build();
   }
@@ -133,6 +169,24 @@ final class ShopConsole {
   ProductOptionId mug(long price) {
     NewProduct mug = NewProduct.named("Mug", Money.of(price), 1_000);
     return engine.catalog().add(mug).orElseThrow().onlyOption().id();
+  }
+
+  /** Places an order, and pays it through a provider. */
+  Order payByCard(Checkout cart, String paymentId) {
+    Order order = engine.orders().place(cart).orElseThrow();
+    return engine
+        .payments()
+        .record(order.id(), PaymentEvent.received(paymentId, order.toPay()))
+        .orElseThrow();
+  }
+
+  /** Returns the overview after today's totals have arrived. */
+  String overview() throws Exception {
+    String page = page("");
+    while (page.contains("being calculated")) {
+      page = page("");
+    }
+    return page;
   }
 
   void pass(Duration time) {

@@ -234,7 +234,13 @@ class ShopApplicationTests {
         .isPositive();
     for (String name :
         List.of(
-            "wait", "groups", "events.waiting", "events.age", "repayments.due", "repayments.age")) {
+            "wait",
+            "groups",
+            "events.waiting",
+            "events.age",
+            "repayments.due",
+            "repayments.age",
+            "open.work")) {
       assertThat(http.get("/actuator/metrics/ordering.engine." + name).status())
           .as(name)
           .isEqualTo(200);
@@ -242,6 +248,7 @@ class ShopApplicationTests {
     Answer health = http.get("/actuator/health");
     assertThat(health.at("$.components.orderingEngine.status")).isEqualTo("UP");
     assertThat(health.at("$.components.orderingEngine.details.ordersSetAside")).isEqualTo(0);
+    assertThat(health.at("$.components.orderingEngine.details.shortages")).isEqualTo(0);
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Table;
@@ -18,11 +19,12 @@ import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an operator sees first. */
-final class NowPageTest {
+final class OverviewPageTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   private final FallibleStore store = new FallibleStore();
@@ -104,9 +106,13 @@ final class NowPageTest {
                 })
             .attempts(1);
     assertThat(console.engine.events().deliver(failing)).isZero();
-    assertThat(console.page(""))
-        .contains("<a href=\"events\">Undelivered events: ", "&lt;closed&gt;")
+    assertThat(console.text(""))
+        .containsPattern("\\|Dead letters\\|[1-9]")
         .doesNotContain("No warnings");
+    assertThat(console.text(listOf("Dead letters"))).contains("<closed>");
+    console.pass(MINUTE);
+    assertThat(console.page(""))
+        .contains("<a href=\"events\">Undelivered events: ", "&lt;closed&gt;");
   }
 
   @Test
@@ -127,9 +133,50 @@ final class NowPageTest {
     console.engine.orders().cancel(order.id()).orElseThrow();
     deliverAll();
     assertThat(console.page("")).contains("No warnings");
-    console.pass(MINUTE.multipliedBy(10));
-    assertThat(console.page(""))
-        .contains("<a href=\"repayments\">Pending refunds: 1, the oldest for 10 min.</a>");
+    console.pass(MINUTE.multipliedBy(61));
+    Order recent = console.payByCard(cart("M", 1), "recent-card");
+    console.engine.orders().cancel(recent.id()).orElseThrow();
+    deliverAll();
+    assertThat(console.text("")).contains("|Stuck refunds|1|").doesNotContain("No warnings");
+    assertThat(console.text(listOf("Stuck refunds")))
+        .contains("|card|")
+        .doesNotContain("recent-card");
+  }
+
+  private String listOf(String tile) throws Exception {
+    return ShopConsole.linkOf(console.page(""), "<span>" + tile);
+  }
+
+  @Test
+  void chargebacksAreOpenWork() throws Exception {
+    List<Order> orders =
+        Stream.of("ch_0", "ch_1", "ch_2").map(id -> console.payByCard(cart("M", 1), id)).toList();
+    for (int i = 0; i < 3; i++) {
+      PaymentEvent chargeback = PaymentEvent.reversed("ch_" + i, "dp_" + i, Money.of(5));
+      console.engine.payments().record(orders.get(i).id(), chargeback).orElseThrow();
+    }
+    deliverAll();
+
+    assertThat(console.text("")).contains("|Reversed payments|3|").doesNotContain("No warnings");
+    assertThat(console.text(listOf("Reversed payments")))
+        .containsSubsequence(orders.stream().map(order -> "|" + order.id() + "|").toList())
+        .contains("|Payment reversed|1 × Acme Shirt, M|5|");
+  }
+
+  @Test
+  void ordersToShipOverdueOrdersAndShortagesLinkToTheirLists() throws Exception {
+    Order paid = console.engine.orders().checkout(cart("S", 3)).orElseThrow();
+    console.engine.catalog().setStockOnHand(shirt.option("S").id(), 1).orElseThrow();
+    Order unpaid = console.engine.orders().place(cart("M", 2)).orElseThrow();
+    console.pass(Duration.ofDays(2));
+
+    assertThat(console.text(""))
+        .contains("|To ship|1|", "|Overdue orders|1|", "|Stock shortages|1|");
+    assertThat(console.text(listOf("To ship"))).contains("|" + paid.id() + "|");
+    assertThat(console.text(listOf("Overdue orders")))
+        .contains("|" + unpaid.id() + "|", "Shirt, M|10|");
+    assertThat(console.text(listOf("Stock shortages")))
+        .containsPattern("Acme Shirt, S\\|[^|]+\\|2\\|");
   }
 
   @Test
@@ -211,6 +258,6 @@ final class NowPageTest {
 
   @Test
   void aSlashAtTheEndChangesNothing() throws Exception {
-    assertThat(console.page("../ordering-engine")).isEqualTo(console.page(""));
+    assertThat(console.overview()).isEqualTo(console.page("../ordering-engine"));
   }
 }

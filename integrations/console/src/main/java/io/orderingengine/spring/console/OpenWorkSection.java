@@ -1,0 +1,59 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.report.OpenWork;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the counts of the open work, each linked to its list, and the warnings. */
+record OpenWorkSection(OrderingEngine engine, PageContext context) {
+  private static final int MAX_TO_SHIP = 1_000;
+
+  Html html(List<Html> warnings, Html lastAudit) {
+    OpenWork work = read();
+    List<Html> tiles = new ArrayList<>(List.of(toShip()));
+    if (work != null) {
+      tiles.add(problem(Message.STUCK_REFUNDS, work.stuckRefunds(), "repayments?stuck=true"));
+      tiles.add(problem(Message.REVERSED_ORDERS, work.reversedOrders(), "reversed-orders"));
+      tiles.add(problem(Message.OVERDUE_ORDERS, work.overdueOrders(), "overdue-orders"));
+      tiles.add(problem(Message.SHORTAGES, work.shortages(), "shortages"));
+      tiles.add(problem(Message.DEAD_LETTERS, work.deadLetters(), "events"));
+    }
+    boolean isCalm = warnings.isEmpty() && new OpenWork(0, 0, 0, 0, 0).equals(work);
+    return new LocalizedHtml(context)
+        .section(
+            Message.OPEN_WORK,
+            Tile.row(tiles),
+            work == null ? Html.note("notice", context.say(Message.NO_REPORTS)) : null,
+            warnings.isEmpty() ? null : tag("div", Map.of("class", "warnings"), warnings),
+            isCalm ? Html.note("hint", context.say(Message.NO_WARNINGS)) : null,
+            lastAudit);
+  }
+
+  /** Returns null if the application has wrapped the engine without its reports. */
+  private @Nullable OpenWork read() {
+    try {
+      return engine.reports().openWork();
+    } catch (UnsupportedOperationException wrapped) {
+      return null;
+    }
+  }
+
+  private Html toShip() {
+    OrderState state = OrderState.AWAITING_SHIPMENT;
+    int count = engine.orders().count(OrderQuery.all().inState(state), MAX_TO_SHIP);
+    return Tile.of(context.label(state), count, MAX_TO_SHIP)
+        .link(ShippingList.ADDRESS, count == 0 ? "is-closed" : "is-open");
+  }
+
+  private Html problem(Message label, int count, String list) {
+    return Tile.of(context.say(label), count, OpenWork.MAX_COUNT)
+        .link(list, count == 0 ? "is-closed" : "is-problem");
+  }
+}

@@ -1,0 +1,40 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+
+/** Shows today's sales and the open work, and then the best sellers and low stock. */
+record OverviewPage(
+    OrderingEngine engine,
+    BoundedReads reads,
+    TodaysSales today,
+    Warnings warnings,
+    LatestOrders latest)
+    implements ConsolePage {
+  @Override
+  public int refreshSeconds() {
+    return 10;
+  }
+
+  @Override
+  public Html content(PageContext context) {
+    return tag(
+        "div",
+        today.html(context),
+        reads.read(
+            () -> work(context),
+            problem -> warnings.unread(problem, context),
+            BoundedReads.LONGEST,
+            context));
+  }
+
+  private Html work(PageContext context) {
+    LatestOrders.State orders = latest.read();
+    return tag(
+        "div",
+        new OpenWorkSection(engine, context)
+            .html(warnings.read(context, orders), warnings.lastAudit(context)),
+        new SalesSection(engine, context, orders).html());
+  }
+}

@@ -1,0 +1,43 @@
+package io.orderingengine.spring.console;
+
+import io.orderingengine.report.PeriodTotals;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The days of a report. Both ends are inclusive. */
+record ReportPeriod(LocalDate first, LocalDate last) {
+  private static final int DEFAULT_DAYS = 30;
+
+  /** Returns the period of a request. By default, it ends today and has 30 days. */
+  static ReportPeriod of(PageContext context, LocalDate today) {
+    LocalDate last = date(context, "last", today);
+    LocalDate first = date(context, "first", last.minusDays(DEFAULT_DAYS - 1));
+    if (first.isAfter(last) || ChronoUnit.DAYS.between(first, last) >= PeriodTotals.MAX_DAYS) {
+      throw invalid(context);
+    }
+    return new ReportPeriod(first, last);
+  }
+
+  private static LocalDate date(PageContext context, String name, LocalDate usual) {
+    String given = context.parameter(name);
+    if (given.length() > "2026-03-31".length()) {
+      throw invalid(context);
+    }
+    try {
+      return given.isEmpty() ? usual : LocalDate.parse(given);
+    } catch (DateTimeParseException unreadable) {
+      throw invalid(context);
+    }
+  }
+
+  private static InvalidInput invalid(PageContext context) {
+    return new InvalidInput(context.say(Message.INVALID_PERIOD, PeriodTotals.MAX_DAYS));
+  }
+
+  Map<String, String> parameters() {
+    return new TreeMap<>(Map.of("first", first.toString(), "last", last.toString()));
+  }
+}

@@ -1,0 +1,158 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.report.DayTotals;
+import io.orderingengine.report.PeriodTotals;
+import io.orderingengine.report.Totals;
+import io.orderingengine.value.Money;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Shows and exports the totals of a period. */
+record ReportsPage(OrderingEngine engine, BoundedReads reads, Clock clock, ZoneId zone)
+    implements ConsolePage {
+  private static final List<TotalsColumn> FIGURES = List.of(TotalsColumn.values());
+  private static final List<Message> PARTS = List.of(Message.BALANCE, Message.PROVIDERS);
+
+  /** Returns the main figures. */
+  static List<Tile> tiles(Totals totals, PageContext context) {
+    return List.of(
+        Tile.of(context, Message.SALES, totals.sales().total()),
+        Tile.of(context.say(Message.PAID_ORDERS), totals.orders(), Long.MAX_VALUE),
+        Tile.of(context, Message.REFUNDS, totals.refunds().total()),
+        Tile.of(context, Message.CHARGEBACKS, totals.chargebacks()),
+        Tile.of(context, Message.RECOVERED, totals.recovered().total()),
+        Tile.of(context, Message.NET_SALES, totals.net().total()));
+  }
+
+  @Override
+  public Html content(PageContext context) {
+    var html = new LocalizedHtml(context);
+    ReportPeriod period;
+    try {
+      period = period(context);
+    } catch (InvalidInput invalid) {
+      return html.section(
+          Message.REPORTS,
+          Html.alert("problem", context.say(invalid)),
+          form(context.parameters("first", "last"), html));
+    }
+    Html form = form(period.parameters(), html);
+    return reads.read(
+        () -> report(totals(period), form, html),
+        problem -> html.section(Message.REPORTS, form, problem),
+        BoundedReads.SCAN,
+        context);
+  }
+
+  private ReportPeriod period(PageContext context) {
+    return ReportPeriod.of(context, LocalDate.ofInstant(clock.instant(), zone));
+  }
+
+  private PeriodTotals totals(ReportPeriod period) {
+    return engine.reports().totals(period.first(), period.last(), zone);
+  }
+
+  private static Html form(Map<String, String> days, LocalizedHtml html) {
+    PageContext context = html.context();
+    return tag(
+        "form",
+        Map.of("action", "reports", "class", "filter"),
+        dateField("first", context.say(Message.FIRST_DAY), days),
+        dateField("last", context.say(Message.LAST_DATE), days),
+        tag("button", context.say(Message.SHOW)),
+        tag("button", Map.of("formaction", "reports.csv"), context.say(Message.EXPORT)));
+  }
+
+  private static Html dateField(String name, String label, Map<String, String> days) {
+    return tag(
+        "label",
+        label,
+        tag("input", Map.of("type", "date", "name", name, "value", days.getOrDefault(name, ""))));
+  }
+
+  private Html report(PeriodTotals totals, Html form, LocalizedHtml html) {
+    PageContext context = html.context();
+    return tag(
+        "div",
+        html.section(
+            Message.REPORTS,
+            form,
+            Tile.row(tiles(totals.total(), context).stream().map(Tile::html).toList()),
+            totals.days().size() == 1 ? null : SalesChart.of(totals.days(), context),
+            split(totals.total(), html),
+            html.hint(Message.REPORT_HINT, zone)),
+        html.section(Message.BY_DAY, byDay(totals, html)));
+  }
+
+  /** Shows the parts of the balance and of providers. Only providers have chargebacks. */
+  private static Html split(Totals totals, LocalizedHtml html) {
+    List<List<Object>> rows = new ArrayList<>();
+    for (TotalsColumn figure : FIGURES) {
+      if (figure.isSplit()) {
+        rows.add(join(figure.title, figure.parts(totals).stream()));
+      } else if (figure == TotalsColumn.CHARGEBACKS) {
+        rows.add(List.of(figure.title, Money.ZERO, totals.chargebacks()));
+      }
+    }
+    return wide(html.table(join(Message.TYPE, PARTS.stream()), rows));
+  }
+
+  /** Lists the total, and then the days, newest first. */
+  private static Html byDay(PeriodTotals totals, LocalizedHtml html) {
+    List<List<Object>> rows = new ArrayList<>();
+    totals.days().forEach(day -> rows.add(row(day.date(), day.totals())));
+    rows.add(row(tag("b", html.context().say(Message.ALL)), totals.total()));
+    Collections.reverse(rows);
+    return wide(html.table(join(Message.DATE, FIGURES.stream().map(figure -> figure.title)), rows));
+  }
+
+  private static List<Object> row(Object title, Totals totals) {
+    return join(title, FIGURES.stream().map(figure -> figure.of(totals)));
+  }
+
+  /** Keeps a table of numbers a table on a phone, where it scrolls sideways. */
+  private static Html wide(Html table) {
+    return tag("div", Map.of("class", "wide", "tabindex", 0), table);
+  }
+
+  private static <T> List<T> join(T first, Stream<? extends T> others) {
+    return Stream.<T>concat(Stream.of(first), others).toList();
+  }
+
+  /** Exports one row per day. There is no row of totals, so that each column can be summed. */
+  CsvFile file(PageContext context) {
+    ReportPeriod period = period(context);
+    List<String> columns = new ArrayList<>(List.of(context.say(Message.DATE) + " (" + zone + ")"));
+    for (TotalsColumn figure : FIGURES) {
+      String title = context.say(figure.title);
+      columns.add(title);
+      if (figure.isSplit()) {
+        PARTS.forEach(part -> columns.add(title + " (" + context.say(part) + ")"));
+      }
+    }
+    return new CsvFile(
+        "totals-" + period.first() + "-" + period.last() + ".csv",
+        columns,
+        totals(period).days().stream().map(ReportsPage::exported));
+  }
+
+  private static List<@Nullable Object> exported(DayTotals day) {
+    List<@Nullable Object> cells = new ArrayList<>();
+    cells.add(day.date());
+    for (TotalsColumn figure : FIGURES) {
+      cells.add(figure.of(day.totals()));
+      cells.addAll(figure.parts(day.totals()));
+    }
+    return cells;
+  }
+}

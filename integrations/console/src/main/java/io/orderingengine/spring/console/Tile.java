@@ -1,0 +1,38 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.value.Money;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * A large number with its label.
+ *
+ * @param value the formatted number
+ */
+record Tile(String label, String value) {
+  static Tile of(PageContext context, Message label, Money amount) {
+    return new Tile(context.say(label), context.text(amount));
+  }
+
+  /** Returns the tile of a count. A count that has reached its limit gets a plus sign. */
+  static Tile of(String label, long count, long limit) {
+    return new Tile(label, String.format(Locale.ENGLISH, count < limit ? "%,d" : "%,d+", count));
+  }
+
+  static Html row(List<Html> tiles) {
+    return tag("div", Map.of("class", "tiles"), tiles);
+  }
+
+  Html html() {
+    return tag("div", tag("span", label), tag("b", value));
+  }
+
+  /** Renders the tile as a link, with a CSS class. */
+  Html link(String address, String style) {
+    return tag(
+        "a", Map.of("class", style), Map.of("href", address), tag("span", label), tag("b", value));
+  }
+}

@@ -1,0 +1,100 @@
+package io.orderingengine.spring.console;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.report.Totals;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows today's totals. The query scans the orders, so it runs in the background, and all viewers
+ * share its result for a minute. Thread-safe.
+ */
+final class TodaysSales {
+  private static final Duration MAX_AGE = Duration.ofMinutes(1);
+
+  /** After this time, the page shows the previous totals, and the query continues. */
+  private static final Duration TIMEOUT = Duration.ofMillis(300);
+
+  private final OrderingEngine engine;
+  private final Clock clock;
+  private final ZoneId zone;
+  private final BackgroundRead<Reading> query =
+      new BackgroundRead<>("ordering-engine-console", this::read);
+  private volatile @Nullable Reading latest;
+  private volatile @Nullable RuntimeException failure;
+
+  private record Reading(Instant at, LocalDate day, Totals totals) {}
+
+  TodaysSales(OrderingEngine engine, Clock clock, ZoneId zone) {
+    this.engine = engine;
+    this.clock = clock;
+    this.zone = zone;
+  }
+
+  Html html(PageContext context) {
+    var html = new LocalizedHtml(context);
+    Reading reading = current();
+    RuntimeException failed = failure;
+    if (failed instanceof UnsupportedOperationException) {
+      return Html.NOTHING; // the open work says so
+    }
+    return html.section(
+        Message.TODAY,
+        failed == null ? null : Html.note("problem", context.say(failed)),
+        reading == null ? null : totals(reading, context),
+        reading == null && failed == null ? html.hint(Message.CALCULATING) : null);
+  }
+
+  /** Returns the newest totals of today, or null if there are none yet. */
+  private @Nullable Reading current() {
+    Reading known = ofToday();
+    if (known != null && clock.instant().isBefore(known.at.plus(MAX_AGE))) {
+      return known;
+    }
+    try {
+      return query.get(TIMEOUT);
+    } catch (CompletionException slowOrFailed) {
+      return known;
+    }
+  }
+
+  private @Nullable Reading ofToday() {
+    Reading known = latest;
+    return known != null && known.day.equals(LocalDate.ofInstant(clock.instant(), zone))
+        ? known
+        : null;
+  }
+
+  /** Stores the result or the failure, because the caller may have stopped waiting. */
+  private Reading read() {
+    Instant now = clock.instant();
+    LocalDate today = LocalDate.ofInstant(now, zone);
+    try {
+      var reading = new Reading(now, today, engine.reports().totals(today, today, zone).total());
+      latest = reading;
+      failure = null;
+      return reading;
+    } catch (RuntimeException failed) {
+      failure = failed;
+      throw failed;
+    }
+  }
+
+  private static List<Html> totals(Reading reading, PageContext context) {
+    String report =
+        LocalizedHtml.address("reports", new ReportPeriod(reading.day, reading.day).parameters());
+    return List.of(
+        Tile.row(
+            ReportsPage.tiles(reading.totals, context).stream()
+                .map(tile -> tile.link(report, ""))
+                .toList()),
+        Html.note(
+            "hint", List.of(context.say(Message.AS_OF), " ", LocalizedHtml.time(reading.at))));
+  }
+}

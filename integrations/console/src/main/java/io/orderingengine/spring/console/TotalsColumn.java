@@ -1,0 +1,46 @@
+package io.orderingengine.spring.console;
+
+import io.orderingengine.report.Amounts;
+import io.orderingengine.report.Totals;
+import io.orderingengine.value.Money;
+import java.util.List;
+import java.util.function.Function;
+
+/** The figures of a report, in the order of the table and the export. */
+enum TotalsColumn {
+  ORDERS(Message.PAID_ORDERS, Totals::orders),
+  SALES(Message.SALES, Totals::sales),
+  DISCOUNTS(Message.DISCOUNTS, Totals::discounts),
+  FEES(Message.FEES, Totals::fees),
+  REFUNDS(Message.REFUNDS, Totals::refunds),
+  CHARGEBACKS(Message.CHARGEBACKS, Totals::chargebacks),
+  RECOVERED(Message.RECOVERED, Totals::recovered),
+  NET(Message.NET_SALES, Totals::net);
+
+  final Message title;
+
+  @SuppressWarnings("ImmutableEnumChecker") // a method reference
+  private final Function<Totals, Object> figure;
+
+  TotalsColumn(Message title, Function<Totals, Object> figure) {
+    this.title = title;
+    this.figure = figure;
+  }
+
+  /** Returns the count or the whole amount. */
+  Object of(Totals totals) {
+    Object value = figure.apply(totals);
+    return value instanceof Amounts amounts ? amounts.total() : value;
+  }
+
+  /** Returns the parts for the balance and for providers; none if the figure is not split. */
+  List<Money> parts(Totals totals) {
+    return figure.apply(totals) instanceof Amounts amounts
+        ? List.of(amounts.balance(), amounts.provider())
+        : List.of();
+  }
+
+  boolean isSplit() {
+    return !parts(Totals.ZERO).isEmpty();
+  }
+}

@@ -1,0 +1,105 @@
+package io.orderingengine.spring.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import io.orderingengine.exception.StoreException;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.report.Reports;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+final class TodaysSalesTest {
+  private final AtomicInteger queries = new AtomicInteger();
+  private volatile Runnable beforeQuery = () -> {};
+  private final ShopConsole shop = ShopConsole.withReports(this::observed);
+  private final Checkout cart = Checkout.by(shop.customer("Ada", 100_000)).item(shop.mug(3_800), 1);
+
+  private Reports observed(Reports reports) {
+    return (Reports)
+        Proxy.newProxyInstance(
+            Reports.class.getClassLoader(),
+            new Class<?>[] {Reports.class},
+            (proxy, method, arguments) -> {
+              if (method.getName().equals("totals")) {
+                queries.incrementAndGet();
+                beforeQuery.run();
+              }
+              return method.invoke(reports, arguments);
+            });
+  }
+
+  private void buy() {
+    shop.engine.orders().checkout(cart).orElseThrow();
+  }
+
+  /** Reloads the overview until it shows a text, because the totals arrive in the background. */
+  private void awaitText(String text) throws Exception {
+    long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+    while (!shop.text("").contains(text)) {
+      assertThat(System.nanoTime() < end).as(text).isTrue();
+    }
+  }
+
+  @Test
+  void refreshesShareOneQueryPerMinute() throws Exception {
+    buy();
+    awaitText("|Today|Sales|3,800|Paid orders|1|");
+    buy();
+    for (int refresh = 0; refresh < 5; refresh++) {
+      shop.pass(Duration.ofSeconds(10));
+      assertThat(shop.text("")).contains("|Sales|3,800|");
+    }
+    assertThat(queries).hasValue(1);
+    shop.pass(Duration.ofSeconds(10));
+    awaitText("|Sales|7,600|");
+    assertThat(queries).hasValue(2);
+    assertThat(shop.text(ShopConsole.linkOf(shop.page(""), "<span>Sales")))
+        .contains("|Sales|7,600|", "|2026-03-01|")
+        .doesNotContain("2026-02-28");
+  }
+
+  @Test
+  void slowQueryShowsNeitherYesterdaysSalesNorDelaysTheOpenWork() throws Exception {
+    buy();
+    shop.pass(Duration.ofHours(3).minusSeconds(1));
+    awaitText("|Sales|3,800|");
+    var end = new CompletableFuture<@Nullable Void>();
+    beforeQuery = end::join;
+    shop.pass(Duration.ofSeconds(1)); // midnight in Seoul
+
+    assertThat(shop.text("")).contains("being calculated", "|To ship|1|").doesNotContain("3,800");
+    end.complete(null);
+    awaitText("|Sales|0|");
+  }
+
+  @Test
+  void failedQueryIsShownUntilOneSucceeds() throws Exception {
+    beforeQuery =
+        () -> {
+          throw new StoreException("the disk is full", new IllegalStateException());
+        };
+    awaitText("|Today|Database error: the disk is full|");
+    beforeQuery = () -> {};
+    awaitText("|Today|Sales|0|");
+  }
+
+  @Test
+  void engineWithoutReportsDoesNotClaimThatAllIsWell() throws Exception {
+    var wrapped =
+        ShopConsole.withReports(
+            reports -> {
+              throw new UnsupportedOperationException("no reports");
+            });
+    assertThat(wrapped.overview())
+        .contains("does not support reports", "Best sellers")
+        .doesNotContain("No warnings", "Today");
+    assertThat(wrapped.text("reports")).contains("no reports");
+    assertThat(wrapped.text("shortages")).contains("no reports");
+    assertThat(wrapped.send(get("/ordering-engine/reports.csv")).getStatus()).isEqualTo(501);
+  }
+}

@@ -1,0 +1,43 @@
+package io.orderingengine.spring;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.report.OpenWork;
+import io.orderingengine.spring.console.BackgroundRead;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.function.ToIntFunction;
+
+/** The engine's open work, for metrics and health details. Thread-safe. */
+final class OpenWorkCounts {
+  /** The counts by name, in the order of {@link OpenWork}. */
+  static final List<Map.Entry<String, ToIntFunction<OpenWork>>> KINDS =
+      List.of(
+          Map.entry("stuckRefunds", OpenWork::stuckRefunds),
+          Map.entry("reversedOrders", OpenWork::reversedOrders),
+          Map.entry("overdueOrders", OpenWork::overdueOrders),
+          Map.entry("shortages", OpenWork::shortages),
+          Map.entry("deadLetters", OpenWork::deadLetters));
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  private final BackgroundRead<OpenWork> query;
+
+  OpenWorkCounts(OrderingEngine engine) {
+    query = new BackgroundRead<>("ordering-engine-health", () -> engine.reports().openWork());
+  }
+
+  /** Returns the counts, or none if they cannot be read in time or the engine has no reports. */
+  Map<String, Integer> read() {
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    try {
+      OpenWork work = query.get(TIMEOUT);
+      KINDS.forEach(kind -> counts.put(kind.getKey(), kind.getValue().applyAsInt(work)));
+      return counts;
+    } catch (CompletionException unreadable) {
+      return Map.of();
+    }
+  }
+}
