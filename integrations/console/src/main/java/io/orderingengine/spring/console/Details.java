@@ -102,7 +102,7 @@ final class Details {
             tag("p", option.value()),
             engine.catalog().stockLevel(option.id()).map(level -> stock(html, level)).orElse(null),
             html.table(
-                List.of(Message.CREATED, Message.QUANTITY, Message.REASON),
+                List.of(Message.CREATED, Message.AVAILABLE_CHANGE, Message.REASON),
                 history.items().stream().map(Details::row).toList()),
             html.more(EntityType.OPTION.address(option.id().value()) + "&history=", history)));
   }

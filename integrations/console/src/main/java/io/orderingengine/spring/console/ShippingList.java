@@ -48,12 +48,14 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
     }
   }
 
-  /** Describes the units that are left to ship. */
-  static String items(Order order) {
-    return order.items().stream()
-        .filter(item -> item.toShip() > 0)
-        .map(item -> item.toShip() + " × " + OrderDetails.name(item))
-        .collect(Collectors.joining(", "));
+  /** Lists the units that are left to ship, one item per line. */
+  static Html items(Order order) {
+    return tag(
+        "div",
+        order.items().stream()
+            .filter(item -> item.toShip() > 0)
+            .map(item -> tag("div", item.toShip() + " × " + OrderDetails.name(item)))
+            .toList());
   }
 
   /**
