@@ -88,7 +88,7 @@ final class TruthfulResultsTest {
     var thread = new Thread(request);
     thread.start();
     while (thread.isAlive() && thread.getState() != Thread.State.BLOCKED) {
-      Thread.yield();
+      Thread.onSpinWait();
     }
   }
 
