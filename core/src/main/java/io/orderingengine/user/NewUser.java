@@ -61,7 +61,7 @@ public final class NewUser {
     return new NewUser(fields.with(next -> next.id = id));
   }
 
-  /** Sets the opening balance, zero or more. */
+  /** Sets the opening balance, zero or more. It is the first entry of the history, even if zero. */
   public NewUser openingBalance(Money amount) {
     Require.notNegative("openingBalance", Require.present("openingBalance", amount).amount());
     return new NewUser(fields.with(next -> next.openingBalance = amount));

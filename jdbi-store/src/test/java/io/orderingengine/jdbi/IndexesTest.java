@@ -222,7 +222,7 @@ class IndexesTest {
         queries.eventDelays(keyset);
         queries.dueRepayments(keyset);
         queries.statement(id, keyset);
-        queries.stuckRepayments(START, 10, keyset);
+        queries.stuckRepayments(START.plusSeconds(99_999), 10, keyset);
         queries.expiredOrders(START, START, keyset);
         queries.shortages(keyset);
         queries.deadLetters(keyset);
@@ -459,10 +459,10 @@ class IndexesTest {
       runQueries(store);
       store.atOneMoment(queries -> queries.orderChunk(FIRST, 3));
       assertThat(plans.plans).hasSizeGreaterThan(50);
-      // Orders without coupon_id are from before version 6, so a table that was just filled has
-      // none.
+      // A table that was just filled has neither reversals nor orders from before version 6.
       assertThat(plans.plans)
           .filteredOn(plan -> plan.contains("Join Filter") && !plan.contains("t.coupon_id IS NULL"))
+          .filteredOn(plan -> !plan.contains("'REVERSAL'"))
           .isEmpty();
     }
   }

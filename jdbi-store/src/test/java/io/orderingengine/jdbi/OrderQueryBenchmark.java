@@ -10,8 +10,6 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.user.UserId;
-import io.orderingengine.value.Page;
-import io.orderingengine.value.PageRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,17 +17,14 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Prints how long order queries take among a million orders. See docs/shop.md for the command. */
+/** Prints how long order queries take among a million orders. See docs/performance.md for the command. */
 @EnabledIfSystemProperty(named = "query.benchmark", matches = "true")
 class OrderQueryBenchmark {
   /**
@@ -67,9 +62,7 @@ class OrderQueryBenchmark {
   /** When the last order was shipped. */
   private static final Instant END = Instant.parse("2026-03-01T00:00:00Z").plusSeconds(995_000);
 
-  private static final int PAGE = 50;
-  private static final int WARM_UP = 12;
-  private static final int RUNS = 9;
+  private static final QueryTimer TIMER = new QueryTimer(12, 9);
 
   @OnEachDatabase({EachDatabase.POSTGRESQL, EachDatabase.MARIADB, EachDatabase.MYSQL})
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
@@ -81,7 +74,7 @@ class OrderQueryBenchmark {
               .store(JdbiStore.of(pool).build())
               .clock(Clock.fixed(END, ZoneOffset.UTC))
               .build()) {
-        System.out.printf("%s: median and longest of %s runs, in ms%n", kind, RUNS);
+        System.out.printf("%s: median and longest of %s runs, in ms%n", kind, TIMER.runs());
         measureShipping(engine);
         if (Boolean.getBoolean("query.shipping-only")) {
           return;
@@ -127,10 +120,10 @@ class OrderQueryBenchmark {
   private static void measureShipping(OrderingEngine engine) {
     ProductOptionId frequent = ProductOptionId.of(1);
     pages("to ship", engine.orders(), OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT));
-    time("stock level", () -> engine.catalog().stockLevel(frequent).orElseThrow());
+    TIMER.time("stock level", () -> engine.catalog().stockLevel(frequent).orElseThrow());
     var counts = new AtomicLong();
     for (Duration age : List.of(Duration.ofDays(1), Duration.ofHours(1), Duration.ofMinutes(10))) {
-      time(
+      TIMER.time(
           "count from " + age + " ago",
           () -> {
             Instant countedAt = END.minus(age).plusNanos(1_000 * counts.incrementAndGet());
@@ -140,7 +133,7 @@ class OrderQueryBenchmark {
                 .orElseThrow();
           });
     }
-    time(
+    TIMER.time(
         "count without a time",
         () ->
             engine
@@ -171,31 +164,14 @@ class OrderQueryBenchmark {
     pages("user", orders, all.ofUser(UserId.of(77)));
     Instant day = Instant.parse("2026-03-05T00:00:00Z");
     pages("one day", orders, all.placedSince(day).placedBefore(day.plusSeconds(86_400)));
-    pages("holders of coupon 1", page -> engine.coupons().holders(CouponId.of(1), page));
-    time("count to ship, up to 1,000", () -> orders.count(toShip, 1_000));
+    TIMER.pages("holders of coupon 1", page -> engine.coupons().holders(CouponId.of(1), page));
+    TIMER.time("count to ship, up to 1,000", () -> orders.count(toShip, 1_000));
 
     assertThat(orders.count(all.withCoupon(CouponId.of(3)), 1_000)).isEqualTo(65);
     assertThat(orders.count(toShip, 10_000)).isBetween(4_000, 5_000);
   }
 
   private static void pages(String name, Orders orders, OrderQuery query) {
-    pages(name, page -> orders.page(query, page));
-  }
-
-  private static void pages(String name, Function<PageRequest, Page<?>> list) {
-    time(name + ", newest", () -> list.apply(PageRequest.newestFirst(PAGE)).items().size());
-    time(name + ", oldest", () -> list.apply(PageRequest.oldestFirst(PAGE)).items().size());
-  }
-
-  private static void time(String name, Supplier<?> query) {
-    double[] millis = new double[RUNS];
-    Object result = "";
-    for (int run = -WARM_UP; run < RUNS; run++) {
-      long start = System.nanoTime();
-      result = query.get();
-      millis[Math.max(0, run)] = (System.nanoTime() - start) / 1e6;
-    }
-    Arrays.sort(millis);
-    System.out.printf("%-40s %8.1f %8.1f  %s%n", name, millis[RUNS / 2], millis[RUNS - 1], result);
+    TIMER.pages(name, page -> orders.page(query, page));
   }
 }

@@ -13,6 +13,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.UserId;
+import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -61,11 +62,15 @@ final class DatabasesPageTest {
       var shop = ShopFixtures.over(engine);
       UserId ada = shop.user("Ada", 100).id();
       Checkout cart = Checkout.by(ada).item(shop.product("Mug", 40, 5).id(), 1);
+      String requestId = "request-1";
       // tag::used[]
       jdbi.useTransaction(
           handle -> {
-            Order order = engine.orders().checkout(cart).orElseThrow();
-            handle.execute("INSERT INTO parcel VALUES (?)", order.id().value()); // both, or neither
+            Outcome<Order> outcome = engine.orders().checkout(cart, requestId);
+            long id = outcome.orElseThrow().id().value();
+            if (!outcome.wasReplayed()) {
+              handle.execute("INSERT INTO parcel VALUES (?)", id); // both, or neither
+            }
           });
       // end::used[]
       assertThatThrownBy(

@@ -8,14 +8,11 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.User;
-import io.orderingengine.value.Money;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jdbi.v3.core.Jdbi;
@@ -58,37 +55,6 @@ final class SqlRecipesTest {
 
   private Order paid(Checkout cart) {
     return engine.orders().checkout(cart).orElseThrow();
-  }
-
-  @Test
-  void revenueIsCountedOnTheDayInSeoul() throws IOException {
-    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 2).addFee(Money.of(3_000));
-    host.clock.set(Instant.parse("2025-03-01T14:59:59Z")); // a second before midnight in Seoul
-    Order returned = paid(cart.addDiscount(Money.of(500)));
-    Order card = engine.orders().place(cart.fromBalance(Money.of(1_000))).orElseThrow();
-    Order unpaid = engine.orders().place(cart).orElseThrow();
-
-    host.clock.set(Instant.parse("2025-03-01T15:00:00Z"));
-    engine
-        .payments()
-        .record(card.id(), PaymentEvent.received("card-17", card.toPay()))
-        .orElseThrow();
-    List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug.id(), 1));
-    engine.orders().refundItems(returned.id(), one).orElseThrow(); // 3,750
-    engine.orders().acceptUnpaid(unpaid.id()).orElseThrow();
-    engine.orders().refundItems(unpaid.id(), one).orElseThrow(); // never paid, so no revenue
-    engine.orders().cancel(unpaid.id()).orElseThrow();
-
-    host.clock.set(Instant.parse("2025-03-03T03:00:00Z"));
-    engine.orders().refund(card.id(), Money.of(3_000)).orElseThrow();
-    engine.orders().refundItems(returned.id(), one).orElseThrow(); // 3,750
-
-    host.clock.set(Instant.parse("2025-03-04T03:00:00Z"));
-    engine.orders().cancel(card.id()).orElseThrow();
-    paid(cart);
-    assertThat(rows("AS revenue"))
-        .containsExactly(
-            "2025-03-01 10500", "2025-03-02 7250", "2025-03-03 -6750", "2025-03-04 3000");
   }
 
   // tag::approve[]

@@ -121,10 +121,12 @@ abstract class ShopContract {
   @Test
   void aTransactionHasTheOrderAndTheRowOrNeither() throws SQLException {
     long before = inTransaction(this::greetings);
-    gifts.order(cart(), "Happy birthday");
+    Checkout cart = cart();
+    gifts.order(cart, "Happy birthday", "first");
+    gifts.order(cart, "Happy birthday", "first");
     assertSold(1);
 
-    assertThrows(SQLException.class, () -> gifts.order(cart(), "Happy birthday ".repeat(10)));
+    assertThrows(SQLException.class, () -> gifts.order(cart(), "Happy birthday ".repeat(10), "second"));
     assertSold(1);
     assertEquals(before + 1, inTransaction(this::greetings));
   }

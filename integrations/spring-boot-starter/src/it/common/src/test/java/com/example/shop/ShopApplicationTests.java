@@ -169,11 +169,13 @@ class ShopApplicationTests {
 
   @Test
   void aTransactionHasTheOrderAndTheRowOrNeither() {
-    Order order = gifts.order(Checkout.by(ada).item(mug, 1), "Happy birthday");
+    Checkout cart = Checkout.by(ada).item(mug, 1);
+    Order order = gifts.order(cart, "Happy birthday", "first");
+    assertThat(gifts.order(cart, "Happy birthday", "first")).isEqualTo(order);
     assertThat(greetings(order)).isEqualTo(1);
 
     String tooLong = "Happy birthday ".repeat(10);
-    assertThatThrownBy(() -> gifts.order(Checkout.by(ada).item(mug, 5), tooLong))
+    assertThatThrownBy(() -> gifts.order(Checkout.by(ada).item(mug, 5), tooLong, "second"))
         .hasMessageContaining("greeting");
     assertThat(stockLeft()).isEqualTo(19);
   }
@@ -190,7 +192,7 @@ class ShopApplicationTests {
     try {
       List<Future<Order>> orders =
           IntStream.range(0, 20)
-              .mapToObj(i -> callers.submit(() -> gifts.order(Checkout.by(ada).item(mug, 1), "Hi")))
+              .mapToObj(i -> callers.submit(() -> gifts.order(Checkout.by(ada).item(mug, 1), "Hi", "gift-" + i)))
               .toList();
       for (Future<Order> order : orders) {
         assertThat(greetings(order.get())).isEqualTo(1);

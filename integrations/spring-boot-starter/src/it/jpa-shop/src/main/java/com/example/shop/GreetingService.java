@@ -3,6 +3,7 @@ package com.example.shop;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.value.Outcome;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -30,5 +31,16 @@ public class GreetingService {
       throw new IllegalArgumentException("a card without a text");
     }
     return order;
+  }
+
+  /** Reads first, like {@link #place}. Returns whether this call has made the order. */
+  public boolean orderOnce(Checkout cart, String key) {
+    greetings.count();
+    Outcome<Order> outcome = engine.orders().checkout(cart, key);
+    Order order = outcome.orElseThrow();
+    if (!outcome.wasReplayed()) {
+      greetings.save(new Greeting(order.id().value(), key));
+    }
+    return !outcome.wasReplayed();
   }
 }

@@ -16,6 +16,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -50,6 +51,7 @@ abstract class JpaShopSuite {
   @Autowired OrderingEngine engine;
   @Autowired private MemberRepository members;
   @Autowired private GreetingRepository greetings;
+  @Autowired private GreetingService gifts;
   @Autowired private MemberService service;
   @Autowired private Retries retries;
   @Autowired private HikariDataSource pool;
@@ -91,6 +93,23 @@ abstract class JpaShopSuite {
     rush("/gifts?text=Hello");
     assertSold(CUSTOMERS * REQUESTS_OF_EACH);
     assertThat(greetings.count() - before).isEqualTo(CUSTOMERS * REQUESTS_OF_EACH);
+  }
+
+  @Test
+  void onlyOneOfSixIdenticalRequestsIsNoReplay() throws Exception {
+    Checkout cart = Checkout.by(UserId.of(join(1).getAccount())).item(mug, 1);
+    List<Callable<Boolean>> requests = Collections.nCopies(6, () -> gifts.orderOnce(cart, "same"));
+    List<Boolean> results = new ArrayList<>();
+    ExecutorService browsers = Executors.newFixedThreadPool(requests.size());
+    try {
+      for (Future<Boolean> result : browsers.invokeAll(requests)) {
+        results.add(result.get());
+      }
+    } finally {
+      browsers.shutdown();
+    }
+    assertThat(results).containsOnlyOnce(true);
+    assertSold(1);
   }
 
   @Test
