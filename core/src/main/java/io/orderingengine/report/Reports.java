@@ -15,7 +15,7 @@ import java.time.ZoneId;
 public interface Reports {
   /**
    * Returns the totals of each day of a period. They are calculated from the orders' rows, so they
-   * include older and imported orders. The store scans its orders, which takes seconds in a large
+   * include older and imported orders. The store scans its payments, which takes seconds in a large
    * shop: cache the result if you show it often.
    *
    * @param first the first day

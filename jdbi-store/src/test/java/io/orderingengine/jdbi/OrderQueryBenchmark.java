@@ -24,7 +24,10 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Prints how long order queries take among a million orders. See docs/performance.md for the command. */
+/**
+ * Prints how long order queries take among a million orders. See docs/performance.md for the
+ * command.
+ */
 @EnabledIfSystemProperty(named = "query.benchmark", matches = "true")
 class OrderQueryBenchmark {
   /**

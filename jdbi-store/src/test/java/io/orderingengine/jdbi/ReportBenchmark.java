@@ -82,7 +82,8 @@ class ReportBenchmark {
     try (var pool = new HikariDataSource()) {
       pool.setDataSource(filled(kind));
       Clock clock = Clock.fixed(FIRST.plusYears(1).atStartOfDay(ZONE).toInstant(), ZoneOffset.UTC);
-      try (var engine = OrderingEngine.builder().store(JdbiStore.of(pool).build()).clock(clock).build()) {
+      try (var engine =
+          OrderingEngine.builder().store(JdbiStore.of(pool).build()).clock(clock).build()) {
         System.out.printf("%s: median and longest time, in ms%n", kind);
         measureLists(engine);
         measureTotals(engine.reports());
@@ -99,8 +100,14 @@ class ReportBenchmark {
             : "TIMESTAMP '%s 00:00:00' + INTERVAL 31 * n SECOND";
     Schema.in(database).migrate();
     OlderShop.createNumbers(database, 1_000_000);
-    Dump.load(database, ROWS.replace("$placed", time.formatted(FIRST)).replace("$later", time.formatted(FIRST.plusDays(3))));
-    String tables = Table.ALL.stream().map(table -> "ordering_" + table.name()).collect(Collectors.joining(", "));
+    Dump.load(
+        database,
+        ROWS.replace("$placed", time.formatted(FIRST))
+            .replace("$later", time.formatted(FIRST.plusDays(3))));
+    String tables =
+        Table.ALL.stream()
+            .map(table -> "ordering_" + table.name())
+            .collect(Collectors.joining(", "));
     SchemaSuite.execute(database, (isPostgreSql ? "VACUUM ANALYZE " : "ANALYZE TABLE ") + tables);
     return database;
   }
@@ -123,7 +130,9 @@ class ReportBenchmark {
       deep = engine.balances().statement(user, deep).next().orElseThrow();
     }
     var last = new PageRequest(50, true, deep.after(), deep.runningTotal());
-    PAGES.time("statement after 99,000 entries", () -> engine.balances().statement(user, last).items().size());
+    PAGES.time(
+        "statement after 99,000 entries",
+        () -> engine.balances().statement(user, last).items().size());
 
     assertThat(engine.orders().count(reversed, 10_000)).isEqualTo(1_000);
   }
@@ -131,13 +140,15 @@ class ReportBenchmark {
   private static void measureTotals(Reports reports) {
     LocalDate july = FIRST.withMonth(7);
     TOTALS.time("totals of a day", () -> reports.totals(july, july, ZONE).total().orders());
-    TOTALS.time("totals of a month", () -> reports.totals(july, july.plusDays(30), ZONE).total().orders());
+    TOTALS.time(
+        "totals of a month", () -> reports.totals(july, july.plusDays(30), ZONE).total().orders());
     new QueryTimer(0, 1)
         .time(
             "totals of the year",
             () -> {
               Totals year = reports.totals(FIRST, FIRST.plusDays(365), ZONE).total();
-              assertThat(year.net().total()).isEqualTo(Money.of((999_500 - 20_000 - 1_000) * 1_000L - 50_000 * 300));
+              assertThat(year.net().total())
+                  .isEqualTo(Money.of((999_500 - 20_000 - 1_000) * 1_000L - 50_000 * 300));
               return year.orders();
             });
   }

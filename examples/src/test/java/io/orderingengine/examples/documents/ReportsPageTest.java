@@ -42,11 +42,17 @@ final class ReportsPageTest {
     ProductOptionId mug = shop.product("Mug", 4_000, 5).id();
     Checkout cart = Checkout.by(ada.id()).item(mug, 4).fromBalance(Money.of(1_000));
     order = engine.orders().place(cart).orElseThrow();
-    engine.payments().record(order.id(), PaymentEvent.received("pi_1", order.toPay())).orElseThrow();
+    engine
+        .payments()
+        .record(order.id(), PaymentEvent.received("pi_1", order.toPay()))
+        .orElseThrow();
     engine.orders().ship(order.id()).orElseThrow();
     List<ReturnedItem> dented = List.of(ReturnedItem.discarded(mug, 1));
     engine.orders().withReason("dented").refundItems(order.id(), dented).orElseThrow();
-    engine.payments().recordManualRefund(engine.payments().pendingRefunds(order.id()).get(0).id()).orElseThrow();
+    engine
+        .payments()
+        .recordManualRefund(engine.payments().pendingRefunds(order.id()).get(0).id())
+        .orElseThrow();
   }
 
   private static String row(OrderHistoryEntry entry) {
@@ -69,7 +75,10 @@ final class ReportsPageTest {
     List<OrderHistoryEntry> history = engine.orders().history(order.id());
     // end::history[]
     assertThat(Files.readString(Path.of("..", "docs", "reports.md")))
-        .contains(history.stream().map(ReportsPageTest::row).collect(Collectors.joining("", "---|\n", "\n")));
+        .contains(
+            history.stream()
+                .map(ReportsPageTest::row)
+                .collect(Collectors.joining("", "---|\n", "\n")));
   }
 
   @Test
@@ -81,17 +90,24 @@ final class ReportsPageTest {
     Money revenue = month.total().net().total();
     Money cardSalesOfFirstDay = month.days().get(0).totals().sales().provider();
     // end::totals[]
-    assertThat(List.of(revenue, cardSalesOfFirstDay)).containsExactly(Money.of(12_000), Money.of(15_000));
+    assertThat(List.of(revenue, cardSalesOfFirstDay))
+        .containsExactly(Money.of(12_000), Money.of(15_000));
   }
 
   @Test
   void chargebackIsOpenWork() {
-    engine.payments().record(order.id(), PaymentEvent.reversed("pi_1", "dp_1", Money.of(100))).orElseThrow();
+    engine
+        .payments()
+        .record(order.id(), PaymentEvent.reversed("pi_1", "dp_1", Money.of(100)))
+        .orElseThrow();
     // tag::open[]
     OpenWork open = engine.reports().openWork(); // each count stops at 100
     Page<Order> disputed = engine.reports().reversedOrders(PageRequest.oldestFirst(50));
     // end::open[]
-    assertThat(disputed.items()).hasSize(open.reversedOrders()).extracting(Order::id).containsExactly(order.id());
+    assertThat(disputed.items())
+        .hasSize(open.reversedOrders())
+        .extracting(Order::id)
+        .containsExactly(order.id());
   }
 
   @Test

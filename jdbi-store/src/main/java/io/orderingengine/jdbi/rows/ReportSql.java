@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The SQL of the totals and of the running balance. The totals scan {@code payment} and {@code
- * order}, because an index on their times would slow down every checkout.
+ * The SQL of the totals and of the running balance. The totals scan {@code payment}, because an
+ * index on its times would slow down every checkout.
  *
  * @param names returns the name of a table
  */
@@ -33,12 +33,19 @@ record ReportSql(Database database, Function<Table<?>, String> names) {
         SUM(s.discount_amount), SUM(s.fee) FROM (\
         SELECT %s AS n, t.payment_amount - COALESCE(t.deducted_amount, 0) AS paid, p.reference, \
         COALESCE(t.chosen_balance_amount, t.balance_amount, 0) AS chosen, t.discount_amount, \
-        COALESCE(t.fee_amount, 0) AS fee FROM %s AS p JOIN %s AS t ON t.id = p.order_id \
+        COALESCE(t.fee_amount, 0) AS fee FROM %s \
         WHERE p.paid_at >= ? AND p.paid_at < ?%s) AS s GROUP BY s.n\
         """
-            .formatted(
-                interval, names.apply(Table.PAYMENTS), names.apply(Table.ORDERS), database.fresh());
+            .formatted(interval, withOrder(Table.PAYMENTS, "p"), database.fresh());
     return new Query(sql, arguments);
+  }
+
+  /** Returns a table joined to its orders {@code t}, which are found by their ids. */
+  private String withOrder(Table<?> table, String alias) {
+    return names.apply(table)
+        + " AS "
+        + alias
+        + database.join(names.apply(Table.ORDERS), "t", "id", alias + ".order_id");
   }
 
   /** Returns a binary search, which needs neither the database's time zones nor a dialect. */
@@ -61,17 +68,14 @@ record ReportSql(Database database, Function<Table<?>, String> names) {
   Query refundedOrders(Instant from, Instant before) {
     String sql =
         """
-        SELECT t.id FROM %1$s AS p JOIN %2$s AS t ON t.id = p.order_id \
+        SELECT t.id FROM %s \
         WHERE p.status IN ('PARTLY_REFUNDED', 'REFUNDED') AND p.paid_at < ? \
         AND (p.modified_at >= ? OR p.paid_at >= ? OR t.modified_at >= ?) \
-        UNION ALL SELECT t.id FROM %3$s AS r JOIN %2$s AS t ON t.id = r.order_id \
-        WHERE (r.movement IS NOT NULL OR r.kind IS NOT NULL) AND t.created_at < ? AND t.modified_at >= ?%4$s\
+        UNION ALL SELECT t.id FROM %s \
+        WHERE (r.movement IS NOT NULL OR r.kind IS NOT NULL) AND t.created_at < ? AND t.modified_at >= ?%s\
         """
             .formatted(
-                names.apply(Table.PAYMENTS),
-                names.apply(Table.ORDERS),
-                names.apply(Table.REPAYMENTS),
-                database.fresh());
+                withOrder(Table.PAYMENTS, "p"), withOrder(Table.REPAYMENTS, "r"), database.fresh());
     return new Query(sql, List.of(before, from, from, from, before, from));
   }
 

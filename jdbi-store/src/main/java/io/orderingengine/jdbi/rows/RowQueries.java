@@ -489,8 +489,7 @@ public final class RowQueries implements StoreQueries {
 
   @Override
   public List<ProductOptionRow> shortages(Keyset keyset) {
-    return rows(
-        Table.PRODUCT_OPTIONS, RowSelection.page("t.shortage > 0 AND ", List.of(), keyset));
+    return rows(Table.PRODUCT_OPTIONS, RowSelection.page("t.shortage > 0 AND ", List.of(), keyset));
   }
 
   @Override

@@ -126,7 +126,8 @@ abstract class ShopContract {
     gifts.order(cart, "Happy birthday", "first");
     assertSold(1);
 
-    assertThrows(SQLException.class, () -> gifts.order(cart(), "Happy birthday ".repeat(10), "second"));
+    assertThrows(
+        SQLException.class, () -> gifts.order(cart(), "Happy birthday ".repeat(10), "second"));
     assertSold(1);
     assertEquals(before + 1, inTransaction(this::greetings));
   }

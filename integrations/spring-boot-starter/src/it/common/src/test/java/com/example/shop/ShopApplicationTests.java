@@ -192,7 +192,10 @@ class ShopApplicationTests {
     try {
       List<Future<Order>> orders =
           IntStream.range(0, 20)
-              .mapToObj(i -> callers.submit(() -> gifts.order(Checkout.by(ada).item(mug, 1), "Hi", "gift-" + i)))
+              .mapToObj(
+                  i ->
+                      callers.submit(
+                          () -> gifts.order(Checkout.by(ada).item(mug, 1), "Hi", "gift-" + i)))
               .toList();
       for (Future<Order> order : orders) {
         assertThat(greetings(order.get())).isEqualTo(1);
