@@ -210,7 +210,6 @@ final class NightOnDutyTest {
     buy(product.options().get(0));
     Night.passed = Night.passed.plusSeconds(11);
     isNamed("the warehouse is closed");
-    Night.warehouseFails = false;
     click("Undelivered events");
     clicks++;
     visit.until(
@@ -219,6 +218,7 @@ final class NightOnDutyTest {
           visit.find("main summary").click();
           return visit.holds("!!document.querySelector('details[open]')");
         });
+    Night.warehouseFails = false;
     confirm("Retry all", "The change was saved.");
     ended("the warehouse refuses everything");
 
