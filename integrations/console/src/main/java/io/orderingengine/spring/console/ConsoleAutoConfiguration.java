@@ -2,7 +2,6 @@ package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
 import java.time.Clock;
-import java.time.ZoneId;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -34,7 +33,7 @@ class ConsoleAutoConfiguration {
       OrderingEngine engine, ConsoleProperties properties, ObjectProvider<Clock> clocks) {
     Clock clock = clocks.getIfUnique(Clock::systemUTC);
     return new NightlyAudit(
-        new Audits(engine, clock), clock, ZoneId.systemDefault(), properties.auditHour());
+        new Audits(engine, clock), clock, properties.zone(), properties.auditHour());
   }
 
   @Bean
@@ -59,7 +58,7 @@ class ConsoleAutoConfiguration {
             money,
             attempts.getIfUnique(),
             clock,
-            ZoneId.systemDefault())
+            properties.zone())
         .routes();
   }
 

@@ -1,5 +1,6 @@
 package io.orderingengine.spring.console;
 
+import java.time.ZoneId;
 import java.util.Currency;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param consoleCurrency The currency of the shop's amounts, such as USD. If not set, amounts are
  *     shown in the smallest unit.
  * @param consoleAuditHour The hour of the day in which the console starts an audit, 0 to 23 in the
- *     server's time zone, or off.
+ *     console's time zone, or off.
+ * @param consoleTimeZone The time zone in which the shop's days begin, such as Asia/Seoul. Defaults
+ *     to the JVM's time zone.
  */
 @ConfigurationProperties("ordering-engine")
 record ConsoleProperties(
@@ -24,7 +27,8 @@ record ConsoleProperties(
     @DefaultValue("ADMIN") String consoleRole,
     @Nullable String consoleOperatorRole,
     @Nullable Currency consoleCurrency,
-    @DefaultValue("4") String consoleAuditHour) {
+    @DefaultValue("4") String consoleAuditHour,
+    @Nullable ZoneId consoleTimeZone) {
   private static final int LAST_HOUR = 23;
 
   /** YAML reads {@code off} as false. */
@@ -41,6 +45,10 @@ record ConsoleProperties(
   /** The role needed to make changes. */
   String operatorRole() {
     return consoleOperatorRole == null ? consoleRole : consoleOperatorRole;
+  }
+
+  ZoneId zone() {
+    return consoleTimeZone == null ? ZoneId.systemDefault() : consoleTimeZone;
   }
 
   private static boolean isHour(String text) {

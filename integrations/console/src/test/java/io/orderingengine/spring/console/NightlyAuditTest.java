@@ -117,6 +117,17 @@ final class NightlyAuditTest {
   }
 
   @Test
+  void hourIsInTheConfiguredTimeZone() {
+    ZoneId kathmandu = ZoneId.of("Asia/Kathmandu");
+    application("23")
+        .withPropertyValues("ordering-engine.console-time-zone=" + kathmandu)
+        .run(
+            context ->
+                assertThat(context.getBean(NightlyAudit.class).next().atZone(kathmandu).getHour())
+                    .isEqualTo(23));
+  }
+
+  @Test
   void anApplicationChoosesTheHour() {
     application("23")
         .run(
