@@ -15,6 +15,7 @@ public final class ContractsFirst implements ClassOrderer {
 
   private static boolean isLong(ClassDescriptor test) {
     return test.getTestClass() == LongModelTest.class
+        || HostedCommitsSuite.class.isAssignableFrom(test.getTestClass())
         || CommandContractSuite.class.isAssignableFrom(test.getTestClass());
   }
 }

@@ -1,7 +1,10 @@
 package io.orderingengine.jdbi;
 
+import org.junit.jupiter.api.Tag;
+
 /** The store contract in a host's transactions on MySQL. */
 @OnMySql
+@Tag("soak")
 class HostedOnMySqlTest extends HostedSuite {
   private static final TestDatabase.Supply DATABASES = MySqlServer.supply();
 

@@ -1,6 +1,9 @@
 package io.orderingengine.jdbi;
 
+import org.junit.jupiter.api.Tag;
+
 /** The store contract in a host's transactions on PostgreSQL. */
+@Tag("soak")
 class HostedOnPostgreSqlTest extends HostedSuite {
   private static final TestDatabase.Supply DATABASES = PostgreSqlServer.NEWEST.supply();
 

@@ -2,7 +2,6 @@ package io.orderingengine.jdbi;
 
 import io.orderingengine.contract.CommandContractSuite;
 import io.orderingengine.contract.StoreFixture;
-import io.orderingengine.spi.OrderingStore;
 import org.junit.jupiter.api.Tag;
 
 /**
@@ -19,18 +18,7 @@ abstract class HostedSuite extends CommandContractSuite {
 
   @Override
   protected StoreFixture newFixture() {
-    TestDatabase database = databases.take();
-    return new StoreFixture() {
-      @Override
-      public OrderingStore open() {
-        return database.openHosted();
-      }
-
-      @Override
-      public void close() {
-        database.close();
-      }
-    };
+    return databases.take().hosted();
   }
 
   @Override

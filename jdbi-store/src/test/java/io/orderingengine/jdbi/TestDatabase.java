@@ -122,6 +122,21 @@ final class TestDatabase implements StoreFixture {
     return new HostedStore(pool, prefix);
   }
 
+  /** Returns a fixture whose stores are {@linkplain #openHosted hosted}. */
+  StoreFixture hosted() {
+    return new StoreFixture() {
+      @Override
+      public OrderingStore open() {
+        return openHosted();
+      }
+
+      @Override
+      public void close() {
+        TestDatabase.this.close();
+      }
+    };
+  }
+
   /** Empties the tables, and gives them back. */
   @Override
   public void close() {
