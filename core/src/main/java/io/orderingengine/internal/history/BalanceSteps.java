@@ -1,6 +1,7 @@
 package io.orderingengine.internal.history;
 
 import static io.orderingengine.order.OrderHistoryType.CANCELLED;
+import static io.orderingengine.order.OrderHistoryType.CHARGED_BACK;
 import static io.orderingengine.order.OrderHistoryType.COUPON_CHANGED;
 import static io.orderingengine.order.OrderHistoryType.EXPIRED;
 import static io.orderingengine.order.OrderHistoryType.PAYMENT_RECEIVED;
@@ -10,16 +11,14 @@ import static io.orderingengine.order.OrderHistoryType.REINSTATED;
 import static io.orderingengine.order.OrderHistoryType.RETURNED_TO_BALANCE;
 
 import io.orderingengine.internal.command.order.OrderFacts;
-import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.OrderRow;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds an order's balance entries to its steps. A debit is a step of its own, and a credit belongs
@@ -27,28 +26,31 @@ import java.util.stream.Stream;
  * order or because they were not read, follow from the order's amounts.
  */
 record BalanceSteps(HistoryRows source, OrderFacts facts) {
-  private static final Set<OrderHistoryType> CAUSES_OF_CREDITS =
-      EnumSet.of(COUPON_CHANGED, REFUNDED, REFUND_FAILED, REINSTATED, CANCELLED, EXPIRED);
-
   /** Returns all steps in the order in which they were recorded. */
   List<Step> addTo(Stream<Step> others) {
-    Stream<Step> entries =
-        source.balanceEntries().stream().filter(row -> row.amount() != 0).map(BalanceSteps::step);
+    Stream<Step> entries = entries().map(BalanceSteps::step);
     List<Step> steps = new ArrayList<>();
     for (Step step :
         Stream.of(missingDebits(), others, entries)
             .flatMap(each -> each)
             .sorted(Step.RECORDED_FIRST)
             .toList()) {
-      Step previous = steps.isEmpty() ? null : steps.get(steps.size() - 1);
-      if (previous != null && step.is(RETURNED_TO_BALANCE) && hasCaused(previous, step)) {
-        previous.balanceChange = step.balanceChange;
+      Step cause = step.is(RETURNED_TO_BALANCE) ? causeOf(step, steps) : null;
+      if (cause != null) {
+        cause.balanceChange = step.balanceChange;
       } else {
         steps.add(step);
       }
     }
     addMissingCredits(steps);
     return steps;
+  }
+
+  /** An import counts a credit for an order that the balance never paid as a provider refund. */
+  private Stream<BalanceHistoryRow> entries() {
+    List<BalanceHistoryRow> rows = source.balanceEntries();
+    boolean wasDebited = facts.balancePart() > 0 || rows.stream().anyMatch(row -> row.amount() < 0);
+    return rows.stream().filter(row -> wasDebited && row.amount() != 0);
   }
 
   private static Step step(BalanceHistoryRow entry) {
@@ -61,13 +63,33 @@ record BalanceSteps(HistoryRows source, OrderFacts facts) {
     return step.amount(Math.abs(amount));
   }
 
-  /** A provider payment releases what the balance had paid for a chargeback. */
-  private boolean hasCaused(Step step, Step credit) {
-    boolean mayRelease =
-        step.is(PAYMENT_RECEIVED) && step.paymentId != null && isAfterPayment(credit.time);
-    return (CAUSES_OF_CREDITS.contains(step.type) || mayRelease)
-        && step.balanceChange == 0
-        && step.time.equals(credit.time);
+  /**
+   * Returns the latest step of the same instant that can have caused a credit. That need not be the
+   * previous step, because a step that updates a row has the id of that older row.
+   */
+  private @Nullable Step causeOf(Step credit, List<Step> earlier) {
+    return earlier.stream()
+        .filter(step -> step.time.equals(credit.time) && step.balanceChange == 0)
+        .filter(step -> canCause(step, credit, earlier))
+        .reduce((first, second) -> second.is(REFUND_FAILED) ? first : second)
+        .orElse(null);
+  }
+
+  /** Only a balance that has paid for a chargeback gets money back through a provider's event. */
+  private boolean canCause(Step step, Step credit, List<Step> earlier) {
+    return switch (step.type) {
+      case REFUNDED, CANCELLED, EXPIRED -> true;
+      case COUPON_CHANGED ->
+          credit.amount
+              == earlier.stream().mapToLong(each -> each.balanceChange - each.priceChange).sum();
+      case PAYMENT_RECEIVED, REINSTATED, REFUND_FAILED ->
+          earlier.stream().anyMatch(this::mayHaveSettled);
+      default -> false;
+    };
+  }
+
+  private boolean mayHaveSettled(Step step) {
+    return step.is(CHARGED_BACK) || (step.balanceChange > 0 && isAfterPayment(step.time));
   }
 
   private boolean isAfterPayment(Instant time) {

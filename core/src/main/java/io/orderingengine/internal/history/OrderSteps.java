@@ -140,7 +140,18 @@ record OrderSteps(HistoryRows source, OrderFacts facts) {
         : 0;
   }
 
-  /** A cancellation is the last change of the payment's row. */
+  /**
+   * A cancellation is the last change of the payment's row. After a full refund it does not change
+   * that row, and earlier versions left only the order's last change.
+   */
+  private Instant timeOfCancellation() {
+    Instant time = source.rows().payment().modifiedAt();
+    boolean wasRefunded =
+        facts.refunded() == order().paymentAmount()
+            && source.refunds().stream().anyMatch(refund -> !refund.createdAt().isBefore(time));
+    return wasRefunded ? order().modifiedAt() : time;
+  }
+
   private Stream<Step> cancellation() {
     if (facts.status() != OrderStatus.CANCELLED) {
       return Stream.empty();
@@ -152,7 +163,7 @@ record OrderSteps(HistoryRows source, OrderFacts facts) {
                     .filter(reason -> reason.kind() == OrderReason.Change.CANCELLED)
                     .map(OrderReasonRow::createdAt))
             .findFirst()
-            .orElse(source.rows().payment().modifiedAt());
+            .orElseGet(this::timeOfCancellation);
     var step =
         new Step(
             order().isExpired() ? EXPIRED : CANCELLED, time, idOf(OrderChangeRow.Kind.CANCELLED));

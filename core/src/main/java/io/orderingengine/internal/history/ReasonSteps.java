@@ -23,7 +23,9 @@ final class ReasonSteps {
           steps.stream()
               .filter(each -> each.reason == null && each.id < reason.id())
               .filter(each -> each.time.equals(reason.createdAt()) && kindOf(each) == reason.kind())
-              .reduce((first, second) -> first.id == second.id ? first : second)
+              .reduce(
+                  (first, second) ->
+                      first.id == second.id || isSentByEngine(second) ? first : second)
               .orElse(null);
       if (step == null) {
         OrderHistoryType type =
@@ -34,6 +36,11 @@ final class ReasonSteps {
       step.reason = reason.reason();
     }
     steps.sort(Step.RECORDED_FIRST);
+  }
+
+  /** Such a refund has the id of its pending row, which the reason's command may have written. */
+  private static boolean isSentByEngine(Step step) {
+    return step.wasOwed && step.is(OrderHistoryType.REFUND_SENT);
   }
 
   private static OrderReason.Change kindOf(Step step) {

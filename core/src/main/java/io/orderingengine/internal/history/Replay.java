@@ -1,16 +1,11 @@
 package io.orderingengine.internal.history;
 
-import static io.orderingengine.order.OrderHistoryType.ACCEPTED;
 import static io.orderingengine.order.OrderHistoryType.COUPON_CHANGED;
 import static io.orderingengine.order.OrderHistoryType.PAID;
 import static io.orderingengine.order.OrderHistoryType.PAYMENT_RECEIVED;
 import static io.orderingengine.order.OrderHistoryType.PLACED;
-import static io.orderingengine.order.OrderHistoryType.REFUNDED;
-import static io.orderingengine.order.OrderHistoryType.REFUND_FAILED;
 import static io.orderingengine.order.OrderHistoryType.REFUND_PAID_MANUALLY;
 import static io.orderingengine.order.OrderHistoryType.REFUND_SENT;
-import static io.orderingengine.order.OrderHistoryType.SHIPMENT_VOIDED;
-import static io.orderingengine.order.OrderHistoryType.SHIPPED;
 import static io.orderingengine.order.OrderHistoryType.UNEXPLAINED;
 
 import io.orderingengine.internal.command.order.OrderFacts;
@@ -19,11 +14,9 @@ import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +35,6 @@ import org.jspecify.annotations.Nullable;
  * yet, because clocks differ between processes and providers report in any order.
  */
 final class Replay {
-  private static final Set<OrderHistoryType> BEFORE_CANCELLATION =
-      EnumSet.of(COUPON_CHANGED, ACCEPTED, SHIPPED, SHIPMENT_VOIDED, REFUNDED);
-
   private final OrderFacts facts;
   private final List<Step> remaining;
   private final Map<String, PaymentState> payments;
@@ -78,7 +68,9 @@ final class Replay {
   private List<OrderHistoryEntry> run() {
     while (!remaining.isEmpty() || paidAt != null) {
       Step next = remaining.stream().filter(this::isPossible).findFirst().orElse(null);
-      if (paidAt != null && (next == null || next.time.isAfter(paidAt) || isPaidWithoutPayment())) {
+      if (paidAt != null
+          && isPayable()
+          && (next == null || next.time.isAfter(paidAt) || isPaidWithoutPayment())) {
         apply(new Step(PAID, paidAt, 0));
       } else {
         next = next == null ? remaining.get(0) : next;
@@ -94,20 +86,30 @@ final class Replay {
     if (entries.isEmpty()) {
       return step.is(PLACED);
     }
-    if (step.followsPayment && paidAt != null) {
-      return false;
-    }
-    if (step.isCancellation()) {
-      return remaining.stream().noneMatch(other -> BEFORE_CANCELLATION.contains(other.type));
-    }
-    return !step.followsReceipt() || (payment(step).isReceived() && !awaitsItsCause(step));
+    boolean isTooEarly =
+        (paidAt != null && (step.followsPayment || (mayPay(step) && !isPayable())))
+            || price + step.priceChange < 0
+            || fromBalance + step.balanceChange < 0
+            || remaining.stream().anyMatch(step::follows);
+    return !isTooEarly
+        && (!step.followsReceipt() || (payment(step).isReceived() && !awaitsItsCause(step)));
+  }
+
+  private boolean mayPay(Step step) {
+    return step.is(PAYMENT_RECEIVED) && step.time.equals(paidAt);
+  }
+
+  /**
+   * Returns whether the payment is still to come, and no faster clock has dated a step after it.
+   */
+  private boolean isPayable() {
+    return paidAt != null
+        && remaining.stream()
+            .noneMatch(step -> step.precedesPayment() && step.time.isAfter(paidAt));
   }
 
   /** A command writes a refund that it makes owed before its own row. */
   private boolean awaitsItsCause(Step step) {
-    if (step.is(REFUND_FAILED)) {
-      return remaining.stream().anyMatch(other -> other.id == step.id && other.is(REFUND_SENT));
-    }
     return step.wasOwed
         && !payment(step).isRefused()
         && excess() < step.sent
@@ -125,7 +127,7 @@ final class Replay {
   }
 
   private boolean isCoveredAt(Instant time) {
-    return paidAt != null && !time.isBefore(paidAt) && (entitled() == 0 || excess() >= 0);
+    return isPayable() && !time.isBefore(paidAt) && (entitled() == 0 || excess() >= 0);
   }
 
   private long entitled() {

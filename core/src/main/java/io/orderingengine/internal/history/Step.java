@@ -1,5 +1,16 @@
 package io.orderingengine.internal.history;
 
+import static io.orderingengine.order.OrderHistoryType.ACCEPTED;
+import static io.orderingengine.order.OrderHistoryType.CANCELLED;
+import static io.orderingengine.order.OrderHistoryType.COUPON_CHANGED;
+import static io.orderingengine.order.OrderHistoryType.COUPON_RETURNED;
+import static io.orderingengine.order.OrderHistoryType.EXPIRED;
+import static io.orderingengine.order.OrderHistoryType.PAYMENT_RECEIVED;
+import static io.orderingengine.order.OrderHistoryType.REFUNDED;
+import static io.orderingengine.order.OrderHistoryType.REFUND_FAILED;
+import static io.orderingengine.order.OrderHistoryType.SHIPMENT_VOIDED;
+import static io.orderingengine.order.OrderHistoryType.SHIPPED;
+
 import io.orderingengine.order.OrderHistoryType;
 import java.time.Instant;
 import java.util.Comparator;
@@ -62,11 +73,28 @@ final class Step {
   }
 
   boolean isCancellation() {
-    return is(OrderHistoryType.CANCELLED) || is(OrderHistoryType.EXPIRED);
+    return is(CANCELLED) || is(EXPIRED);
+  }
+
+  boolean precedesPayment() {
+    return is(COUPON_CHANGED) || is(ACCEPTED);
+  }
+
+  /** Returns whether this step can only have happened after another, whatever their times. */
+  boolean follows(Step other) {
+    return switch (other.type) {
+      case COUPON_CHANGED -> is(ACCEPTED) || isCancellation();
+      case ACCEPTED -> is(SHIPPED) || is(REFUNDED) || isCancellation();
+      case SHIPPED ->
+          (is(SHIPMENT_VOIDED) && id == other.id) || is(COUPON_RETURNED) || isCancellation();
+      case SHIPMENT_VOIDED, REFUNDED -> isCancellation();
+      case REFUND_SENT -> is(REFUND_FAILED) && id == other.id;
+      default -> false;
+    };
   }
 
   /** Returns whether the step is a provider's event other than a receipt. */
   boolean followsReceipt() {
-    return paymentId != null && !is(OrderHistoryType.PAYMENT_RECEIVED);
+    return paymentId != null && !is(PAYMENT_RECEIVED);
   }
 }
