@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import io.orderingengine.contract.books.BooksContract;
 import io.orderingengine.contract.model.ModelContract;
 import org.junit.jupiter.api.Nested;
 
@@ -466,6 +467,27 @@ public abstract class CommandContractSuite {
     @Override
     protected StoreFixture newFixture() {
       return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class HistoryOrder extends HistoryOrderContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class AgainstTheBooks extends BooksContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+
+    @Override
+    protected int lives() {
+      return Math.max(2, Math.min(16, sequences() / 50));
     }
   }
 

@@ -12,6 +12,8 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.report.Amounts;
+import io.orderingengine.report.Totals;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.Table;
@@ -23,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
@@ -93,6 +96,12 @@ class ExistingShopTest {
           .extracting(OrderItem::discountShare)
           .containsExactly(Money.of(60), Money.of(41));
 
+      var day = LocalDate.of(2026, 1, 2);
+      var sales = new Amounts(Money.of(900), Money.of(300));
+      var refunds = new Amounts(Money.ZERO, Money.of(300));
+      assertThat(engine.reports().totals(day, day, ZoneId.of("Asia/Seoul")).total())
+          .isEqualTo(
+              new Totals(2, sales, Money.of(101), Money.ZERO, refunds, Money.ZERO, Amounts.ZERO));
       assertThat(engine.orders().expireUnpaid(10)).isEqualTo(1);
       ProductOptionId red = ProductOptionId.of(51);
       assertThat(engine.catalog().findOption(red).orElseThrow().stock()).isEqualTo(4);

@@ -2,6 +2,8 @@ package io.orderingengine.jdbi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.contract.books.Api;
+import io.orderingengine.contract.books.Shop;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -17,7 +19,11 @@ final class OlderClasses extends URLClassLoader {
 
   /** The types through which a test talks to a process, with their nested types. */
   private static final List<String> SHARED =
-      List.of(CardShop.class.getName(), CardProvider.class.getName());
+      List.of(
+          CardShop.class.getName(),
+          CardProvider.class.getName(),
+          Shop.class.getName(),
+          Api.class.getName());
 
   OlderClasses(String version) throws MalformedURLException {
     super(
@@ -25,7 +31,8 @@ final class OlderClasses extends URLClassLoader {
           JARS.resolve(version).resolve("core.jar").toUri().toURL(),
           JARS.resolve(version).resolve("jdbi-store.jar").toUri().toURL(),
           JARS.resolve(version).resolve("shop-import.jar").toUri().toURL(), // if it has one
-          OlderClasses.class.getProtectionDomain().getCodeSource().getLocation()
+          OlderClasses.class.getProtectionDomain().getCodeSource().getLocation(),
+          Shop.class.getProtectionDomain().getCodeSource().getLocation()
         },
         OlderClasses.class.getClassLoader());
   }

@@ -7,22 +7,29 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.Conservation;
 import io.orderingengine.contract.SettableClock;
+import io.orderingengine.contract.books.Histories;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.report.Amounts;
+import io.orderingengine.report.Totals;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventSubject;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -94,6 +101,7 @@ class ReleasedDataTest {
             tuple(OrderStatus.PLACED, PaymentStatus.PENDING, Money.of(1_050)),
             tuple(OrderStatus.PAID, PaymentStatus.PARTLY_REFUNDED, Money.of(1_030)));
     assertAllIsThere(database);
+    assertReportsAddUp(database);
     goOn(database);
   }
 
@@ -110,6 +118,22 @@ class ReleasedDataTest {
           .extracting(EventDelayRow::reason)
           .containsOnly("java.lang.IllegalStateException: " + StoredShop.NAME);
       Conservation.assertHolds(rows);
+    }
+  }
+
+  private static void assertReportsAddUp(DataSource database) {
+    try (OrderingEngine engine =
+        StoredShop.engine(database, new SettableClock(StoredShop.OPENED))) {
+      for (Order order :
+          engine.orders().page(OrderQuery.all(), PageRequest.oldestFirst(ORDERS)).items()) {
+        Histories.assertPlausible(order, engine.orders().history(order.id()));
+      }
+      var day = LocalDate.ofInstant(StoredShop.OPENED, ZoneOffset.UTC);
+      var sales = new Amounts(Money.of(3_767 + 2_000 + 80), Money.of(2_200 + 950));
+      var refunds = new Amounts(Money.of(919 + 2_000), Money.of(70));
+      assertThat(engine.reports().totals(day, day, ZoneOffset.UTC).total())
+          .isEqualTo(
+              new Totals(4, sales, Money.of(333), Money.ZERO, refunds, Money.ZERO, Amounts.ZERO));
     }
   }
 

@@ -69,10 +69,12 @@ class OldShopsTest {
   private static void checkCopy(OldShopFile file, OrderingStore store, ImportReport report) {
     assertThat(report.isReady()).as("all was asked before: " + report).isTrue();
     try (var engine = OrderingEngine.builder().store(store).repayments(true).build()) {
+      ImportedReports.assertAddUp(engine);
       var shop = new MovedShop(engine, report);
       List<String> expected = file.all("then");
       assertThat(expected.stream().map(shop::answer).toList()).isEqualTo(expected);
       assertThat(engine.audit()).matches(AuditReport::isClean);
+      ImportedReports.assertAddUp(engine);
     }
   }
 }

@@ -1,0 +1,145 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** An order's history if the clock stands still, or if each process's clock is behind the last. */
+public abstract class HistoryOrderContract extends StoreContract {
+  private UserId ada;
+  private OrderId order;
+
+  @BeforeEach
+  void placeWithPoints() {
+    ada = user(1_000);
+    Checkout cart = cart(ada, option(100, 10), 1).fromBalance(Money.of(40));
+    order = engine.orders().place(cart).orElseThrow().id();
+    clock.advance(Duration.ofMinutes(1));
+  }
+
+  private Orders behind() {
+    clock.advance(Duration.ofSeconds(-1));
+    return engine.orders();
+  }
+
+  private void sendRefunds() {
+    MaintenanceSettings.of(engine.maintenance()).refundHandler(new FakeProvider());
+    engine.maintenance().runOnce(MaintenanceTask.REFUNDS).orElseThrow();
+  }
+
+  /** Returns each entry as its type, amount and changes. */
+  private List<String> history() {
+    return engine.orders().history(order).stream()
+        .map(
+            entry ->
+                "%s %s %s/%s"
+                    .formatted(
+                        entry.type(),
+                        entry.amount(),
+                        entry.balanceChange(),
+                        entry.providerChange()))
+        .toList();
+  }
+
+  @Test
+  void refundKeepsItsCreditIfItIsSentAtOnce() {
+    receive(engine, order, "card", 60);
+    engine.orders().refund(order, Money.of(70)).orElseThrow();
+    sendRefunds();
+
+    assertThat(history()).endsWith("REFUNDED 70 -10/-60", "REFUND_SENT 60 0/0");
+  }
+
+  @Test
+  void duplicatePaymentDoesNotTakeTheCreditOfACancellation() {
+    engine.orders().pay(order).orElseThrow();
+    clock.advance(Duration.ofMinutes(1));
+    receive(engine, order, "card", 60);
+    engine.orders().cancel(order).orElseThrow();
+
+    assertThat(history()).contains("PAYMENT_RECEIVED 60 0/0", "CANCELLED 100 -100/0");
+  }
+
+  @Test
+  void loweredPointsAreNotPartOfACouponChange() {
+    engine.orders().applyCoupon(order, issued(ada, 10)).orElseThrow();
+    engine.orders().payFromBalance(order, Money.of(15)).orElseThrow();
+
+    assertThat(history()).endsWith("COUPON_CHANGED 90 0/0", "RETURNED_TO_BALANCE 25 -25/0");
+  }
+
+  @Test
+  void secondPaymentReleasesWhatTheBalancePaidForAChargeback() {
+    receive(engine, order, "card", 60);
+    engine
+        .payments()
+        .record(order, PaymentEvent.reversed("card", "dp", Money.of(60)))
+        .orElseThrow();
+    engine.orders().pay(order).orElseThrow();
+    receive(engine, order, "transfer", 60);
+
+    assertThat(history()).endsWith("PAYMENT_RECEIVED 60 60/0", "PAYMENT_RECEIVED 60 -60/60");
+  }
+
+  @Test
+  void reasonOfAChargebackDoesNotMoveToARefund() {
+    receive(engine, order, "card", 100);
+    var chargeback = PaymentEvent.reversed("card", "dp", Money.of(10));
+    engine.payments().withReason("ticket").record(order, chargeback).orElseThrow();
+    sendRefunds();
+
+    assertThat(engine.orders().history(order))
+        .filteredOn(entry -> entry.reason() != null)
+        .extracting(OrderHistoryEntry::type)
+        .containsExactly(OrderHistoryType.CHARGED_BACK);
+  }
+
+  @Test
+  void shipmentFollowsAcceptanceAndPrecedesItsVoid() {
+    behind().acceptUnpaid(order).orElseThrow();
+    behind().ship(order).orElseThrow();
+    behind().voidShipment(order, engine.orders().shipments(order).get(0).id()).orElseThrow();
+
+    assertThat(history()).endsWith("ACCEPTED 0 0/0", "SHIPPED 0 0/0", "SHIPMENT_VOIDED 0 0/0");
+  }
+
+  @Test
+  void couponChangePrecedesAcceptanceAndPayment() {
+    behind().applyCoupon(order, issued(ada, 10)).orElseThrow();
+    behind().acceptUnpaid(order).orElseThrow();
+    behind().pay(order).orElseThrow();
+
+    assertThat(history()).endsWith("COUPON_CHANGED 90 0/0", "ACCEPTED 0 0/0", "PAID 50 50/0");
+  }
+
+  @Test
+  void couponChangesNeverShowANegativePrice() {
+    behind().applyCoupon(order, issued(ada, 55)).orElseThrow();
+    clock.advance(Duration.ofMinutes(1));
+    behind().removeCoupon(order).orElseThrow();
+    behind().applyCoupon(order, issued(ada, 50)).orElseThrow();
+
+    assertThat(history()).endsWith("COUPON_CHANGED 100 0/0", "COUPON_CHANGED 50 0/0");
+  }
+
+  @Test
+  void creditFollowsItsDebit() {
+    clock.set(START);
+    behind().cancel(order).orElseThrow();
+
+    assertThat(history()).endsWith("PAYMENT_RECEIVED 40 40/0", "CANCELLED 40 -40/0");
+  }
+}

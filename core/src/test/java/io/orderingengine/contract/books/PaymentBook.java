@@ -1,0 +1,82 @@
+package io.orderingengine.contract.books;
+
+import io.orderingengine.contract.books.Shop.Call;
+import io.orderingengine.contract.books.Shop.Verb;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The events of one provider payment. */
+final class PaymentBook {
+  final String id;
+  long received;
+
+  /** The events that have taken effect, except receipts. */
+  final List<Call> events = new ArrayList<>();
+
+  /** The events that wait for the receipt. */
+  final List<Call> early = new ArrayList<>();
+
+  /** The refunds that were sent without an id, and that no report has used up. */
+  long unnamed;
+
+  /** The ids of the refunds that were reported without a type, and so may be chargebacks. */
+  final Set<String> untyped = new HashSet<>();
+
+  PaymentBook(String id) {
+    this.id = id;
+  }
+
+  boolean has(Verb verb, String reference) {
+    return Stream.concat(events.stream(), early.stream())
+        .anyMatch(event -> event.verb() == verb && event.reference().equals(reference));
+  }
+
+  void report(Call event, boolean isUntyped) {
+    events.add(event);
+    if (event.verb() == Verb.REFUNDED) {
+      unnamed -= Math.min(unnamed, event.amount());
+      if (isUntyped) {
+        untyped.add(event.reference());
+      }
+    } else if (event.verb() == Verb.REFUND_FAILED) {
+      untyped.remove(event.reference());
+    }
+  }
+
+  /** Returns what the customer may have taken back. */
+  long takenBack() {
+    return reversed()
+        + sum(
+            events.stream().filter(event -> untyped.contains(event.reference())).toList(),
+            Verb.REFUNDED);
+  }
+
+  long held() {
+    return received
+        - unnamed
+        - sum(Verb.REFUNDED)
+        - sum(Verb.REFUND_MANUALLY)
+        + sum(Verb.REFUND_FAILED)
+        - reversed();
+  }
+
+  long reversed() {
+    return Math.max(0, sum(Verb.REVERSED) - sum(Verb.REINSTATED));
+  }
+
+  /** Returns whether more was reversed than reinstated, even if the receipt is still missing. */
+  boolean hasChargeback() {
+    return takenBack() > 0 || sum(early, Verb.REVERSED) > sum(early, Verb.REINSTATED);
+  }
+
+  private long sum(Verb verb) {
+    return sum(events, verb);
+  }
+
+  private static long sum(List<Call> events, Verb verb) {
+    return events.stream().filter(event -> event.verb() == verb).mapToLong(Call::amount).sum();
+  }
+}

@@ -1,0 +1,270 @@
+package io.orderingengine.contract.books;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.contract.SettableClock;
+import io.orderingengine.contract.books.Shop.Call;
+import io.orderingengine.contract.books.Shop.Cart;
+import io.orderingengine.contract.books.Shop.Line;
+import io.orderingengine.contract.books.Shop.Owed;
+import io.orderingengine.contract.books.Shop.Verb;
+import io.orderingengine.contract.books.Shop.Voucher;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
+
+/** A few random days of a shop, around a change of daylight saving time, with their books. */
+public final class ShopLife {
+  /** How far the clock of a second engine is behind. */
+  static final Duration SKEW = Duration.ofSeconds(20);
+
+  private static final int ACTIVE_ORDERS = 3;
+
+  /** Days of 23 hours, of 25 hours, of 24.5 hours, and without a midnight. */
+  private static final List<Start> STARTS =
+      List.of(
+          new Start("America/New_York", "2026-03-06"),
+          new Start("Europe/Berlin", "2026-10-23"),
+          new Start("Australia/Lord_Howe", "2026-04-03"),
+          new Start("America/Havana", "2026-03-06"));
+
+  private record Start(String zone, String day) {}
+
+  final Books books = new Books();
+  final Timing timing;
+  final ZoneId zone;
+  final LocalDate firstDay;
+  private final SettableClock clock;
+  private final boolean sharesRefunds;
+  private final RandomCalls random;
+  private final List<String> log = new ArrayList<>();
+  private final Map<Long, Long> prices = new LinkedHashMap<>();
+  private Shop shop;
+  private Api api;
+  private Duration lag = Duration.ZERO;
+
+  public ShopLife(long seed, Timing timing) {
+    this.timing = timing;
+    random = new RandomCalls(new Random(new SplittableRandom(seed).nextLong()));
+    Start start = random.oneOf(STARTS);
+    zone = ZoneId.of(start.zone());
+    firstDay = LocalDate.parse(start.day());
+    clock = new SettableClock(firstDay.atTime(9, 0).atZone(zone).toInstant());
+    sharesRefunds = random.oneIn(2);
+    log.add("%s, sharedRefunds(%s)".formatted(zone, sharesRefunds));
+  }
+
+  /** Returns the clock for the engine. */
+  public Clock clock() {
+    return clock;
+  }
+
+  /** Returns the setting for the engine. */
+  public boolean sharesRefunds() {
+    return sharesRefunds;
+  }
+
+  /** Returns the calls so far, one per line. */
+  public String calls() {
+    return String.join("\n", log).replaceAll(", \\w+=(null|0)\\b", "");
+  }
+
+  /** Makes one random call. The clock of the second shop, if any, is behind by {@link #SKEW}. */
+  public void step(List<Shop> shops, Api shopsApi) {
+    api = shopsApi;
+    tick();
+    shop = random.oneOf(shops);
+    lag = SKEW.multipliedBy(shops.indexOf(shop));
+    long choice = random.upTo(100);
+    if (prices.isEmpty()) {
+      open();
+    } else if (books.orders.isEmpty() || choice <= 7) {
+      order();
+    } else if (choice <= 10) {
+      changeBalance();
+    } else if (choice <= 13) {
+      expire();
+    } else if (choice <= 20) {
+      log("send refunds");
+      shop.sendRefunds(this::refund);
+    } else {
+      change();
+    }
+    if (api == Api.UNTRACKED) {
+      books.orders.forEach(order -> order.money.assumeRefundsSent());
+    }
+  }
+
+  /** Reduces the books to what the rows of version 6 can tell. */
+  public void upgrade() {
+    log("upgrade");
+    for (OrderBook order : books.orders) {
+      order.money.api = Api.CURRENT;
+      order.journal.forgetWhatVersion6Omits();
+    }
+  }
+
+  private Instant now() {
+    return clock.instant().minus(lag);
+  }
+
+  private void log(Object call) {
+    log.add(now() + " " + call);
+  }
+
+  private void tick() {
+    if (random.oneIn(40)) {
+      LocalDate tomorrow = LocalDate.ofInstant(clock.instant().plusSeconds(1), zone).plusDays(1);
+      clock.set(tomorrow.atStartOfDay(zone).toInstant().minusNanos(random.oneIn(2) ? 0 : 1_000));
+    } else if (random.oneIn(timing == Timing.TICKING ? 4 : 15)) {
+      clock.advance(Duration.ofSeconds(random.upTo(20_000)));
+    } else if (timing != Timing.STANDING) {
+      clock.advance(Duration.of(random.upTo(random.oneIn(5) ? 1 : 9_000_000), ChronoUnit.MICROS));
+    }
+  }
+
+  private void open() {
+    for (long balance : List.of(random.sometimes(9_000), 200_000L)) {
+      books.changeBalance(shop.register(balance), balance, now());
+    }
+    for (long price : List.of(1_000L, random.upTo(3_000), random.upTo(300))) {
+      prices.put(shop.addOption(price), price);
+    }
+  }
+
+  private void changeBalance() {
+    long user = random.oneOf(books.users());
+    long change = random.oneIn(3) ? -random.upTo(2_000) : random.upTo(20_000);
+    if (shop.changeBalance(user, change)) {
+      log("balance of %s changes by %s".formatted(user, change));
+      books.changeBalance(user, change, now());
+    }
+  }
+
+  private void expire() {
+    log("expire");
+    shop.expire();
+    books.orders.forEach(order -> order.expireIfOverdue(now()));
+  }
+
+  private void order() {
+    long user = random.oneOf(books.users());
+    List<Line> lines = new ArrayList<>();
+    prices.forEach(
+        (option, price) -> {
+          if (lines.isEmpty() || random.oneIn(3)) {
+            lines.add(
+                new Line(
+                    option, price, random.upTo(3), random.sometimes(400), random.sometimes(200)));
+          }
+        });
+    Voucher coupon = random.oneIn(2) ? coupon(user) : null;
+    Duration payWithin = random.oneIn(5) ? null : Duration.ofSeconds(random.upTo(100_000));
+    var cart =
+        new Cart(
+            user,
+            lines,
+            random.sometimes(500),
+            random.sometimes(500),
+            coupon,
+            random.sometimes(2_000),
+            payWithin,
+            random.reason());
+    long id = shop.order(cart);
+    if (id != 0) {
+      log("order=" + id + ", " + cart);
+      books.orders.add(new OrderBook(id, cart, sharesRefunds, api, now()));
+    }
+  }
+
+  private Voucher coupon(long user) {
+    return random.oneIn(2)
+        ? shop.issue(user, 0, (int) random.upTo(60))
+        : shop.issue(user, random.oneOf(List.of(100L, random.upTo(900), 9_000L)), 0);
+  }
+
+  private void change() {
+    int count = books.orders.size();
+    OrderBook order =
+        random.oneOf(
+            books.orders.subList(random.oneIn(6) ? 0 : Math.max(0, count - ACTIVE_ORDERS), count));
+    Verb verb = random.verb(order);
+    if (!api.has(verb)) {
+      return;
+    }
+    switch (verb) {
+      case APPLY_COUPON -> {
+        Voucher coupon = coupon(order.invoice.cart.user());
+        log("order=" + order.id + ", " + coupon);
+        run(order, random.call(verb, order, coupon.id(), 0, 0), coupon);
+      }
+      case REFUND_MANUALLY -> refundManually(order);
+      default -> run(order, random.call(verb, order, now()), null);
+    }
+  }
+
+  private void run(OrderBook order, Call call, Voucher coupon) {
+    if (call != null && order.money.canBook(call) && shop.run(call)) {
+      log(call);
+      order.book(call, coupon, now());
+    }
+  }
+
+  /** The engine chooses the payment and the id of a pending refund; the books check the sum. */
+  private void refundManually(OrderBook order) {
+    List<Owed> pending = shop.pendingRefunds(order.id);
+    assertThat(pending.stream().mapToLong(Owed::amount).sum())
+        .as("pending refunds of order=%s,", order.id)
+        .isEqualTo(order.money.owed());
+    if (!pending.isEmpty()) {
+      Owed owed = random.oneOf(pending);
+      run(
+          order,
+          new Call(
+              Verb.REFUND_MANUALLY,
+              order.id,
+              owed.id(),
+              0,
+              owed.amount(),
+              owed.payment(),
+              null,
+              random.reason()),
+          null);
+    }
+  }
+
+  /** Acts as the provider, which refuses some refunds. */
+  private String refund(Owed request) {
+    if (timing != Timing.STANDING) {
+      clock.advance(Duration.ofMillis(1));
+    }
+    if (api != Api.LEDGER && random.oneIn(6)) {
+      log("refused " + request);
+      return null;
+    }
+    OrderBook order = books.order(request.order());
+    assertThat(request.amount()).as("%s", request).isLessThanOrEqualTo(order.money.owed());
+    var refund =
+        new Call(
+            Verb.REFUNDED,
+            order.id,
+            0,
+            0,
+            request.amount(),
+            request.payment(),
+            random.name("re_"),
+            null);
+    log("sent " + refund);
+    order.bookSent(refund, now());
+    return refund.reference();
+  }
+}
