@@ -448,4 +448,9 @@ public record Order(
   public Money toReturn() {
     return toReturn;
   }
+
+  /** Returns the most that {@link Orders#refund} accepts: the payment amount less all refunds. */
+  public Money refundableAmount() {
+    return paymentAmount.minus(refundedAmount);
+  }
 }

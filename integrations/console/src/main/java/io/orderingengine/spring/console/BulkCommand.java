@@ -68,7 +68,7 @@ enum BulkCommand {
     Money refund =
         switch (this) {
           case CANCEL -> OrderActions.held(order);
-          case REFUND -> RefundActions.refundable(order);
+          case REFUND -> order.refundableAmount();
           case SHIP -> Money.ZERO;
         };
     return new ShownOrder(order.id(), order.version(), refund);

@@ -20,13 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** Prepares the refund of an amount, or of an order's items. */
 record RefundActions(OrderingEngine engine) {
 
-  /** Returns the largest amount that the engine accepts for a refund. */
-  static Money refundable(Order order) {
-    return order.paymentAmount().minus(order.refundedAmount());
-  }
-
   static boolean canRefund(Order order) {
-    return order.status() == OrderStatus.PAID && refundable(order).compareTo(order.toPay()) > 0;
+    return order.status() == OrderStatus.PAID && order.refundableAmount().compareTo(order.toPay()) > 0;
   }
 
   static boolean canRefundItems(Order order) {
@@ -42,7 +37,7 @@ record RefundActions(OrderingEngine engine) {
         tag(
             "div",
             form.items(),
-            form.html().field("amount", Message.AMOUNT, context.money().plain(refundable(order))),
+            form.html().field("amount", Message.AMOUNT, context.money().plain(order.refundableAmount())),
             warning(form),
             form.html().hint(Message.REFUND_HINT));
     return confirmation(
@@ -95,7 +90,7 @@ record RefundActions(OrderingEngine engine) {
           "review", context.say(Message.REFUND_LOWERS_DUE, context.text(order.toPay())));
     }
     Money held = OrderActions.held(order);
-    return held.compareTo(refundable(order)) < 0
+    return held.compareTo(order.refundableAmount()) < 0
         ? Html.note("review", context.say(Message.REFUND_COVERS_RETURNED, context.text(held)))
         : null;
   }

@@ -7,16 +7,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows today's totals. The query scans the orders, so it runs in the background, and all viewers
- * share its result for a minute. Thread-safe.
+ * Shows today's totals. The query scans the payments, so it runs in the background, and all viewers share its result. The longer the query takes, the longer that result is cached. Thread-safe.
  */
 final class TodaysSales {
   private static final Duration MAX_AGE = Duration.ofMinutes(1);
+
+  /** How many times the query's duration its result is cached, up to {@link #MAX_AGE}. */
+  private static final int CACHE_FACTOR = 50;
 
   /** After this time, the page shows the previous totals, and the query continues. */
   private static final Duration TIMEOUT = Duration.ofMillis(300);
@@ -29,7 +32,7 @@ final class TodaysSales {
   private volatile @Nullable Reading latest;
   private volatile @Nullable RuntimeException failure;
 
-  private record Reading(Instant at, LocalDate day, Totals totals) {}
+  private record Reading(Instant at, Instant expiresAt, LocalDate day, Totals totals) {}
 
   TodaysSales(OrderingEngine engine, Clock clock, ZoneId zone) {
     this.engine = engine;
@@ -54,7 +57,7 @@ final class TodaysSales {
   /** Returns the newest totals of today, or null if there are none yet. */
   private @Nullable Reading current() {
     Reading known = ofToday();
-    if (known != null && clock.instant().isBefore(known.at.plus(MAX_AGE))) {
+    if (known != null && clock.instant().isBefore(known.expiresAt)) {
       return known;
     }
     try {
@@ -76,7 +79,9 @@ final class TodaysSales {
     Instant now = clock.instant();
     LocalDate today = LocalDate.ofInstant(now, zone);
     try {
-      var reading = new Reading(now, today, engine.reports().totals(today, today, zone).total());
+      Totals totals = engine.reports().totals(today, today, zone).total();
+      Duration age = Duration.between(now, clock.instant()).multipliedBy(CACHE_FACTOR);
+      var reading = new Reading(now, now.plus(Collections.min(List.of(age, MAX_AGE))), today, totals);
       latest = reading;
       failure = null;
       return reading;

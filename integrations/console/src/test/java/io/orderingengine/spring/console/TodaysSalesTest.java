@@ -46,7 +46,16 @@ final class TodaysSalesTest {
   }
 
   @Test
-  void refreshesShareOneQueryPerMinute() throws Exception {
+  void fastQueryShowsEachSaleAtOnce() throws Exception {
+    buy();
+    awaitText("|Sales|3,800|");
+    buy();
+    awaitText("|Sales|7,600|");
+  }
+
+  @Test
+  void refreshesShareOneSlowQueryPerMinute() throws Exception {
+    beforeQuery = () -> shop.pass(Duration.ofSeconds(2));
     buy();
     awaitText("|Today|Sales|3,800|Paid orders|1|");
     buy();
