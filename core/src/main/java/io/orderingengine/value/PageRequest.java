@@ -60,7 +60,7 @@ public record PageRequest(
   /** Returns this request as a short, URL-safe token that {@link #of(String)} parses. */
   public String token() {
     String begin = (newestFirst ? "n" : "o") + size;
-    String end = runningTotal == null ? "" : "_" + runningTotal;
+    String end = runningTotal == null ? "" : "_t" + runningTotal;
     return after == null ? begin : begin + "_" + micros(after.createdAt()) + "_" + after.id() + end;
   }
 
@@ -90,7 +90,7 @@ public record PageRequest(
         Integer.parseInt(parts[0]),
         newestFirst,
         parts.length == 1 ? null : new Position(time(parts[1]), Long.parseLong(parts[2])),
-        parts.length == 4 ? Money.of(parts[3]) : null);
+        parts.length == 4 ? Money.of(parts[3].substring(1)) : null);
   }
 
   private static long micros(Instant time) {

@@ -15,7 +15,7 @@ import org.springframework.core.MethodParameter;
  */
 final class OpenApiDefaults implements ParameterCustomizer {
   private static final Pattern FIRST_PAGE =
-      Pattern.compile("PageRequest\\[size=(\\d+), newestFirst=(\\w+), after=null]");
+      Pattern.compile("PageRequest\\[size=(\\d+), newestFirst=(\\w+), after=null,.*");
 
   @Override
   public @Nullable Parameter customize(@Nullable Parameter parameter, MethodParameter method) {
