@@ -29,14 +29,20 @@ public enum OrderHistoryType {
   SHIPMENT_VOIDED,
   /**
    * The shop granted a refund. The changes are smaller than the amount if the refund lowered an
-   * amount due, or if the customer {@linkplain Refund#alreadyReturned already had} the money. A refund beyond an unpaid order's amount due is two entries, before and after {@link #PAID}.
+   * amount due, or if the customer {@linkplain Refund#alreadyReturned already had} the money. A
+   * refund beyond an unpaid order's amount due is two entries, before and after {@link #PAID}.
    */
   REFUNDED,
   /**
-   * The provider made a refund. It changes nothing if the order already owed it; a refund from the provider's dashboard does. Money that the deprecated {@code returned} has reported also has this type.
+   * The provider made a refund. It changes nothing if the order already owed it; a refund from the
+   * provider's dashboard does. Money that the deprecated {@code returned} has reported also has
+   * this type.
    */
   REFUND_SENT,
-  /** An operator paid a pending refund without the provider, for example by bank transfer. The entry has no payment id. */
+  /**
+   * An operator paid a pending refund without the provider, for example by bank transfer. The entry
+   * has no payment id.
+   */
   REFUND_PAID_MANUALLY,
   /** The provider reported that a refund failed. It changes nothing if the refund is still owed. */
   REFUND_FAILED,

@@ -481,9 +481,11 @@ public interface Orders {
 
   /**
    * Returns what has happened to an order, oldest first; empty if the order does not exist. Orders
-   * from before schema version 7 show each provider payment only with its last total, and a restored coupon only if that has a reason.
+   * from before schema version 7 show each provider payment only with its last total, and a
+   * restored coupon only if that has a reason.
    *
-   * <p>If several steps have the same time, as with a test clock that stands still, a voided shipment and a sent or failed refund may appear before steps that preceded them.
+   * <p>If several steps have the same time, as with a test clock that stands still, a voided
+   * shipment and a sent or failed refund may appear before steps that preceded them.
    */
   default List<OrderHistoryEntry> history(OrderId orderId) {
     throw new UnsupportedOperationException("these orders have no history");

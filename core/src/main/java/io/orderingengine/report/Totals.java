@@ -4,7 +4,9 @@ import io.orderingengine.value.Money;
 
 /**
  * The sales and refunds of a day or a period. An order counts from the moment when it becomes paid.
- * So partial payments of an order that expires, and duplicate or late payments, are neither sales nor refunds. Only chargebacks, and other losses beyond what was received, also count for unpaid orders. Immutable.
+ * So partial payments of an order that expires, and duplicate or late payments, are neither sales
+ * nor refunds. Only chargebacks, and other losses beyond what was received, also count for unpaid
+ * orders. Immutable.
  *
  * @param orders the number of orders that became paid
  * @param sales what those orders cost: after discounts and returns before payment, and including

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 record RefundActions(OrderingEngine engine) {
 
   static boolean canRefund(Order order) {
-    return order.status() == OrderStatus.PAID && order.refundableAmount().compareTo(order.toPay()) > 0;
+    return order.status() == OrderStatus.PAID
+        && order.refundableAmount().compareTo(order.toPay()) > 0;
   }
 
   static boolean canRefundItems(Order order) {
@@ -37,7 +38,8 @@ record RefundActions(OrderingEngine engine) {
         tag(
             "div",
             form.items(),
-            form.html().field("amount", Message.AMOUNT, context.money().plain(order.refundableAmount())),
+            form.html()
+                .field("amount", Message.AMOUNT, context.money().plain(order.refundableAmount())),
             warning(form),
             form.html().hint(Message.REFUND_HINT));
     return confirmation(

@@ -13,7 +13,8 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows today's totals. The query scans the payments, so it runs in the background, and all viewers share its result. The longer the query takes, the longer that result is cached. Thread-safe.
+ * Shows today's totals. The query scans the payments, so it runs in the background, and all viewers
+ * share its result. The longer the query takes, the longer that result is cached. Thread-safe.
  */
 final class TodaysSales {
   private static final Duration MAX_AGE = Duration.ofMinutes(1);
@@ -81,7 +82,8 @@ final class TodaysSales {
     try {
       Totals totals = engine.reports().totals(today, today, zone).total();
       Duration age = Duration.between(now, clock.instant()).multipliedBy(CACHE_FACTOR);
-      var reading = new Reading(now, now.plus(Collections.min(List.of(age, MAX_AGE))), today, totals);
+      var reading =
+          new Reading(now, now.plus(Collections.min(List.of(age, MAX_AGE))), today, totals);
       latest = reading;
       failure = null;
       return reading;
