@@ -23,12 +23,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Prints how long order queries take among a million orders. See docs/performance.md for the
  * command.
  */
 @EnabledIfSystemProperty(named = "query.benchmark", matches = "true")
+@Isolated
 class OrderQueryBenchmark {
   /**
    * One order per second. The newest 5,000 are not shipped, nor is every thousandth, which was

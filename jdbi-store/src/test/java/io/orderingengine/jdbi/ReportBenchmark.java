@@ -22,9 +22,11 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Prints how long reports take among a million orders. See docs/performance.md for the command. */
 @EnabledIfSystemProperty(named = "query.benchmark", matches = "true")
+@Isolated
 class ReportBenchmark {
   /**
    * One order every 31 seconds for a year, every other one paid by card. Three days later, 5% are
