@@ -1,6 +1,7 @@
 package io.orderingengine.soak;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.event.Delivery;
 import java.lang.management.ManagementFactory;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -22,12 +23,12 @@ final class Footprint {
           .collect(Collectors.joining(" + ", "SELECT ", ""));
 
   private final HikariDataSource pool;
+  private final ThreadCounts threads;
   private final List<Map<Need, Long>> samples = new ArrayList<>();
 
   /** What is looked at, and how far it may grow: by a factor, and by a little more. */
   private enum Need {
     HEAP("MB of heap", 1.2, 10),
-    THREADS("threads", 1, 2),
     CONNECTIONS("connections", 1, 2),
     ROWS("rows that are not kept", 1.5, 1_000),
     TIME("µs for 99 of 100 calls", 2, 5_000);
@@ -57,17 +58,29 @@ final class Footprint {
 
   Footprint(HikariDataSource pool) {
     this.pool = pool;
+    threads = new ThreadCounts(threadBounds(pool.getMaximumPoolSize()));
+  }
+
+  /**
+   * Returns the bounds of the engine's thread pools. Commit threads use at most half of the
+   * connections. The reserve has a timer, and a thread for each connection that it waits for. The
+   * relay has two dispatchers besides its handler threads.
+   */
+  private static Map<String, Integer> threadBounds(int connections) {
+    return Map.of(
+        "ordering-engine-lane", connections / 2,
+        "ordering-engine-connections", 1 + connections,
+        "ordering-engine-events", 2 + Delivery.to(event -> {}).threads());
   }
 
   /** Looks once; the time is that of the slower calls since the last look. */
   void look(long micros) throws SQLException {
     System.gc();
+    threads.sample();
     samples.add(
         Map.of(
             Need.HEAP,
             ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20,
-            Need.THREADS,
-            (long) ManagementFactory.getThreadMXBean().getThreadCount(),
             Need.CONNECTIONS,
             (long) pool.getHikariPoolMXBean().getTotalConnections(),
             Need.ROWS,
@@ -97,9 +110,11 @@ final class Footprint {
                         median(need, quarter, 2 * quarter),
                         median(need, samples.size() - quarter, samples.size())))
             .toList();
+    Finding ofThreads = threads.growth();
     return new Finding(
-        all.stream().allMatch(Growth::isFlat),
-        all.stream().map(Growth::toString).collect(Collectors.joining(", ")));
+        all.stream().allMatch(Growth::isFlat) && ofThreads.isRight(),
+        all.stream().map(growth -> growth + ", ").collect(Collectors.joining())
+            + ofThreads.figures());
   }
 
   private long median(Need need, int from, int until) {
