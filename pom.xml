@@ -118,6 +118,9 @@
     <jakarta-transaction.version>2.0.1</jakarta-transaction.version>
     <jboss-transaction-spi.version>8.0.0.Final</jboss-transaction-spi.version>
 
+    <!-- A pool that cannot be asked whether it is closed -->
+    <c3p0.version>0.11.2</c3p0.version>
+
     <!-- Of the applications in examples/src/it -->
     <quarkus.version>3.33.2</quarkus.version>
     <micronaut.version>4.10.8</micronaut.version>

@@ -111,6 +111,12 @@
       <artifactId>spring-context</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.mchange</groupId>
+      <artifactId>c3p0</artifactId>
+      <version>${c3p0.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- JTA transactions, and a pool that takes part in them -->
     <dependency>
       <groupId>org.jboss.narayana.jta</groupId>

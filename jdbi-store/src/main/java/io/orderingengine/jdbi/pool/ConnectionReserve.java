@@ -35,6 +35,10 @@ import org.jspecify.annotations.Nullable;
  * is open, all connections go back and waiting calls fail; the engine retries them until their
  * timeout. The threads run only while a store is open and the pool is not closed.
  *
+ * <p>Some pools show that they are closed only by refusing a connection, which the next renewal
+ * detects. If such a pool has no room for a reserve, there are no renewals, so no timer runs and
+ * the calls read its limits.
+ *
  * <p>The reserve asks for its next connections while the pool is still suspended, so that it is
  * ahead of the callers who queue up there. Otherwise they would take every connection when the pool
  * resumes. HikariCP's wait cannot be interrupted, so these threads end only after it has resumed.
@@ -107,15 +111,25 @@ final class ConnectionReserve {
    */
   Connection take(Purpose purpose, Object user) throws SQLException {
     var served = new CompletableFuture<Connection>();
+    if (monitor.hasRefusedAsClosed()) {
+      return monitor.borrow(pool); // a wrapper may have a new pool by now
+    }
     if (!change(() -> request(purpose, user, served))) {
-      monitor.requireOpen();
-      return pool.getConnection();
+      return borrowDirectly();
     }
     try {
       return served.join();
     } catch (CompletionException refused) {
       throw refused.getCause() instanceof SQLException e ? e : new SQLException(refused.getCause());
     }
+  }
+
+  private Connection borrowDirectly() throws SQLException {
+    if (!monitor.hasClosedGetter()) {
+      followPool(); // in place of the timer
+    }
+    monitor.requireOpen();
+    return monitor.borrow(pool);
   }
 
   private boolean request(Purpose purpose, Object user, CompletableFuture<Connection> served) {
@@ -141,7 +155,7 @@ final class ConnectionReserve {
     lock.lock();
     try {
       boolean result = change.getAsBoolean();
-      if (users.isEmpty() || state == State.CLOSED) {
+      if (users.isEmpty() || state == State.CLOSED || wouldMissClosing()) {
         retired = threads;
         threads = null;
         drain(state, ended);
@@ -156,6 +170,11 @@ final class ConnectionReserve {
         retired.close();
       }
     }
+  }
+
+  /** Returns whether the timer could never detect that the pool has been closed. */
+  private boolean wouldMissClosing() {
+    return !monitor.hasClosedGetter() && !loans.canReserve() && loans.isEmpty();
   }
 
   private void drain(State state, List<Loan> ended) {
@@ -243,7 +262,7 @@ final class ConnectionReserve {
     if (monitor.state() == State.CLOSED) {
       throw State.CLOSED.refusal();
     }
-    Connection connection = pool.getConnection();
+    Connection connection = monitor.borrow(pool);
     try {
       var unused = connection.getMetaData(); // Spring's lazy connections are only now real ones
       return connection;

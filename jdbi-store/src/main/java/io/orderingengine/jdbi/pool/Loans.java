@@ -61,6 +61,11 @@ final class Loans {
     return keptBeside(0) > 0;
   }
 
+  /** Returns whether no call waits, and no connection is held or requested. */
+  boolean isEmpty() {
+    return requests.isEmpty() && idle.isEmpty() && used.isEmpty() && asked == 0;
+  }
+
   /** Ends the pause that follows a refusal of the pool. */
   void refillNow() {
     nextRefill = System.nanoTime();

@@ -1,10 +1,13 @@
 package io.orderingengine.jdbi.pool;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTransientConnectionException;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +28,12 @@ final class PoolMonitor {
     }
   }
 
+  /**
+   * From the errors of closed Agroal and c3p0 pools, which have no getter or SQL state for that.
+   */
+  private static final List<String> CLOSED_MESSAGES =
+      List.of("This pool is closed", "has been closed() -- you can no longer use it");
+
   private final Object pool;
   private final Supplier<@Nullable Object> size;
   private final Supplier<@Nullable Object> minimumIdle;
@@ -42,6 +51,9 @@ final class PoolMonitor {
   /** Tomcat's data source has no {@code isClosed}, but the pool inside it has. */
   private volatile Supplier<@Nullable Object> isInnerPoolClosed;
 
+  private final boolean hasClosedGetter;
+  private volatile boolean hasRefusedAsClosed;
+
   PoolMonitor(HostPool host) {
     pool = host.identity();
     size = HostPool.sizeGetter(pool);
@@ -51,6 +63,7 @@ final class PoolMonitor {
     isEnabled = OptionalTypes.getter(pool, "isEnable");
     openConnections = OptionalTypes.getter(pool, "getPoolSize");
     isInnerPoolClosed = openConnections.get() == null ? () -> null : innerPoolGetter(pool);
+    hasClosedGetter = isClosed.get() != null || isInnerPoolClosed.get() != null;
   }
 
   private static Supplier<@Nullable Object> innerPoolGetter(Object pool) {
@@ -60,11 +73,39 @@ final class PoolMonitor {
 
   /** Returns the pool's state, or {@code OPEN} if the pool has no getter for it. Cheap. */
   State state() {
-    if (is(isClosed, true) || (is(isInnerPoolClosed, true) && !followReopenedPool())) {
+    if (hasRefusedAsClosed
+        || is(isClosed, true)
+        || (is(isInnerPoolClosed, true) && !followReopenedPool())) {
       return State.CLOSED;
     }
     boolean isSuspended = is(isEnabled, false) || (is(isRunning, false) && hasStarted());
     return isSuspended ? State.SUSPENDED : State.OPEN;
+  }
+
+  /** Returns whether the monitor can detect a closed pool without borrowing from it. */
+  boolean hasClosedGetter() {
+    return hasClosedGetter;
+  }
+
+  /** Returns whether the pool counts as closed because of its answer to {@link #borrow}. */
+  boolean hasRefusedAsClosed() {
+    return hasRefusedAsClosed;
+  }
+
+  /** Borrows a connection, and records whether the pool has refused because it is closed. */
+  Connection borrow(DataSource dataSource) throws SQLException {
+    try {
+      Connection connection = dataSource.getConnection();
+      hasRefusedAsClosed = false;
+      return connection;
+    } catch (SQLException refusal) {
+      String message = String.valueOf(refusal.getMessage());
+      if (!hasClosedGetter && CLOSED_MESSAGES.stream().anyMatch(message::contains)) {
+        hasRefusedAsClosed = true;
+        throw (SQLException) State.CLOSED.refusal().initCause(refusal);
+      }
+      throw refusal;
+    }
   }
 
   /** Switches to the new inner pool if the application has reopened Tomcat's data source. */
