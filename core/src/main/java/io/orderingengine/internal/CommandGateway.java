@@ -1,6 +1,7 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
+import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.KeyedCommand;
 import io.orderingengine.internal.command.LookUpAgain;
@@ -249,6 +250,16 @@ public final class CommandGateway {
   /** Whether the application has a transaction open on the calling thread. */
   boolean isJoined() {
     return context.store().joined() != null;
+  }
+
+  /** Aborts the application's transaction, and returns the exception to throw. */
+  HostTransactionLostException abort(Exception cause) {
+    var lost = new HostTransactionLostException(cause);
+    OrderingStore joined = context.store().joined();
+    if (joined != null) {
+      joined.abort(lost);
+    }
+    return lost;
   }
 
   private void requireAsync() {

@@ -8,7 +8,6 @@ import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
-import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.internal.command.FromRows;
@@ -213,7 +212,7 @@ public final class EngineCoupons implements Coupons {
         "coupon %d is missing, but issued coupon %d refers to it"
             .formatted(row.couponId(), row.id());
     return gateway.isJoined()
-        ? new HostTransactionLostException(new StoreConflictException(message))
+        ? gateway.abort(new StoreConflictException(message))
         : new IllegalStateException(message);
   }
 }

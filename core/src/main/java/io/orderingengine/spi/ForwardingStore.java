@@ -1,5 +1,6 @@
 package io.orderingengine.spi;
 
+import io.orderingengine.exception.HostTransactionLostException;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -87,6 +88,11 @@ public abstract class ForwardingStore implements OrderingStore {
   @Override
   public void requireUnused(UniqueKey<CommandKeyRow> key) {
     store.requireUnused(key);
+  }
+
+  @Override
+  public void abort(HostTransactionLostException lost) {
+    store.abort(lost);
   }
 
   @Override

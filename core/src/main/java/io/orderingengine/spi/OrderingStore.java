@@ -138,6 +138,16 @@ public interface OrderingStore extends AutoCloseable {
    */
   default void requireUnused(UniqueKey<CommandKeyRow> key) {}
 
+  /**
+   * Prevents the application from committing the transaction of a {@linkplain #joined joined}
+   * store. The engine calls this method before it throws {@code lost}, because the database may
+   * have seen no error, for example if the engine has detected a stale snapshot. It may be called
+   * more than once for a transaction. The default implementation does nothing.
+   *
+   * @param lost receives any failure of this method as a suppressed exception
+   */
+  default void abort(HostTransactionLostException lost) {}
+
   /** Releases the resources that the store itself has opened. */
   @Override
   void close();

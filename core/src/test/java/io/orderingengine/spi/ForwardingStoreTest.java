@@ -2,6 +2,7 @@ package io.orderingengine.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.exception.HostTransactionLostException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -29,6 +30,9 @@ class ForwardingStoreTest {
           Map.entry(Supplier.class, (Supplier<String>) () -> "a result"),
           Map.entry(Grouping.class, Grouping.of(2, 3)),
           Map.entry(UniqueKey.class, Table.COMMAND_KEYS.key(1L, "order", "k")),
+          Map.entry(
+              HostTransactionLostException.class,
+              new HostTransactionLostException(new IllegalStateException())),
           Map.entry(Function.class, Function.identity()),
           Map.entry(Object.class, "a result"),
           Map.entry(int.class, 5),

@@ -1,6 +1,7 @@
 package io.orderingengine.jdbi;
 
 import io.orderingengine.check.Require;
+import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.rows.RowQueries;
 import io.orderingengine.jdbi.transaction.HostTransactions;
@@ -144,6 +145,11 @@ public final class JdbiStore implements OrderingStore {
   @Override
   public void requireUnused(UniqueKey<CommandKeyRow> key) {
     transactions.requireUnused(key);
+  }
+
+  @Override
+  public void abort(HostTransactionLostException lost) {
+    transactions.abort(lost);
   }
 
   /**

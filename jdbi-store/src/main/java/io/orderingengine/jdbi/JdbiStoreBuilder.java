@@ -103,13 +103,31 @@ public final class JdbiStoreBuilder {
    * If an after-commit callback calls a command, the engine runs that command in a separate
    * transaction.
    *
+   * <p>Prefer {@link #joiningJta(IntSupplier, Runnable)}. This method can abort a lost transaction
+   * only in the store's database, so the transaction's other resources may still commit.
+   *
    * @param status returns the status of the calling thread's transaction; pass {@code
    *     registry::getTransactionStatus}, where {@code registry} is the {@code
    *     TransactionSynchronizationRegistry}
    */
   public JdbiStoreBuilder joiningJta(IntSupplier status) {
     Require.present("status", status);
-    joining = () -> new JtaConnections(dataSource, status);
+    joining = () -> new JtaConnections(dataSource, status, null);
+    return this;
+  }
+
+  /**
+   * Makes commands join JTA transactions, as described in {@link #joiningJta(IntSupplier)}, and
+   * marks a transaction for rollback when a call throws a {@link HostTransactionLostException}. If
+   * the application catches the exception, its commit fails, and all resources are rolled back.
+   *
+   * @param status pass {@code registry::getTransactionStatus}
+   * @param setRollbackOnly pass {@code registry::setRollbackOnly}
+   */
+  public JdbiStoreBuilder joiningJta(IntSupplier status, Runnable setRollbackOnly) {
+    Require.present("status", status);
+    Require.present("setRollbackOnly", setRollbackOnly);
+    joining = () -> new JtaConnections(dataSource, status, setRollbackOnly);
     return this;
   }
 

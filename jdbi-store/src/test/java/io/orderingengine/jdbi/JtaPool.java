@@ -9,6 +9,7 @@ import io.agroal.api.exceptionsorter.PostgreSQLExceptionSorter;
 import io.agroal.api.transaction.TransactionIntegration;
 import io.agroal.narayana.NarayanaTransactionIntegration;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
 import java.util.logging.Level;
@@ -50,6 +51,33 @@ final class JtaPool {
             ? "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1"
             : kind.url();
     return at(url, integration, listeners);
+  }
+
+  /** Returns a pool that enlists its connections as XA resources or as local transactions. */
+  static AgroalDataSource atRepeatableRead(EachDatabase kind, String url, boolean xa)
+      throws SQLException {
+    var settings = new AgroalDataSourceConfigurationSupplier();
+    var factory =
+        settings
+            .connectionPoolConfiguration()
+            .maxSize(CONNECTIONS)
+            .transactionIntegration(new NarayanaTransactionIntegration(TRANSACTIONS, REGISTRY))
+            .connectionFactoryConfiguration()
+            .jdbcUrl(url)
+            .jdbcTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+    if (xa) {
+      factory.connectionProviderClassName(xaDataSource(kind));
+    }
+    return AgroalDataSource.from(settings);
+  }
+
+  private static String xaDataSource(EachDatabase kind) {
+    return switch (kind) {
+      case H2 -> "org.h2.jdbcx.JdbcDataSource";
+      case POSTGRESQL -> "org.postgresql.xa.PGXADataSource";
+      case MARIADB -> "org.mariadb.jdbc.MariaDbDataSource";
+      case MYSQL, MYSQL_ONE_BY_ONE -> "com.mysql.cj.jdbc.MysqlXADataSource";
+    };
   }
 
   static AgroalDataSource withoutAutoCommit(String url) throws SQLException {

@@ -78,7 +78,7 @@ class ServerSettingsTest {
         AgroalDataSource plain = JtaPool.on(EachDatabase.H2, TransactionIntegration.none())) {
       assertThat(warnings(managed, "ordering_"))
           .hasSize(1)
-          .allMatch(warning -> warning.contains(".joiningJta(registry::getTransactionStatus)"));
+          .allMatch(warning -> warning.contains(".joiningJta(registry::getTransactionStatus,"));
       assertThat(warnings(plain, "ordering_")).isEmpty();
     }
   }

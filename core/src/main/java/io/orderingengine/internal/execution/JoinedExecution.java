@@ -12,6 +12,7 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.value.Outcome;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Runs one call in the application's transaction. Used by one thread.
@@ -38,12 +39,22 @@ public final class JoinedExecution extends DirectExecution {
   @Override
   public <T> Outcome<T> run(Command<T> command, Deadline deadline) {
     readsLatest = command.needsFreshRows();
-    return context.store().waitingAtMost(deadline.left(), () -> super.run(command, deadline));
+    return call(deadline, () -> super.run(command, deadline));
   }
 
   @Override
   public <R> R read(Function<StoreQueries, R> query, Deadline deadline) {
-    return context.store().waitingAtMost(deadline.left(), () -> super.read(query, deadline));
+    return call(deadline, () -> super.read(query, deadline));
+  }
+
+  /** Limits the call's lock waits, and aborts the transaction if the call loses it. */
+  private <R> R call(Deadline deadline, Supplier<R> work) {
+    try {
+      return context.store().waitingAtMost(deadline.left(), work);
+    } catch (HostTransactionLostException lost) {
+      context.store().abort(lost);
+      throw lost;
+    }
   }
 
   @Override

@@ -30,7 +30,7 @@ final class RetryableStore extends ForwardingStore {
   @Override
   public @Nullable OrderingStore joined() {
     OrderingStore joined = translating(super::joined);
-    return joined == null ? null : translating(OrderingStore.class, joined);
+    return joined == null ? null : new RollingBackStore(translating(OrderingStore.class, joined));
   }
 
   private static <R extends @Nullable Object> R translating(Supplier<R> call) {

@@ -23,6 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** A conflict has a cause that Spring retries, and is otherwise the exception that it was. */
 final class RetryableStoreTest {
@@ -95,6 +99,17 @@ final class RetryableStoreTest {
         }) {
       assertThat(thrown(failure)).isSameAs(failure);
     }
+  }
+
+  @Test
+  void springRollsBackAnAbortedTransaction() {
+    var lost = new HostTransactionLostException(new StoreConflictException("a stale snapshot"));
+    var database = new DriverManagerDataSource("jdbc:h2:mem:");
+    var transactions = new TransactionTemplate(new DataSourceTransactionManager(database));
+    OrderingStore joined = failing(lost).joined();
+    assertThat(catchThrowable(() -> transactions.executeWithoutResult(open -> joined.abort(lost))))
+        .isInstanceOf(UnexpectedRollbackException.class)
+        .hasCause(lost);
   }
 
   @Test

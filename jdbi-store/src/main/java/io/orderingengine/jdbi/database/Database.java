@@ -12,6 +12,7 @@ import io.orderingengine.spi.Grouping;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -240,6 +241,12 @@ public interface Database {
    * @param isLockingQuery whether the step is a query that locks its rows
    */
   JoinSettings join(Handle handle, boolean isLockingQuery) throws SQLException;
+
+  /**
+   * Discards the work of the host's transaction. If the database can, it also refuses writes until
+   * the host ends the transaction.
+   */
+  void abort(Statement statement) throws SQLException;
 
   /** Returns whether {@link JoinSettings.Reads#SNAPSHOT_UNLESS_LOCKING} is possible. */
   default boolean hasLockingReads() {

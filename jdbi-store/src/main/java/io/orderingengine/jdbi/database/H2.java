@@ -363,8 +363,13 @@ public final class H2 implements Database {
         timeouts -> List.of(new Simple("SET LOCK_TIMEOUT " + timeouts.lock().toMillis())),
         List.of(back),
         List.of(back),
-        List.of(Simple.ROLLBACK, back),
         new WaitSlices(Duration.ofMillis(found), null));
+  }
+
+  /** H2 has no read-only transactions, so it accepts later writes. */
+  @Override
+  public void abort(Statement statement) throws SQLException {
+    statement.execute("ROLLBACK");
   }
 
   @Override

@@ -293,19 +293,19 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
           case Connection.TRANSACTION_SERIALIZABLE -> Reads.LATEST;
           default -> Reads.at(isolation);
         };
-    List<Simple> lost = List.of(Simple.ROLLBACK, new Simple("START TRANSACTION READ ONLY"));
     if (!isLockingQuery && isolation != Connection.TRANSACTION_SERIALIZABLE) {
-      return new JoinSettings(() -> reads, timeouts -> List.of(), List.of(), List.of(), lost, null);
+      return new JoinSettings(() -> reads, timeouts -> List.of(), List.of(), List.of(), null);
     }
     long found = handle.createQuery("SELECT @@SESSION." + LOCK_TIMEOUT).mapTo(long.class).one();
     List<Simple> restore = lockTimeout(found);
     return new JoinSettings(
-        () -> reads,
-        timeouts -> lockTimeout(seconds(timeouts.lock())),
-        restore,
-        restore,
-        lost,
-        null);
+        () -> reads, timeouts -> lockTimeout(seconds(timeouts.lock())), restore, restore, null);
+  }
+
+  @Override
+  public void abort(Statement statement) throws SQLException {
+    statement.execute("ROLLBACK");
+    statement.execute("START TRANSACTION READ ONLY");
   }
 
   private static List<Simple> lockTimeout(long seconds) {

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param reads may take a round trip, unless the database has locking reads
  * @param before returns the statements that set the timeouts, after the savepoint
  * @param after restores them, before the savepoint is released
- * @param afterUndo restores them after a rollback to the savepoint
- * @param lost prevents the host from committing a part of a lost transaction
+ * @param afterUndo restores them after a rollback
  * @param slices null if a step should wait for a lock without interruption
  */
 public record JoinSettings(
@@ -23,7 +22,6 @@ public record JoinSettings(
     Function<Timeouts, List<Simple>> before,
     List<Simple> after,
     List<Simple> afterUndo,
-    List<Simple> lost,
     @Nullable WaitSlices slices) {
   /** Which rows the transaction's reads see. */
   public enum Reads {

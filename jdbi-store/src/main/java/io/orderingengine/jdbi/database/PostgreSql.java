@@ -254,6 +254,27 @@ public final class PostgreSql implements Database {
     return PostgreSqlSettings.join(handle, deadlockTimeout);
   }
 
+  /**
+   * Causes an error, which aborts the transaction but keeps the host's savepoints. If the
+   * transaction survives the error, as with pgjdbc's {@code autosave=always}, it is rolled back.
+   */
+  @Override
+  public void abort(Statement statement) throws SQLException {
+    if (!succeeds(statement, "SELECT CAST('the transaction cannot be completed' AS INTEGER)")
+        && succeeds(statement, "SELECT 1")) {
+      statement.execute("ROLLBACK; BEGIN READ ONLY");
+    }
+  }
+
+  private static boolean succeeds(Statement statement, String sql) {
+    try {
+      statement.execute(sql);
+      return true;
+    } catch (SQLException failed) {
+      return false;
+    }
+  }
+
   @Override
   public void send(
       Connection connection, Timeouts timeouts, List<? extends SqlStatement> statements)

@@ -82,14 +82,13 @@ final class PostgreSqlSettings {
 
   /**
    * Restores the settings, which would otherwise last until the host's transaction ends. A rollback
-   * to the savepoint does that by itself. PostgreSQL also refuses to commit a lost transaction.
+   * to the savepoint does that by itself.
    */
   static JoinSettings join(Handle handle, Duration deadlockTimeout) {
     return new JoinSettings(
         () -> reads(handle),
         timeouts -> List.of(SAVE, set(timeouts.answer(), timeouts)),
         List.of(RESTORE),
-        List.of(),
         List.of(),
         slices(deadlockTimeout));
   }

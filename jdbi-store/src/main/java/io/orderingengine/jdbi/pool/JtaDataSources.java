@@ -12,9 +12,10 @@ public final class JtaDataSources {
 
   private static final String WARNING =
       "the ordering engine does not join your JTA transactions, so an order is kept even if your"
-          + " transaction is rolled back: add .joiningJta(registry::getTransactionStatus) to"
-          + " JdbiStore.of(dataSource), or .joining(() -> null) if you never call it in a"
-          + " transaction; see docs/quarkus-micronaut-jakarta.md";
+          + " transaction is rolled back: add .joiningJta(registry::getTransactionStatus,"
+          + " registry::setRollbackOnly) to JdbiStore.of(dataSource), or"
+          + " .joining(() -> null) if you never call it in a transaction; see"
+          + " docs/quarkus-micronaut-jakarta.md";
 
   private static final String AGROAL = "io.agroal.api.AgroalDataSource";
 

@@ -17,6 +17,7 @@ import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import io.orderingengine.spi.StoreGuardException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -173,8 +174,8 @@ final class HostTransaction {
       return work.run(timeouts.withLock(Collections.max(List.of(wait, LockWaits.STEP))));
     } catch (SQLException | JdbiException e) {
       RuntimeException failure = isReadOnly(e) ? readOnly(e) : failure(e, database);
-      if (failure instanceof HostTransactionLostException) {
-        giveUp(failure);
+      if (failure instanceof HostTransactionLostException lost) {
+        giveUp(lost);
       } else {
         undoAfter(failure);
       }
@@ -214,9 +215,12 @@ final class HostTransaction {
   }
 
   /** Prevents the host from committing a lost transaction, which some databases would allow. */
-  private void giveUp(RuntimeException lost) {
-    try {
-      pipeline.send(joining.lost());
+  private void giveUp(HostTransactionLostException lost) {
+    try (Statement statement = connection().createStatement()) {
+      database.abort(statement);
+      if (!joining.afterUndo().isEmpty()) {
+        pipeline.send(joining.afterUndo());
+      }
     } catch (SQLException e) {
       lost.addSuppressed(e);
     }

@@ -245,6 +245,19 @@ public final class HostTransactions implements Transactions {
         });
   }
 
+  @Override
+  public void abort(HostTransactionLostException lost) {
+    try {
+      if (!(host instanceof JtaConnections jta && jta.markForRollback())) {
+        try (Handle handle = jdbi.open()) {
+          LostTransaction.abort(handle.getConnection(), database, lost);
+        }
+      }
+    } catch (RuntimeException failure) {
+      lost.addSuppressed(failure);
+    }
+  }
+
   /**
    * Returns nothing: commands in the host's transaction are not grouped, and wait for their rows
    * themselves.

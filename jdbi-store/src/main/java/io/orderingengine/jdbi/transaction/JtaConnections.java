@@ -22,9 +22,11 @@ public final class JtaConnections implements HostConnection {
 
   private final DataSource pool;
   private final IntSupplier status;
+  private final @Nullable Runnable setRollbackOnly;
   private final JtaEnlistment enlistment;
 
-  public JtaConnections(DataSource pool, IntSupplier status) {
+  public JtaConnections(DataSource pool, IntSupplier status, @Nullable Runnable setRollbackOnly) {
+    this.setRollbackOnly = setRollbackOnly;
     this.pool = pool;
     this.status = status;
     enlistment = new JtaEnlistment(pool);
@@ -44,6 +46,15 @@ public final class JtaConnections implements HostConnection {
           throw new HostTransactionLostException(
               new SQLException("it has timed out, or was rolled back already"));
     };
+  }
+
+  /** Marks the calling thread's transaction, or returns false if the host has given no means to. */
+  boolean markForRollback() {
+    if (setRollbackOnly == null) {
+      return false;
+    }
+    setRollbackOnly.run();
+    return true;
   }
 
   private Connection borrow() throws SQLException {

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
+import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.rows.QueryRunner;
 import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.spi.Changes;
@@ -34,6 +35,9 @@ public interface Transactions extends QueryRunner {
   default <R extends @Nullable Object> R waitingAtMost(Duration timeout, Supplier<R> calls) {
     return calls.get();
   }
+
+  /** Prevents the host from committing its transaction. */
+  default void abort(HostTransactionLostException lost) {}
 
   /** Returns the rows that other transactions have locked. */
   RowKeys held(RowKeys keys);

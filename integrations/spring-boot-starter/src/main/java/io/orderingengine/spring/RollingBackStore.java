@@ -1,0 +1,33 @@
+package io.orderingengine.spring;
+
+import io.orderingengine.exception.HostTransactionLostException;
+import io.orderingengine.spi.ForwardingStore;
+import io.orderingengine.spi.OrderingStore;
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * A joined store that makes Spring roll back a lost transaction, even if the application catches
+ * the exception. Otherwise Spring would report a commit, and run its after-commit callbacks.
+ */
+final class RollingBackStore extends ForwardingStore {
+  RollingBackStore(OrderingStore joined) {
+    super(joined);
+  }
+
+  @Override
+  public void abort(HostTransactionLostException lost) {
+    super.abort(lost);
+    if (TransactionSynchronizationManager.isSynchronizationActive()) {
+      TransactionSynchronizationManager.registerSynchronization(new Veto(lost));
+    }
+  }
+
+  private record Veto(HostTransactionLostException lost) implements TransactionSynchronization {
+    @Override
+    public void beforeCommit(boolean readOnly) {
+      throw new UnexpectedRollbackException("the transaction is lost and cannot commit", lost);
+    }
+  }
+}
