@@ -46,6 +46,7 @@ class ArchitectureViolationsTest {
       order order ~.payment.Payments.class
       payment payment ~.spi.OrderingStore.class
       event event ~.spi.OrderingStore.class
+      report report ~.spi.OrderingStore.class
       spi spi ~.internal.second.Target.class
       internal internal.command ~.OrderingEngine.class
       noCycle internal.first ~.internal.second.Target.class

@@ -122,6 +122,7 @@ class AuditDamageTest {
               "no total is stored, so any part of the provider's share is possible",
               damage -> true),
           new Excuse("refund.units", "only the order's history shows it", damage -> true),
+          new Excuse("order_change.kind", "only the order's history shows it", damage -> true),
           new Excuse("order_change.amount", "only the order's history shows it", damage -> true),
           new Excuse(
               "outside_payment.is_refused",

@@ -9,14 +9,13 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
 class CancelledFutureTest {
   @Test
-  void cancellingTheFutureDoesNotCancelTheCheckout() {
-    List<Runnable> waiting = new CopyOnWriteArrayList<>();
+  void cancellingTheFutureDoesNotCancelTheCheckout() throws InterruptedException {
+    var waiting = new LinkedBlockingQueue<Runnable>();
     try (OrderingEngine engine =
         OrderingEngine.builder().store(InMemoryStore.create()).executor(waiting::add).build()) {
       NewUser rich = NewUser.named("Ada").openingBalance(Money.of(100));
@@ -26,7 +25,7 @@ class CancelledFutureTest {
 
       var future = engine.orders().checkoutAsync(Checkout.by(ada).item(mug, 1));
       assertThat(future.toCompletableFuture().cancel(true)).isTrue();
-      waiting.forEach(Runnable::run);
+      waiting.take().run(); // another thread hands the task to the executor
 
       assertThat(engine.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(4);
     }

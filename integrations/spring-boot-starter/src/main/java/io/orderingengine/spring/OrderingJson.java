@@ -137,7 +137,8 @@ final class OrderingJson {
     Token(
         @JsonProperty("size") int size,
         @JsonProperty("newestFirst") boolean newestFirst,
-        @JsonProperty("after") Position after) {}
+        @JsonProperty("after") Position after,
+        @JsonProperty("runningTotal") Money runningTotal) {}
 
     @JsonValue
     abstract String token();

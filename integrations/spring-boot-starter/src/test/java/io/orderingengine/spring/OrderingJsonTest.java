@@ -176,7 +176,7 @@ final class OrderingJsonTest {
       for (Mapper mapper : WITH_FOUND_MODULES) {
         for (Map.Entry<String, Object> each : values.entrySet()) {
           String json = mapper.write(each.getValue());
-          String older = json.replaceFirst(",\"" + each.getKey() + "\":\\w+}$", "}");
+          String older = json.replaceFirst(",\"" + each.getKey() + "\":[^{}]+}$", "}");
           assertThat(older).isNotEqualTo(json);
           assertThat(mapper.read(older, each.getValue().getClass())).isEqualTo(each.getValue());
         }
