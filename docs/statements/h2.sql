@@ -104,7 +104,7 @@ UPDATE ordering_commit_marker AS t SET transaction_number = ?2, used_at = ?3 WHE
 
 INSERT INTO ordering_balance_history (id, balance_id, amount, transaction_type, created_at, order_id) VALUES (?, ?, ?, ?, ?, ?);
 
-INSERT INTO ordering_refund (id, order_id, amount, created_at) VALUES (?, ?, ?, ?);
+INSERT INTO ordering_refund (id, order_id, amount, created_at, units) VALUES (?, ?, ?, ?, ?);
 
 INSERT INTO ordering_stock_adjustment (id, product_detail_id, units, created_at, order_id) VALUES (?, ?, ?, ?, ?);
 

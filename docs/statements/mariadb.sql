@@ -80,7 +80,7 @@ UPDATE ordering_order_item AS t FORCE INDEX (PRIMARY) SET discount_share = 3, re
 IF ROW_COUNT() <> 1 THEN SIGNAL SQLSTATE 'OE001' SET MESSAGE_TEXT = 'a row has changed since it was read'; END IF;
 UPDATE ordering_payment AS t FORCE INDEX (PRIMARY) SET status = 'PARTLY_REFUNDED', amount = 65, paid_at = TIMESTAMP'...', reference = CONVERT(UNHEX(NULL) USING utf8mb4) COLLATE utf8mb4_nopad_bin, modified_at = GREATEST(t.modified_at, TIMESTAMP'...') WHERE t.id = 34 AND TRUE AND t.status <=> 'PAID' AND t.amount <=> 65 AND t.paid_at <=> TIMESTAMP'...' AND t.reference <=> CONVERT(UNHEX(NULL) USING utf8mb4) COLLATE utf8mb4_nopad_bin;
 IF ROW_COUNT() <> 1 THEN SIGNAL SQLSTATE 'OE001' SET MESSAGE_TEXT = 'a row has changed since it was read'; END IF;
-INSERT INTO ordering_refund (id, order_id, amount, created_at) VALUES (38, 31, 37, TIMESTAMP'...');
+INSERT INTO ordering_refund (id, order_id, amount, created_at, units) VALUES (38, 31, 37, TIMESTAMP'...', 1);
 INSERT INTO ordering_stock_adjustment (id, product_detail_id, units, created_at, order_id) VALUES (37, 3, 1, TIMESTAMP'...', 31);
 INSERT INTO ordering_command_key (scope, command, idempotency_key, content, result_id, created_at) VALUES (0, _utf8mb4 X'726566756e64', _utf8mb4 X'726566756e64206f662042656e', _utf8mb4 X'7864554863382f577a346d53366c6c4e486d7336466633594f4f6c7a7763376243327a555a713854725330', 38, TIMESTAMP'...');
 COMMIT;
