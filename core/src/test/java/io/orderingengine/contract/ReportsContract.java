@@ -219,6 +219,15 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
+  void orderThatIsCancelledAfterItsChargebackIsNotListed() {
+    OrderId order = payByCard("card");
+    chargeBack(order, "card");
+    engine.orders().cancel(order).orElseThrow();
+
+    assertThat(engine.reports().reversedOrders(ALL).items()).isEmpty();
+  }
+
+  @Test
   void ordersAreOverdueOnlyIfMaintenanceShouldHaveCancelledThem() {
     OrderId forgotten = place(0);
     engine.payments().open(place(0), "in progress").orElseThrow();
