@@ -21,7 +21,11 @@ public enum OrderHistoryType {
    * refund left nothing to pay.
    */
   PAID,
-  /** The customer {@linkplain Orders#payFromBalance lowered} the part paid from the balance. */
+  /**
+   * The customer {@linkplain Orders#payFromBalance lowered} the part paid from the balance. Or the
+   * engine returned a balance payment that schema version 6 had taken for a refund in the
+   * provider's dashboard.
+   */
   RETURNED_TO_BALANCE,
   /** Units were shipped. */
   SHIPPED,

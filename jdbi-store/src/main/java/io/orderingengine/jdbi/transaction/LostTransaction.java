@@ -27,7 +27,7 @@ final class LostTransaction {
     }
   }
 
-  /** After a deadlock, the server has already rolled back the XA branch. */
+  /** Returns whether a deadlock is the cause, after which the server has rolled back the branch. */
   private static boolean isDeadlock(Throwable failure) {
     Throwable cause = failure.getCause();
     return (failure instanceof SQLException error && DEADLOCK.equals(error.getSQLState()))
