@@ -1,6 +1,7 @@
 package io.orderingengine.benchmarks.checkout;
 
 import java.sql.SQLException;
+import java.time.Duration;
 
 /** One way to write a shop. When a call returns, its changes are committed. Thread-safe. */
 interface Arm extends AutoCloseable {
@@ -17,8 +18,8 @@ interface Arm extends AutoCloseable {
     throw unsupported();
   }
 
-  /** Runs {@link #checkout} inside a {@link HostTransaction}. */
-  default long checkoutInTransaction(Cart cart) throws SQLException {
+  /** Runs {@link #checkout} inside a {@link HostTransaction} that then works for this long. */
+  default long checkoutInTransaction(Cart cart, Duration hostWork) throws SQLException {
     throw unsupported();
   }
 
@@ -35,7 +36,7 @@ interface Arm extends AutoCloseable {
   private UnsupportedOperationException unsupported() {
     return new UnsupportedOperationException(
         getClass().getSimpleName()
-            + " does not implement this path: use the engine, or jdbc on PostgreSQL");
+            + " does not implement this path: use ours, jpa, or jdbc on PostgreSQL");
   }
 
   /** Shows a customer the cart before the order: what the SKUs cost, and the coupon. */

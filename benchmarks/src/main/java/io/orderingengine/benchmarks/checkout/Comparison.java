@@ -1,6 +1,5 @@
 package io.orderingengine.benchmarks.checkout;
 
-import io.orderingengine.benchmarks.checkout.Scenario.Contestant;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
@@ -11,53 +10,66 @@ import org.openjdk.jmh.util.ListStatistics;
 import org.openjdk.jmh.util.Statistics;
 
 /**
- * The rates of the engine and of one baseline, round by round.
+ * The rates of the engine and of its baselines in one scenario.
  *
- * @param ours the engine's calls per second
- * @param theirs the baseline's calls per second, in the same rounds
+ * @param turns the scenario's lines in the file with all turns
  */
-record Comparison(Scenario scenario, Contestant baseline, List<Double> ours, List<Double> theirs) {
+record Comparison(Scenario scenario, List<String> turns) {
   static final String HEADER = "scenario,arm,path,per_second,own_micros,database_micros";
 
+  private static final String TABLE_HEAD =
+      """
+      | scenario | callers | engine, per second | ratio to JPA | range | ratio to JDBC | range |
+      |---|--:|--:|--:|--:|--:|--:|
+      """;
+
   /** Returns a line of the file with all turns. */
-  static String line(Scenario scenario, Contestant contestant, Turn turn) {
-    return prefix(scenario, contestant)
-        + String.format(
-            Locale.ROOT, "%.1f,%.1f,%.1f", turn.rate(), turn.ownMicros(), turn.databaseMicros());
+  static String line(Scenario scenario, ArmKind arm, Turn turn) {
+    return String.format(
+        Locale.ROOT,
+        "%s,%s,%s,%.1f,%.1f,%.1f",
+        scenario.name(),
+        arm,
+        scenario.path(),
+        turn.rate(),
+        turn.ownMicros(),
+        turn.databaseMicros());
   }
 
-  private static String prefix(Scenario scenario, Contestant contestant) {
-    return scenario.name() + "," + contestant.arm() + "," + contestant.path() + ",";
+  static boolean isTurnOf(Scenario scenario, String line) {
+    return line.startsWith(scenario.name() + ",");
   }
 
-  static List<Comparison> of(List<Scenario> scenarios, List<String> lines) {
-    return scenarios.stream()
-        .flatMap(
-            scenario ->
-                scenario.contestants().stream()
-                    .skip(1)
-                    .map(
-                        baseline ->
-                            new Comparison(
-                                scenario,
-                                baseline,
-                                rates(scenario, scenario.contestants().get(0), lines),
-                                rates(scenario, baseline, lines))))
+  /** Returns a comparison for each scenario that has turns in these lines. */
+  static List<Comparison> of(List<String> lines) {
+    return Scenario.ALL.stream()
+        .map(
+            each ->
+                new Comparison(each, lines.stream().filter(line -> isTurnOf(each, line)).toList()))
+        .filter(comparison -> !comparison.turns.isEmpty())
         .toList();
   }
 
-  private static List<Double> rates(Scenario scenario, Contestant contestant, List<String> lines) {
-    return lines.stream()
-        .filter(line -> line.startsWith(prefix(scenario, contestant)))
-        .map(line -> Double.valueOf(line.split(",", -1)[3]))
-        .toList();
+  List<ArmKind> baselines() {
+    return scenario.arms().stream().skip(1).toList();
+  }
+
+  /** Returns the calls per second, round by round. */
+  double[] rates(ArmKind arm) {
+    return turns.stream()
+        .map(line -> line.split(",", -1))
+        .filter(fields -> fields[1].equals(arm.name()))
+        .mapToDouble(fields -> Double.parseDouble(fields[3]))
+        .toArray();
   }
 
   /** Returns the ratios of the rates within each round. */
-  Statistics ratios() {
+  Statistics ratios(ArmKind baseline) {
+    double[] ours = rates(ArmKind.OURS);
+    double[] theirs = rates(baseline);
     return new ListStatistics(
-        IntStream.range(0, ours.size())
-            .mapToDouble(round -> ours.get(round) / theirs.get(round))
+        IntStream.range(0, ours.length)
+            .mapToDouble(round -> ours[round] / theirs[round])
             .toArray());
   }
 
@@ -67,36 +79,37 @@ record Comparison(Scenario scenario, Contestant baseline, List<Double> ours, Lis
 
   /** Returns a Markdown table. */
   static String table(List<Comparison> comparisons) {
-    return comparisons.stream()
-        .map(Comparison::row)
-        .collect(
-            Collectors.joining(
-                "",
-                """
-            | scenario | callers | engine, per second | baseline | per second | ratio | range |
-            |---|--:|--:|---|--:|--:|--:|
-            """,
-                ""));
+    return TABLE_HEAD + comparisons.stream().map(Comparison::row).collect(Collectors.joining());
   }
 
   private String row() {
-    Statistics ratios = ratios();
-    return "| %s | %s | %s | %s | %s | **%s** | %s to %s |\n"
+    return "| %s | %s | %s | %s%s |\n"
         .formatted(
             scenario.title(),
             scenario.callers(),
-            rate(ours),
-            baseline.label(),
-            rate(theirs),
+            rate(),
+            baselines().contains(ArmKind.JPA) ? "" : "| | ",
+            baselines().stream().map(this::cells).collect(Collectors.joining(" | ")));
+  }
+
+  private String cells(ArmKind baseline) {
+    Statistics ratios = ratios(baseline);
+    return "**%s**%s | %s to %s"
+        .formatted(
             ratio(ratios.getPercentile(50)),
+            note(baseline),
             ratio(ratios.getMin()),
             ratio(ratios.getMax()));
   }
 
-  /** Returns the median with two significant digits, because a third would be noise. */
-  private static String rate(List<Double> rates) {
-    double median =
-        new ListStatistics(rates.stream().mapToDouble(rate -> rate).toArray()).getPercentile(50);
+  /** Returns a label for the plain maps, which are shown in place of JDBC. */
+  static String note(ArmKind baseline) {
+    return baseline == ArmKind.MAPS ? " (plain maps)" : "";
+  }
+
+  /** Returns the engine's median with two significant digits, because a third would be noise. */
+  private String rate() {
+    double median = new ListStatistics(rates(ArmKind.OURS)).getPercentile(50);
     return String.format(Locale.ENGLISH, "%,.0f", new BigDecimal(median, new MathContext(2)));
   }
 }

@@ -21,7 +21,8 @@ enum Database {
   MARIADB(
       """
       SHOW GLOBAL VARIABLES WHERE variable_name IN ('innodb_flush_log_at_trx_commit',
-        'sync_binlog', 'log_bin', 'innodb_doublewrite', 'innodb_buffer_pool_size', 'version')""",
+        'sync_binlog', 'log_bin', 'innodb_doublewrite', 'innodb_buffer_pool_size', 'version',
+        'transaction_isolation')""",
       "ANALYZE TABLE "),
 
   MYSQL(MARIADB.settingsQuery, MARIADB.analyze);

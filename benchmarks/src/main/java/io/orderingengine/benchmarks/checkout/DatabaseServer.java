@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.commons.io.FileUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +35,10 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
           + " --character-set-server=utf8mb4 --max-connections=600 --innodb-buffer-pool-size=512M"
           + " --innodb-log-file-size=1G --innodb-flush-log-at-trx-commit=1";
 
+  private static final AtomicInteger MYSQL_DATABASES = new AtomicInteger();
+
   /** Starts a new one, unless it is the one that the settings name. */
-  static DatabaseServer start(StoreKind kind, Settings settings) throws IOException {
+  static synchronized DatabaseServer start(StoreKind kind, Settings settings) throws IOException {
     Path directory = target().resolve("servers").resolve(kind.toString());
     DatabaseServer server =
         switch (kind) {
@@ -124,20 +127,27 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
         server.toHandle());
   }
 
-  /** MySQL from Debian's packages, as they ship it: with a binary log. */
+  /**
+   * MySQL from Debian's packages, as they ship it: with a binary log. All callers share one server,
+   * with a buffer pool for three, and each gets its own database.
+   */
   private static DatabaseServer mySql(Path directory) throws IOException {
     String script = target().resolve("../../.ci/mysql").normalize().toString();
-    atExit(() -> run(script, "stop", directory.toString()));
+    int database = MYSQL_DATABASES.incrementAndGet();
+    if (database == 1) {
+      atExit(() -> run(script, "stop", directory.toString()));
+    }
     String url =
         run(
             script,
             "start",
             directory.toString(),
             "--max-connections=600",
-            "--innodb-buffer-pool-size=512M",
+            "--innodb-buffer-pool-size=1536M",
             "--innodb-redo-log-capacity=1G");
     return new DatabaseServer(
-        url.replace("/?", "/shop?createDatabaseIfNotExist=true&allowMultiQueries=true&"),
+        url.replace(
+            "/?", "/shop" + database + "?createDatabaseIfNotExist=true&allowMultiQueries=true&"),
         process(directory.resolve("pid")));
   }
 

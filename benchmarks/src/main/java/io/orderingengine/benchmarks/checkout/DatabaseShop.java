@@ -25,6 +25,16 @@ final class DatabaseShop implements Shop {
     System.setProperty("com.zaxxer.hikari.blockUntilFilled", "true");
   }
 
+  private static final String DROP_FOREIGN_KEYS =
+      """
+      DO $$ DECLARE k RECORD; BEGIN
+        FOR k IN SELECT conrelid::regclass AS owner, conname FROM pg_constraint
+          WHERE contype = 'f' AND starts_with(conname, 'ordering_')
+        LOOP
+          EXECUTE format('ALTER TABLE %s DROP CONSTRAINT %I', k.owner, k.conname);
+        END LOOP;
+      END $$""";
+
   private final DatabaseServer server;
   private final int connections;
   private final Database database;
@@ -119,7 +129,9 @@ final class DatabaseShop implements Shop {
   private HikariDataSource openPool(ArmKind kind) {
     HikariConfig config = config(connections);
     if (!kind.isEngine()) {
-      config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
+      if (database != Database.MYSQL) { // MySQL is measured at its default, REPEATABLE READ
+        config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
+      }
       config.setAutoCommit(
           kind == ArmKind.UPDATE || (kind != ArmKind.JPA && database == Database.POSTGRESQL));
       database.rivalsSettings(kind).forEach(config::addDataSourceProperty);
@@ -142,6 +154,13 @@ final class DatabaseShop implements Shop {
         ResultSet count = statement.executeQuery("SELECT COUNT(*) FROM " + HostTransaction.TABLE)) {
       count.next();
       return count.getLong(1);
+    }
+  }
+
+  @Override
+  public void dropForeignKeys() throws SQLException {
+    try (Connection connection = single.getConnection()) {
+      JdbcArm.execute(connection, DROP_FOREIGN_KEYS);
     }
   }
 

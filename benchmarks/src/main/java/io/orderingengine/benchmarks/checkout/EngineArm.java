@@ -16,6 +16,7 @@ import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -71,9 +72,9 @@ record EngineArm(OrderingEngine engine, List<OrderingEngine> relays, @Nullable H
   }
 
   @Override
-  public long checkoutInTransaction(Cart cart) throws SQLException {
+  public long checkoutInTransaction(Cart cart, Duration hostWork) throws SQLException {
     return Objects.requireNonNull(host, "this store has no transactions")
-        .run(connection -> checkout(cart));
+        .run(hostWork, connection -> checkout(cart));
   }
 
   @Override

@@ -111,7 +111,9 @@ final class H2JdbcArm extends JdbcArm {
       long units = line.quantity();
       change(connection, TAKE_UNITS, units, at, line.sku(), units, order.prices[i]);
     }
-    connection.commit();
+    if (!isJoined()) {
+      connection.commit();
+    }
   }
 
   /** Changes exactly one row. */

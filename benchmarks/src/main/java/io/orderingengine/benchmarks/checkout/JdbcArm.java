@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -38,12 +39,14 @@ abstract class JdbcArm extends RivalArm {
       ORDER BY d.id""";
 
   final DataSource pool;
+  private final HostTransaction host;
 
   /** By the number of lines. */
   private final Map<Integer, String> cartQueries = new ConcurrentHashMap<>();
 
   JdbcArm(DataSource pool) {
     this.pool = pool;
+    host = new HostTransaction(pool);
   }
 
   @Override
@@ -64,6 +67,22 @@ abstract class JdbcArm extends RivalArm {
       write(connection, order, digest);
       return order.id;
     }
+  }
+
+  @Override
+  public final long checkoutInTransaction(Cart cart, Duration hostWork) throws SQLException {
+    return host.run(
+        hostWork,
+        connection -> {
+          NewOrder order = read(connection, cart);
+          write(connection, order, cart.digest());
+          return order.id;
+        });
+  }
+
+  /** Returns whether this thread is in a {@link HostTransaction}. */
+  final boolean isJoined() {
+    return host.current() != null;
   }
 
   /** Needs one query, because it does not check whether the key belongs to an earlier order. */
@@ -116,7 +135,7 @@ abstract class JdbcArm extends RivalArm {
     }
   }
 
-  /** Writes an order under its key, and commits. */
+  /** Writes an order under its key, and commits unless the transaction is joined. */
   abstract void write(Connection connection, NewOrder order, String digest) throws SQLException;
 
   /** A time as the driver wants it. */

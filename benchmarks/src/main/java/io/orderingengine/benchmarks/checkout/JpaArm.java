@@ -1,14 +1,21 @@
 package io.orderingengine.benchmarks.checkout;
 
+import static jakarta.persistence.LockModeType.PESSIMISTIC_WRITE;
+
 import io.orderingengine.benchmarks.checkout.JpaEntities.Balance;
 import io.orderingengine.benchmarks.checkout.JpaEntities.CommandKey;
 import io.orderingengine.benchmarks.checkout.JpaEntities.CommandKeyId;
+import io.orderingengine.benchmarks.checkout.JpaEntities.Coupon;
 import io.orderingengine.benchmarks.checkout.JpaEntities.IssuedCoupon;
+import io.orderingengine.benchmarks.checkout.JpaEntities.Order;
+import io.orderingengine.benchmarks.checkout.JpaEntities.OrderItem;
+import io.orderingengine.benchmarks.checkout.JpaEntities.Payment;
 import io.orderingengine.benchmarks.checkout.JpaEntities.ProductDetails;
+import io.orderingengine.benchmarks.checkout.JpaEntities.Shipment;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
-import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import javax.sql.DataSource;
@@ -36,6 +43,9 @@ final class JpaArm extends RivalArm {
   private static final String SKUS =
       "FROM ordering_product_details d WHERE d.id IN :ids ORDER BY d.id";
 
+  private static final String ITEMS =
+      "FROM ordering_order_item i WHERE i.orderId = :id ORDER BY i.productDetailId";
+
   static {
     // Without this Hibernate logs to the terminal.
     System.setProperty("org.jboss.logging.provider", "slf4j");
@@ -62,17 +72,92 @@ final class JpaArm extends RivalArm {
 
   @Override
   long checkout(Cart cart, String digest, boolean again) {
-    return factory.callInTransaction(entities -> checkout(entities, cart, digest, again));
+    return factory.callInTransaction(
+        entities -> {
+          var key = new CommandKeyId(cart.user(), "order", cart.key());
+          CommandKey known = again ? entities.find(CommandKey.class, key) : null;
+          if (known != null) {
+            RefusedException.unless(known.content.equals(digest), "the key is another cart's");
+            return known.resultId;
+          }
+          return place(entities, cart, digest, /* usesBalance= */ true).id;
+        });
   }
 
-  private long checkout(EntityManager entities, Cart cart, String digest, boolean again) {
-    var key = new CommandKeyId(cart.user(), "order", cart.key());
-    CommandKey known = again ? entities.find(CommandKey.class, key) : null;
-    if (known != null) {
-      RefusedException.unless(known.content.equals(digest), "the key is another cart's");
-      return known.resultId;
+  @Override
+  public long checkoutInTransaction(Cart cart, Duration hostWork) {
+    return factory.callInTransaction(
+        entities -> {
+          var shipment = new Shipment();
+          shipment.orderId = place(entities, cart, cart.digest(), /* usesBalance= */ true).id;
+          entities.persist(shipment);
+          HostTransaction.park(hostWork);
+          return shipment.orderId;
+        });
+  }
+
+  @Override
+  public long placeAndPay(Cart cart) {
+    NewOrder placed =
+        factory.callInTransaction(
+            entities -> place(entities, cart, cart.digest(), /* usesBalance= */ false));
+    factory.runInTransaction(
+        entities -> {
+          Order order = changeStatus(entities, placed.id, "PLACED", "PAID");
+          RefusedException.unless(order.paymentAmount == placed.paid, "the amount differs");
+          Payment payment = changePayment(entities, order, "PAID");
+          payment.paidAt = order.modifiedAt;
+          payment.reference = "card-" + order.id;
+          entities.persist(JpaEntities.providerPayment(payment));
+        });
+    return placed.id;
+  }
+
+  @Override
+  public long cancel(long id) {
+    factory.runInTransaction(
+        entities -> {
+          Order order = changeStatus(entities, id, "PAID", "CANCELLED");
+          changePayment(entities, order, "REFUNDED");
+          Balance balance = entities.find(Balance.class, order.userId, PESSIMISTIC_WRITE);
+          balance.balance += order.paymentAmount;
+          balance.modifiedAt = order.modifiedAt;
+          IssuedCoupon issued = entities.find(IssuedCoupon.class, order.issuedCouponId);
+          issued.status = "ISSUED";
+          issued.usedAt = null;
+          entities.persist(JpaEntities.refund(order));
+          restock(entities, order);
+        });
+    return id;
+  }
+
+  @Override
+  public long issueCoupon(long couponId, long user) {
+    long id = newIds(1);
+    factory.runInTransaction(
+        entities -> {
+          Coupon coupon = entities.find(Coupon.class, couponId, PESSIMISTIC_WRITE);
+          RefusedException.unless(coupon.quantity > 0, "no coupon is left");
+          coupon.quantity--;
+          coupon.modifiedAt = Instant.now();
+          JpaEntities.issue(coupon, id, user).forEach(entities::persist);
+        });
+    return id;
+  }
+
+  /** Needs one query, because it takes no locks and does not check the idempotency key. */
+  @Override
+  public boolean isSoldOut(Cart cart) {
+    try {
+      factory.runInTransaction(entities -> prices(entities, cart));
+      return false;
+    } catch (RefusedException refused) {
+      return JdbcArm.OUT_OF_STOCK.equals(refused.getMessage());
     }
-    Balance balance = entities.find(Balance.class, cart.user(), LockModeType.PESSIMISTIC_WRITE);
+  }
+
+  private NewOrder place(EntityManager entities, Cart cart, String digest, boolean usesBalance) {
+    Balance balance = entities.find(Balance.class, cart.user(), PESSIMISTIC_WRITE);
     Object[] coupon =
         entities
             .createQuery(COUPON, Object[].class)
@@ -83,16 +168,56 @@ final class JpaArm extends RivalArm {
     RefusedException.unless(balance != null && coupon != null, "no such user or coupon");
     long[] prices = prices(entities, cart);
     var order = new NewOrder(cart, newId(cart), prices, balance.balance, (long) coupon[1]);
-    balance.balance -= order.paid;
-    balance.modifiedAt = order.time;
+    if (usesBalance) {
+      balance.balance -= order.paid;
+      balance.modifiedAt = order.time;
+    }
     var issued = (IssuedCoupon) coupon[0];
     issued.status = "USED";
     issued.usedAt = order.time;
-    JpaEntities.order(order, digest).forEach(entities::persist);
-    entities.flush();
+    JpaEntities.order(order, digest, usesBalance).forEach(entities::persist);
     takeUnits(entities, order);
     JpaEntities.items(order).forEach(entities::persist);
-    return order.id;
+    return order;
+  }
+
+  private static Order changeStatus(EntityManager entities, long id, String from, String to) {
+    Order order = entities.find(Order.class, id, PESSIMISTIC_WRITE);
+    RefusedException.unless(order.status.equals(from), "the order has another status");
+    order.status = to;
+    order.version++;
+    order.modifiedAt = Instant.now();
+    entities.persist(JpaEntities.event(order));
+    return order;
+  }
+
+  private static Payment changePayment(EntityManager entities, Order order, String status) {
+    Payment payment = entities.find(Payment.class, order.id);
+    payment.status = status;
+    payment.modifiedAt = order.modifiedAt;
+    return payment;
+  }
+
+  private static void restock(EntityManager entities, Order order) {
+    List<OrderItem> items =
+        entities.createQuery(ITEMS, OrderItem.class).setParameter("id", order.id).getResultList();
+    List<ProductDetails> skus =
+        flushAndLock(entities, items.stream().map(item -> item.productDetailId).toList());
+    for (int i = 0; i < skus.size(); i++) {
+      skus.get(i).stock += items.get(i).quantity;
+      skus.get(i).modifiedAt = order.modifiedAt;
+      entities.persist(JpaEntities.restock(items.get(i), order.modifiedAt));
+    }
+  }
+
+  /** Flushes first, so that the SKUs are locked as briefly as possible. */
+  private static List<ProductDetails> flushAndLock(EntityManager entities, List<Long> skus) {
+    entities.flush();
+    return entities
+        .createQuery(SKUS, ProductDetails.class)
+        .setParameter("ids", skus)
+        .setLockMode(PESSIMISTIC_WRITE)
+        .getResultList();
   }
 
   private static List<Long> skus(Cart cart) {
@@ -108,18 +233,13 @@ final class JpaArm extends RivalArm {
     RefusedException.unless(skus.size() == cart.lines().size(), "a SKU is not for sale");
     for (int i = 0; i < skus.size(); i++) {
       long stock = (long) skus.get(i)[1];
-      RefusedException.unless(stock >= cart.lines().get(i).quantity(), "out of stock");
+      RefusedException.unless(stock >= cart.lines().get(i).quantity(), JdbcArm.OUT_OF_STOCK);
     }
     return skus.stream().mapToLong(sku -> (long) sku[0]).toArray();
   }
 
   private static void takeUnits(EntityManager entities, NewOrder order) {
-    List<ProductDetails> skus =
-        entities
-            .createQuery(SKUS, ProductDetails.class)
-            .setParameter("ids", skus(order.cart))
-            .setLockMode(LockModeType.PESSIMISTIC_WRITE)
-            .getResultList();
+    List<ProductDetails> skus = flushAndLock(entities, skus(order.cart));
     for (int i = 0; i < skus.size(); i++) {
       ProductDetails sku = skus.get(i);
       long quantity = order.cart.lines().get(i).quantity();

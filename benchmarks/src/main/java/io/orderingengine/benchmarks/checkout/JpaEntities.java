@@ -7,7 +7,9 @@ import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.MappedSuperclass;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,7 @@ final class JpaEntities {
   private JpaEntities() {}
 
   /** The rows of an order, but not its items. */
-  static List<Object> order(NewOrder from, String digest) {
+  static List<Object> order(NewOrder from, String digest, boolean isPaid) {
     long user = from.cart.user();
     var order = newRow(new Order(), from.id, from.time);
     order.userId = user;
@@ -30,12 +32,15 @@ final class JpaEntities {
     order.totalAmount = from.cart.total();
     order.discountAmount = from.discount;
     order.paymentAmount = from.paid;
+    order.status = isPaid ? "PAID" : "PLACED";
+    order.expiresAt = isPaid ? null : from.time.plus(Duration.ofMinutes(30));
     order.modifiedAt = from.time;
 
     var payment = newRow(new Payment(), from.id, from.time);
     payment.orderId = from.id;
     payment.amount = from.paid;
-    payment.paidAt = from.time;
+    payment.status = isPaid ? "PAID" : "PENDING";
+    payment.paidAt = isPaid ? from.time : null;
     payment.modifiedAt = from.time;
 
     var history = newRow(new BalanceHistory(), from.id, from.time);
@@ -43,18 +48,61 @@ final class JpaEntities {
     history.issuedCouponId = from.cart.coupon();
     history.amount = -from.paid;
 
-    var event = newRow(new Event(), from.id, from.time);
-    event.bucket = from.id % EventRow.BUCKETS;
-    event.subjectId = from.id;
-    event.userId = user;
-    event.amount = from.paid;
-
     var key = new CommandKey();
     key.id = new CommandKeyId(user, "order", from.cart.key());
     key.content = digest;
     key.resultId = from.id;
     key.createdAt = from.time;
-    return List.of(order, payment, history, event, key);
+    return isPaid
+        ? List.of(order, payment, history, event(order), key)
+        : List.of(order, payment, event(order), key);
+  }
+
+  /** Returns the event for the order's current status and version. */
+  static Event event(Order order) {
+    var event = newRow(new Event(), order.id + order.version - 1, order.modifiedAt);
+    event.describe("ORDER_" + order.status, order.id, order.userId);
+    event.amount = order.paymentAmount;
+    event.version = order.version;
+    return event;
+  }
+
+  static ProviderPayment providerPayment(Payment payment) {
+    var received = newRow(new ProviderPayment(), payment.id, payment.modifiedAt);
+    received.orderId = payment.orderId;
+    received.reference = payment.reference;
+    received.received = payment.amount;
+    received.modifiedAt = payment.modifiedAt;
+    return received;
+  }
+
+  static BalanceHistory refund(Order order) {
+    var history = newRow(new BalanceHistory(), order.id + 1, order.modifiedAt);
+    history.balanceId = order.userId;
+    history.amount = order.paymentAmount;
+    history.transactionType = "REFUND";
+    return history;
+  }
+
+  static StockAdjustment restock(OrderItem item, Instant time) {
+    var adjustment = newRow(new StockAdjustment(), item.id, time);
+    adjustment.productDetailId = item.productDetailId;
+    adjustment.units = item.quantity;
+    adjustment.orderId = item.orderId;
+    return adjustment;
+  }
+
+  /** Returns an issued coupon and its event. */
+  static List<Object> issue(Coupon coupon, long id, long user) {
+    var issued = newRow(new IssuedCoupon(), id, coupon.modifiedAt);
+    issued.userId = user;
+    issued.couponId = coupon.id;
+    issued.status = "ISSUED";
+    issued.expiredAt = coupon.modifiedAt.plus(coupon.validityMicros / 1_000, ChronoUnit.MILLIS);
+
+    var event = newRow(new Event(), id, coupon.modifiedAt);
+    event.describe("COUPON_ISSUED", id, user);
+    return List.of(issued, event);
   }
 
   static List<OrderItem> items(NewOrder order) {
@@ -97,7 +145,7 @@ final class JpaEntities {
   @Entity(name = "ordering_balance_history")
   static class BalanceHistory extends Row {
     long balanceId;
-    long issuedCouponId;
+    @Nullable Long issuedCouponId;
     long amount;
     String transactionType = "USE";
   }
@@ -117,7 +165,14 @@ final class JpaEntities {
 
   @Entity(name = "ordering_coupon")
   static class Coupon extends Row {
+    @Column(updatable = false)
     long discountPrice;
+
+    @Column(updatable = false)
+    long validityMicros;
+
+    long quantity;
+    Instant modifiedAt;
   }
 
   @Entity(name = "ordering_issued_coupon")
@@ -140,7 +195,8 @@ final class JpaEntities {
     long userId;
     long issuedCouponId;
     Instant orderDate;
-    String status = "PAID";
+    @Nullable Instant expiresAt;
+    String status;
     long totalAmount;
     long discountAmount;
     long paymentAmount;
@@ -161,20 +217,50 @@ final class JpaEntities {
   @Entity(name = "ordering_payment")
   static class Payment extends Row {
     long orderId;
-    String status = "PAID";
+    String status;
     long amount;
-    Instant paidAt;
+    @Nullable Instant paidAt;
+    @Nullable String reference;
     Instant modifiedAt;
   }
 
   @Entity(name = "ordering_event")
   static class Event extends Row {
     long bucket;
-    String type = "ORDER_PAID";
+    String type;
     long subjectId;
     long userId;
     long amount;
     long version = 1;
+
+    void describe(String eventType, long subject, long user) {
+      type = eventType;
+      bucket = subject % EventRow.BUCKETS;
+      subjectId = subject;
+      userId = user;
+    }
+  }
+
+  @Entity(name = "ordering_outside_payment")
+  static class ProviderPayment extends Row {
+    long orderId;
+    @Nullable String reference;
+    long received;
+    boolean isRefused;
+    Instant modifiedAt;
+  }
+
+  @Entity(name = "ordering_stock_adjustment")
+  static class StockAdjustment extends Row {
+    long productDetailId;
+    long units;
+    long orderId;
+  }
+
+  /** The application's own row in a joined transaction. */
+  @Entity(name = HostTransaction.TABLE)
+  static class Shipment {
+    @Id long orderId;
   }
 
   @Embeddable

@@ -17,7 +17,8 @@ import javax.sql.DataSource;
  * MariaDB and MySQL: a single text writes everything and commits, so that no lock waits for this
  * process. {@code ROWS(n)} in it is a guard: the statement before must have changed n rows. The
  * stocks are updated as late as possible, but before the items are inserted: these take shared
- * locks on the SKUs, and two callers who both had one could not update.
+ * locks on the SKUs, and two callers who both had one could not update. In a joined transaction,
+ * the application commits.
  */
 final class MySqlJdbcArm extends JdbcArm {
   private static final String CHECKOUT =
@@ -43,8 +44,7 @@ final class MySqlJdbcArm extends JdbcArm {
         WHERE id IN (%2$s) AND on_sale AND stock >= CASE id %1$s END AND price = CASE id %1$s END;
       ROWS(%3$d);
       INSERT INTO ordering_order_item (id, order_id, product_detail_id, unit_price, quantity,
-        discount_share, created_at, modified_at) VALUES %4$s;
-      COMMIT""";
+        discount_share, created_at, modified_at) VALUES %4$s%5$s""";
 
   private static final String GUARD = "ROWS\\((\\d+)\\)";
 
@@ -52,6 +52,8 @@ final class MySqlJdbcArm extends JdbcArm {
 
   /** By the number of lines. */
   private final Map<Integer, String> checkouts = new ConcurrentHashMap<>();
+
+  private final Map<Integer, String> joinedCheckouts = new ConcurrentHashMap<>();
 
   /**
    * An arm for one of the two.
@@ -71,10 +73,10 @@ final class MySqlJdbcArm extends JdbcArm {
         : script.replaceAll(GUARD, "SELECT IF(ROW_COUNT() = $1, 1, (SELECT 1 UNION SELECT 2))");
   }
 
-  private String checkout(int lines) {
+  private String checkout(int lines, String end) {
     String cases = repeat("WHEN ? THEN ?", lines, " ");
     String items = repeat("(?, ?, ?, ?, ?, ?, ?, ?)", lines, ", ");
-    return withGuards(CHECKOUT.formatted(cases, repeat("?", lines, ", "), lines, items));
+    return withGuards(CHECKOUT.formatted(cases, repeat("?", lines, ", "), lines, items, end));
   }
 
   @Override
@@ -104,7 +106,10 @@ final class MySqlJdbcArm extends JdbcArm {
       Collections.addAll(arguments, id + i, id, line.sku(), order.prices[i]);
       Collections.addAll(arguments, line.quantity(), order.discountShares[i], at, at);
     }
-    String script = checkouts.computeIfAbsent(order.prices.length, this::checkout);
+    String script =
+        isJoined()
+            ? joinedCheckouts.computeIfAbsent(order.prices.length, lines -> checkout(lines, ""))
+            : checkouts.computeIfAbsent(order.prices.length, lines -> checkout(lines, "; COMMIT"));
     execute(connection, script, arguments.toArray());
   }
 

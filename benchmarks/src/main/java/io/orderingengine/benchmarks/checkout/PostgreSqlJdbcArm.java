@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import javax.sql.DataSource;
 
@@ -13,23 +14,24 @@ import javax.sql.DataSource;
  * after all other writes, in the order of their ids, and divides by zero if a guard fails.
  */
 final class PostgreSqlJdbcArm extends JdbcArm {
-  /** The arguments are the balance's part, the status, the expiry, and the payment's columns. */
-  private static final String ORDER =
+  private static final String VALUES =
       """
       WITH p AS MATERIALIZED (
         SELECT CAST(? AS BIGINT) AS order_id, CAST(? AS BIGINT) AS user_id,
           CAST(? AS BIGINT) AS coupon, CAST(? AS BIGINT) AS total, CAST(? AS BIGINT) AS discount,
           CAST(? AS BIGINT) AS paid, CAST(? AS TIMESTAMP WITH TIME ZONE) AS at),
+      """;
+
+  /**
+   * Writes all rows but the items and stocks. The arguments are the balance's part, the status, the
+   * expiry, and the payment's columns.
+   */
+  private static final String ORDER =
+      """
       o AS (
         INSERT INTO ordering_order (id, user_id, issued_coupon_id, order_date, status, total_amount,
           discount_amount, payment_amount, version, created_at, modified_at, expires_at)
         SELECT order_id, user_id, coupon, at, '%2$s', total, discount, paid, 1, at, at, %3$s FROM p
-        RETURNING 1),
-      i AS (
-        INSERT INTO ordering_order_item (id, order_id, product_detail_id, unit_price, quantity,
-          discount_share, created_at, modified_at)
-        SELECT p.order_id + l.line - 1, p.order_id, l.sku, l.price, l.quantity, l.share, p.at, p.at
-        FROM p, UNNEST(?, ?, ?, ?) WITH ORDINALITY AS l(sku, quantity, price, share, line)
         RETURNING 1),
       y AS (
         INSERT INTO ordering_payment (id, order_id, status, amount, paid_at, created_at, modified_at)
@@ -49,21 +51,39 @@ final class PostgreSqlJdbcArm extends JdbcArm {
       c AS (
         UPDATE ordering_issued_coupon AS t SET status = 'USED', used_at = p.at
         FROM p WHERE t.id = p.coupon AND t.status = 'ISSUED'
+        RETURNING 1)
+      """;
+
+  /** Writes the items and stocks. The argument counts the rows that must be written first. */
+  private static final String ITEMS =
+      """
+      i AS (
+        INSERT INTO ordering_order_item (id, order_id, product_detail_id, unit_price, quantity,
+          discount_share, created_at, modified_at)
+        SELECT p.order_id + l.line - 1, p.order_id, l.sku, l.price, l.quantity, l.share, p.at, p.at
+        FROM p, UNNEST(?, ?, ?, ?) WITH ORDINALITY AS l(sku, quantity, price, share, line)
         RETURNING 1),
       s AS (
         UPDATE ordering_product_details AS t SET stock = t.stock - l.quantity, modified_at = l.at
         FROM (SELECT u.sku, u.quantity, u.price, p.at
           FROM p, UNNEST(?, ?, ?) AS u(sku, quantity, price)
-          WHERE (SELECT COUNT(*) FROM o) + (SELECT COUNT(*) FROM i) + (SELECT COUNT(*) FROM y)
-            + (SELECT COUNT(*) FROM h) + (SELECT COUNT(*) FROM e) + (SELECT COUNT(*) FROM k)
-            + (SELECT COUNT(*) FROM b) + (SELECT COUNT(*) FROM c) = ?) AS l
+          WHERE (SELECT COUNT(*) FROM i) + %s = ?) AS l
         WHERE t.id = l.sku AND t.stock >= l.quantity AND t.on_sale AND t.price = l.price
         RETURNING 1)
-      SELECT 1 / CASE WHEN COUNT(*) = ? THEN 1 ELSE 0 END FROM s""";
+      SELECT 1 / CASE WHEN COUNT(*) = ? THEN 1 ELSE 0 END FROM s
+      """;
 
-  private static final String CHECKOUT =
-      ORDER.formatted(
-          """
+  private static final String ORDER_ROWS =
+      """
+      (SELECT COUNT(*) FROM o) + (SELECT COUNT(*) FROM y) + (SELECT COUNT(*) FROM h)
+        + (SELECT COUNT(*) FROM e) + (SELECT COUNT(*) FROM k) + (SELECT COUNT(*) FROM b)
+        + (SELECT COUNT(*) FROM c)
+      """;
+
+  private static final Script CHECKOUT =
+      Script.of(
+          ORDER.formatted(
+              """
       h AS (
         INSERT INTO ordering_balance_history (id, balance_id, issued_coupon_id, amount,
           transaction_type, created_at)
@@ -73,17 +93,18 @@ final class PostgreSqlJdbcArm extends JdbcArm {
         UPDATE ordering_balance AS t SET balance = t.balance - p.paid, modified_at = p.at
         FROM p WHERE t.id = p.user_id AND t.balance >= p.paid
         RETURNING 1),""",
-          "PAID",
-          "NULL",
-          "'PAID', paid, at");
+              "PAID",
+              "NULL",
+              "'PAID', paid, at"));
 
   /** Counts two rows in place of the balance's. */
-  private static final String PLACE =
-      ORDER.formatted(
-          "h AS (SELECT 1), b AS (SELECT 1),",
-          "PLACED",
-          "at + INTERVAL '30 minutes'",
-          "'PENDING', paid, NULL");
+  private static final Script PLACE =
+      Script.of(
+          ORDER.formatted(
+              "h AS (SELECT 1), b AS (SELECT 1),",
+              "PLACED",
+              "at + INTERVAL '30 minutes'",
+              "'PENDING', paid, NULL"));
 
   private static final String PAY =
       """
@@ -150,11 +171,30 @@ final class PostgreSqlJdbcArm extends JdbcArm {
   /** The rows that a checkout writes besides its items and its stocks. */
   private static final long OTHER_ROWS = 7;
 
-  private final HostTransaction host;
+  /** The last SKU of the previous order. A SKU counts as hot if the next order repeats it. */
+  private final AtomicLong previousSku = new AtomicLong();
+
+  /**
+   * The SQL that writes an order in one round trip.
+   *
+   * @param plain a single statement
+   * @param queued for a hot SKU: writes the other rows, waits for an advisory lock, and then writes
+   *     the items and stocks
+   */
+  private record Script(String plain, String queued) {
+    static Script of(String order) {
+      return new Script(
+          VALUES + order + "," + ITEMS.formatted(ORDER_ROWS),
+          String.join(
+              ";",
+              VALUES + order + "SELECT 1 / CASE WHEN " + ORDER_ROWS + " = ? THEN 1 ELSE 0 END",
+              "SELECT pg_advisory_xact_lock(?)",
+              VALUES + ITEMS.formatted("0")));
+    }
+  }
 
   PostgreSqlJdbcArm(DataSource pool) {
     super(pool);
-    host = new HostTransaction(pool);
   }
 
   @Override
@@ -175,16 +215,6 @@ final class PostgreSqlJdbcArm extends JdbcArm {
   }
 
   @Override
-  public long checkoutInTransaction(Cart cart) throws SQLException {
-    return host.run(
-        connection -> {
-          NewOrder order = read(connection, cart);
-          write(connection, order, cart.digest());
-          return order.id;
-        });
-  }
-
-  @Override
   public long issueCoupon(long coupon, long user) throws SQLException {
     long id = newIds(1);
     change(ISSUE, coupon, id, user);
@@ -202,19 +232,33 @@ final class PostgreSqlJdbcArm extends JdbcArm {
     write(connection, CHECKOUT, order, digest);
   }
 
-  private void write(Connection connection, String sql, NewOrder order, String digest)
+  private void write(Connection connection, Script script, NewOrder order, String digest)
       throws SQLException {
     Cart cart = order.cart;
     long[] skus = numbers(cart, Cart.Line::sku);
     long[] quantities = numbers(cart, Cart.Line::quantity);
     long lines = skus.length;
-    List<Object> arguments = new ArrayList<>();
-    Collections.addAll(arguments, order.id, cart.user(), cart.coupon(), cart.total());
-    Collections.addAll(arguments, order.discount, order.paid, timestamp(order.time));
-    Collections.addAll(arguments, skus, quantities, order.prices, order.discountShares);
+    long lastSku = skus[skus.length - 1];
+    boolean queues = Boolean.getBoolean("advisory") && previousSku.getAndSet(lastSku) == lastSku;
+    List<Object> values =
+        List.of(
+            order.id,
+            cart.user(),
+            cart.coupon(),
+            cart.total(),
+            order.discount,
+            order.paid,
+            timestamp(order.time));
+    List<Object> arguments = new ArrayList<>(values);
     Collections.addAll(arguments, cart.key(), digest);
-    Collections.addAll(arguments, skus, quantities, order.prices, OTHER_ROWS + lines, lines);
-    execute(connection, sql, arguments.toArray());
+    if (queues) {
+      Collections.addAll(arguments, OTHER_ROWS, lastSku);
+      arguments.addAll(values);
+    }
+    Collections.addAll(arguments, skus, quantities, order.prices, order.discountShares);
+    Collections.addAll(arguments, skus, quantities, order.prices);
+    Collections.addAll(arguments, queues ? lines : OTHER_ROWS + lines, lines);
+    execute(connection, queues ? script.queued() : script.plain(), arguments.toArray());
   }
 
   private static long[] numbers(Cart cart, ToLongFunction<Cart.Line> number) {

@@ -6,12 +6,13 @@ import org.openjdk.jmh.util.Statistics;
 
 /** Draws the comparisons with other implementations as bars on a logarithmic axis, in SVG. */
 final class RatioChart {
-  private static final int WIDTH = 900;
-  private static final int TOP = 58;
-  private static final int ROW = 26;
+  private static final int WIDTH = 960;
+  private static final int TOP = 80;
+  private static final int ROW = 38;
+  private static final int BAR = 14;
 
   /** The position of a ratio of 1, and the width of a factor of 2. */
-  private static final int EVEN = 590;
+  private static final int EVEN = 630;
 
   private static final int DOUBLING = 52;
   private static final int MOST_HALVINGS = 3;
@@ -22,24 +23,24 @@ final class RatioChart {
   private RatioChart() {}
 
   static String of(List<Comparison> all) {
-    List<Comparison> shown =
-        all.stream().filter(each -> each.baseline().arm() != ArmKind.OURS).toList();
-    int bottom = TOP + ROW * shown.size();
+    int bottom = TOP + ROW * all.size();
     var chart = new RatioChart();
     chart.add(
         "<svg xmlns='http://www.w3.org/2000/svg' width='%s' height='%s' font-family='sans-serif' font-size='13' fill='#1d2433'>",
         WIDTH, bottom + 30);
     chart.add("<rect width='100%%' height='100%%' fill='#fff'/>");
     chart.add(
-        "<text x='12' y='24' font-size='15' font-weight='bold'>Throughput of the engine, relative to a hand-written implementation</text>");
+        "<text x='12' y='24' font-size='15' font-weight='bold'>Throughput of the engine, relative to JPA and to hand-written JDBC</text>");
     chart.add(
         "<text x='12' y='44' fill='#5b6577'>Median and range of %s paired rounds. Callers and database share %s cores.</text>",
-        all.get(0).ours().size(), Runtime.getRuntime().availableProcessors());
+        all.get(0).rates(ArmKind.OURS).length, Runtime.getRuntime().availableProcessors());
+    chart.legend(ArmKind.JPA, EVEN - 100);
+    chart.legend(ArmKind.JDBC, EVEN + 20);
     for (int power = -MOST_HALVINGS; power < MOST_DOUBLINGS; power++) {
       chart.gridLine(power, bottom);
     }
-    for (int i = 0; i < shown.size(); i++) {
-      chart.bar(shown.get(i), TOP + ROW * i + ROW / 2);
+    for (int i = 0; i < all.size(); i++) {
+      chart.row(all.get(i), TOP + ROW * i + ROW / 2);
     }
     return chart.svg + "</svg>\n";
   }
@@ -52,25 +53,42 @@ final class RatioChart {
         x, bottom + 18, power < 0 ? "1/" + (1 << -power) : (1 << power) + "×");
   }
 
-  private void bar(Comparison comparison, int y) {
+  private void legend(ArmKind baseline, int x) {
+    add("<path d='M%s 64h%s' stroke='%s' stroke-width='%s'/>", x, BAR, colour(baseline), BAR);
+    add("<text x='%s' y='68'>vs %s</text>", x + BAR + 6, baseline);
+  }
+
+  private void row(Comparison comparison, int y) {
     Scenario scenario = comparison.scenario();
-    Statistics ratios = comparison.ratios();
-    double median = ratios.getPercentile(50);
+    add("<path d='M12 %sH%s' stroke='#e1e5eb'/>", y - ROW / 2, WIDTH - 12);
     add(
-        "<text x='12' y='%s'>%s <tspan fill='#5b6577'>%s, vs %s</tspan></text>",
+        "<text x='12' y='%s'>%s <tspan fill='#5b6577'>%s</tspan></text>",
         y + 4,
         scenario.title(),
-        scenario.callers() == 1 ? "1 caller" : scenario.callers() + " callers",
-        comparison.baseline().label());
+        scenario.callers() == 1 ? "1 caller" : scenario.callers() + " callers");
+    List<ArmKind> baselines = comparison.baselines();
+    int first = y - (baselines.size() - 1) * BAR / 2;
+    for (int i = 0; i < baselines.size(); i++) {
+      bar(baselines.get(i), comparison.ratios(baselines.get(i)), first + i * BAR);
+    }
+  }
+
+  private void bar(ArmKind baseline, Statistics ratios, int y) {
+    double median = ratios.getPercentile(50);
     add(
-        "<path d='M%s %sH%s' stroke='%s' stroke-width='16'/>",
-        EVEN, y, x(median), median < 1 ? "#e08a5e" : "#6f93f5");
+        "<path d='M%s %sH%s' stroke='%s' stroke-width='%s'/>",
+        EVEN, y, x(median), colour(baseline), BAR - 1);
+    add("<path d='M%s %sH%s' stroke='#1d2433'/>", x(ratios.getMin()), y, x(ratios.getMax()));
     add(
-        "<path d='M%s %sH%s' stroke='#1d2433' stroke-width='1.5'/>",
-        x(ratios.getMin()), y, x(ratios.getMax()));
-    add(
-        "<text x='%s' y='%s' font-weight='bold'>%s×</text>",
-        Math.max(EVEN, x(ratios.getMax())) + 6, y + 4, Comparison.ratio(median));
+        "<text x='%s' y='%s' font-size='12' font-weight='bold'>%s×%s</text>",
+        Math.max(EVEN, x(ratios.getMax())) + 6,
+        y + 4,
+        Comparison.ratio(median),
+        Comparison.note(baseline));
+  }
+
+  private static String colour(ArmKind baseline) {
+    return baseline == ArmKind.JPA ? "#6f93f5" : "#f0a35e";
   }
 
   private static long x(double ratio) {

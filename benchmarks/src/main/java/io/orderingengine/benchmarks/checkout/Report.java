@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
  */
 public final class Report {
   private static final String PUBLISH = "--publish";
+  private static final String RESUME = "--resume";
   private static final Pattern TABLE = Pattern.compile("(?m)^\\| scenario \\|.*\\R(?:\\|.*\\R)+");
 
   private Report() {}
@@ -23,32 +24,62 @@ public final class Report {
   /**
    * Writes to {@code benchmarks/target/report}.
    *
-   * @param args the names of scenarios, or none for all; or {@code --publish} to measure all and
-   *     update the documents
+   * @param args the names of scenarios, or none for all. With {@code --resume}, the turns of the
+   *     last run are kept, and only the named scenarios are measured, or else the missing ones.
+   *     With {@code --publish}, the documents are updated, which needs turns of all scenarios.
    */
   public static void run(List<String> args) throws IOException, InterruptedException {
-    boolean publishes = args.equals(List.of(PUBLISH));
-    List<Scenario> scenarios =
-        publishes || args.isEmpty()
-            ? Scenario.ALL
-            : args.stream().distinct().map(Scenario::named).toList();
     Path folder = Files.createDirectories(DatabaseServer.target().resolve("report"));
-    Path turns = Files.write(folder.resolve("turns.csv"), List.of(Comparison.HEADER));
+    Path turns = folder.resolve("turns.csv");
+    List<Scenario> scenarios = select(args, turns);
+    List<StoreKind> failed = new ArrayList<>();
     for (StoreKind store : scenarios.stream().map(Scenario::store).distinct().toList()) {
-      measure(turns, scenarios.stream().filter(scenario -> scenario.store() == store).toList());
+      if (!measure(turns, scenarios.stream().filter(each -> each.store() == store).toList())) {
+        failed.add(store);
+      }
     }
-    List<Comparison> comparisons = Comparison.of(scenarios, Files.readAllLines(turns));
-    Files.writeString(folder.resolve("performance.md"), Comparison.table(comparisons));
-    Files.writeString(folder.resolve("performance.svg"), RatioChart.of(comparisons));
-    if (publishes) {
+    List<Comparison> comparisons = Comparison.of(Files.readAllLines(turns));
+    if (!comparisons.isEmpty()) {
+      Files.writeString(folder.resolve("performance.md"), Comparison.table(comparisons));
+      Files.writeString(folder.resolve("performance.svg"), RatioChart.of(comparisons));
+      System.out.printf(
+          "%n%s%nThe table, the chart and each turn are in %s%n",
+          Comparison.table(comparisons), folder);
+    }
+    if (!failed.isEmpty()) {
+      throw new IOException(
+          "the measurement on " + failed + " has failed: continue with " + RESUME);
+    }
+    if (args.contains(PUBLISH)) {
+      if (comparisons.size() < Scenario.ALL.size()) {
+        throw new IOException("some scenarios have no turns: continue with " + RESUME);
+      }
       publish(comparisons, DatabaseServer.target().resolve("../../docs"));
     }
-    System.out.printf(
-        "%n%s%nThe table, the chart and each turn are in %s%n",
-        Comparison.table(comparisons), folder);
   }
 
-  private static void measure(Path turns, List<Scenario> scenarios)
+  /** Returns the scenarios to measure, and leaves only the turns to keep in the file. */
+  static List<Scenario> select(List<String> args, Path turns) throws IOException {
+    List<Scenario> named =
+        args.stream()
+            .filter(arg -> !arg.equals(PUBLISH) && !arg.equals(RESUME))
+            .distinct()
+            .map(Scenario::named)
+            .toList();
+    List<String> kept =
+        new ArrayList<>(
+            args.contains(RESUME) && Files.exists(turns)
+                ? Files.readAllLines(turns)
+                : List.of(Comparison.HEADER));
+    named.forEach(scenario -> kept.removeIf(line -> Comparison.isTurnOf(scenario, line)));
+    Files.write(turns, kept);
+    List<Scenario> missing = new ArrayList<>(Scenario.ALL);
+    Comparison.of(kept).forEach(comparison -> missing.remove(comparison.scenario()));
+    return named.isEmpty() ? missing : named;
+  }
+
+  /** Measures the scenarios in a new JVM, and returns whether it has succeeded. */
+  private static boolean measure(Path turns, List<Scenario> scenarios)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     Collections.addAll(
@@ -61,9 +92,7 @@ public final class Report {
         Rounds.class.getName(),
         turns.toString());
     scenarios.forEach(scenario -> command.add(scenario.name()));
-    if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
-      throw new IOException("the measurement on " + scenarios.get(0).store() + " has failed");
-    }
+    return new ProcessBuilder(command).inheritIO().start().waitFor() == 0;
   }
 
   /** Replaces the table and the chart in the documents. */

@@ -1,27 +1,43 @@
 package io.orderingengine.benchmarks.checkout;
 
-import io.orderingengine.benchmarks.checkout.Scenario.Contestant;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
- * Measures scenarios of one store in this JVM. Each implementation has its own server. After the
- * warm-up they take turns, so that a machine whose speed drifts affects all alike.
+ * Measures scenarios of one store in this JVM. Each implementation has its own database. They take
+ * turns, so that a machine whose speed drifts affects all alike.
  */
 public final class Rounds {
-  private static final Duration MAX_WARM_UP = Duration.ofMinutes(3);
+  /** The most warm-up turns per implementation in a new JVM, and in each later scenario. */
+  private static final int FIRST_WARM_UP = 45;
 
-  private final Map<ArmKind, Trial> trials = new EnumMap<>(ArmKind.class);
-  private final int rounds = Integer.getInteger("rounds", 9);
+  private static final int LATER_WARM_UP = 18;
+
+  private final Map<ArmKind, Trial> trials = new ConcurrentHashMap<>();
+  private final Map<CodePath, List<Turn>> history = new HashMap<>();
+  private final int rounds = Integer.getInteger("rounds", 7);
+
+  /** The code that a turn runs. It stays warm from one scenario to the next. */
+  private record CodePath(ArmKind arm, SalePath path) {}
+
+  private interface ArmTask {
+    void run(ArmKind arm) throws Exception;
+  }
 
   private Rounds() {}
 
@@ -32,14 +48,7 @@ public final class Rounds {
    */
   public static void main(String[] args) {
     try {
-      var run = new Rounds();
-      for (String name : List.of(args).subList(1, args.length)) {
-        Files.write(Path.of(args[0]), run.measure(Scenario.named(name)), StandardOpenOption.APPEND);
-      }
-      System.out.println("checking the stored rows");
-      for (Trial trial : run.trials.values()) {
-        trial.check();
-      }
+      new Rounds().run(Path.of(args[0]), inRunOrder(List.of(args).subList(1, args.length)));
       System.exit(0);
     } catch (Exception | Error failure) {
       failure.printStackTrace(System.err);
@@ -47,61 +56,112 @@ public final class Rounds {
     }
   }
 
-  private List<String> measure(Scenario scenario) throws Exception {
-    Map<Contestant, List<Turn>> turns = new LinkedHashMap<>();
-    for (Contestant contestant : scenario.contestants()) {
-      warmUp(scenario, contestant);
-      turns.put(contestant, new ArrayList<>());
+  /** Puts the scenarios without foreign keys last, because dropped keys are not restored. */
+  static List<Scenario> inRunOrder(List<String> names) {
+    return names.stream()
+        .map(Scenario::named)
+        .sorted(Comparator.comparing(scenario -> !scenario.hasForeignKeys()))
+        .toList();
+  }
+
+  private void run(Path file, List<Scenario> scenarios) throws Exception {
+    Scenario first = scenarios.get(0);
+    Settings settings = Settings.read();
+    InitialRows rows = InitialRows.of(settings.oldOrders());
+    inParallel(first.arms(), arm -> trials.put(arm, new Trial(first.store(), arm, rows, settings)));
+    List<String> earlier = Files.readAllLines(file);
+    for (Scenario scenario : scenarios) {
+      if (!scenario.hasForeignKeys()) {
+        inParallel(scenario.arms(), arm -> trial(arm).dropForeignKeys());
+      }
+      warmUp(scenario);
+      Files.write(file, measure(scenario), StandardOpenOption.APPEND);
     }
-    List<Contestant> order = new ArrayList<>(scenario.contestants());
+    System.out.println("checking the stored rows");
+    try {
+      inParallel(first.arms(), arm -> trial(arm).check());
+    } catch (ExecutionException wrongRows) {
+      Files.write(file, earlier); // these turns must not be published
+      throw wrongRows;
+    }
+  }
+
+  private static void inParallel(List<ArmKind> arms, ArmTask task)
+      throws InterruptedException, ExecutionException {
+    List<Callable<ArmKind>> calls = new ArrayList<>();
+    for (ArmKind arm : arms) {
+      calls.add(
+          () -> {
+            task.run(arm);
+            return arm;
+          });
+    }
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      for (Future<ArmKind> call : threads.invokeAll(calls)) {
+        call.get();
+      }
+    } finally {
+      threads.shutdown();
+    }
+  }
+
+  /**
+   * Runs the implementations in turn until each is stable. An implementation runs without
+   * contention until it has made enough calls, and always ends with a turn of the scenario itself.
+   */
+  private void warmUp(Scenario scenario) throws Exception {
+    int limit = history.isEmpty() ? FIRST_WARM_UP : LATER_WARM_UP;
+    List<ArmKind> cold = new ArrayList<>(scenario.arms());
+    for (int round = 1; round <= limit && !cold.isEmpty(); round++) {
+      System.out.printf("%s: warm-up %s", scenario.name(), round);
+      for (ArmKind arm : List.copyOf(cold)) {
+        boolean isReady = round == limit || Turn.hasEnoughCalls(history(scenario, arm));
+        turn(isReady ? scenario : scenario.withoutContention(), arm);
+        if (isReady && Turn.isStable(history(scenario, arm))) {
+          cold.remove(arm);
+        }
+      }
+      System.out.println();
+    }
+    if (!cold.isEmpty()) {
+      System.out.printf(
+          "%s: WARNING: the warm-up of %s has not stabilised%n", scenario.name(), cold);
+    }
+  }
+
+  private List<String> measure(Scenario scenario) throws Exception {
+    List<String> lines = new ArrayList<>();
+    List<ArmKind> order = new ArrayList<>(scenario.arms());
     for (int round = 1; round <= rounds; round++) {
       System.out.printf("%s: round %s of %s", scenario.name(), round, rounds);
-      for (Contestant contestant : order) {
-        Turn turn = turn(scenario, contestant);
-        Objects.requireNonNull(turns.get(contestant)).add(turn);
-        System.out.printf(
-            ", %s %,.0f/s (%.0f + %.0f us)",
-            contestant.label(), turn.rate(), turn.ownMicros(), turn.databaseMicros());
+      for (ArmKind arm : order) {
+        lines.add(Comparison.line(scenario, arm, turn(scenario, arm)));
       }
       System.out.println();
       Collections.reverse(order);
     }
-    List<String> lines = new ArrayList<>();
-    turns.forEach(
-        (contestant, all) ->
-            all.forEach(turn -> lines.add(Comparison.line(scenario, contestant, turn))));
     return lines;
   }
 
-  private void warmUp(Scenario scenario, Contestant contestant) throws Exception {
-    if (!trials.containsKey(contestant.arm())) {
-      Settings settings = Settings.read();
-      trials.put(
-          contestant.arm(),
-          new Trial(
-              scenario.store(), contestant.arm(), InitialRows.of(settings.oldOrders()), settings));
-    }
-    System.out.printf("%s: warming up %s:", scenario.name(), contestant.label());
-    List<Turn> turns = new ArrayList<>();
-    long start = System.nanoTime();
-    while (!Turn.isStable(turns)) {
-      if (System.nanoTime() - start > MAX_WARM_UP.toNanos()) {
-        throw new IllegalStateException(
-            "the rate has not stabilised in "
-                + MAX_WARM_UP.toSeconds()
-                + " s: run on an idle machine");
-      }
-      turns.add(turn(scenario, contestant));
-      System.out.printf(" %,.0f", turns.get(turns.size() - 1).rate());
-    }
-    System.out.println();
+  /** Turns in memory are shorter, because the heap keeps every order. */
+  private Turn turn(Scenario scenario, ArmKind arm) throws Exception {
+    Duration time = Duration.ofMillis(scenario.store() == StoreKind.MEMORY ? 750 : 1_000);
+    Trial trial = trial(arm);
+    trial.prepare(scenario.path(), scenario.workload(), time);
+    trial.setHostWork(scenario.hostWork());
+    Turn turn = Turn.run(trial, scenario.callers(), time);
+    history(scenario, arm).add(turn);
+    System.out.printf(
+        ", %s %,.0f/s (%.0f + %.0f us)", arm, turn.rate(), turn.ownMicros(), turn.databaseMicros());
+    return turn;
   }
 
-  /** Turns in memory are shorter, because the heap keeps every order. */
-  private Turn turn(Scenario scenario, Contestant contestant) throws Exception {
-    Duration time = Duration.ofMillis(scenario.store() == StoreKind.MEMORY ? 750 : 1_500);
-    Trial trial = Objects.requireNonNull(trials.get(contestant.arm()));
-    trial.prepare(contestant.path(), scenario.workload(), time);
-    return Turn.run(trial, scenario.callers(), time);
+  private Trial trial(ArmKind arm) {
+    return Objects.requireNonNull(trials.get(arm));
+  }
+
+  private List<Turn> history(Scenario scenario, ArmKind arm) {
+    return history.computeIfAbsent(new CodePath(arm, scenario.path()), key -> new ArrayList<>());
   }
 }

@@ -1,19 +1,27 @@
 package io.orderingengine.benchmarks.checkout;
 
+import static io.orderingengine.benchmarks.checkout.SalePath.CANCELLATION;
+import static io.orderingengine.benchmarks.checkout.SalePath.CARD_ORDER;
 import static io.orderingengine.benchmarks.checkout.SalePath.CHECKOUT;
+import static io.orderingengine.benchmarks.checkout.SalePath.COUPON_ISSUE;
+import static io.orderingengine.benchmarks.checkout.SalePath.JOINED_TRANSACTION;
+import static io.orderingengine.benchmarks.checkout.SalePath.SOLD_OUT;
+import static io.orderingengine.benchmarks.checkout.StoreKind.H2;
+import static io.orderingengine.benchmarks.checkout.StoreKind.MARIADB;
+import static io.orderingengine.benchmarks.checkout.StoreKind.MEMORY;
+import static io.orderingengine.benchmarks.checkout.StoreKind.MYSQL;
 import static io.orderingengine.benchmarks.checkout.StoreKind.POSTGRESQL;
 import static io.orderingengine.benchmarks.checkout.Workload.HOT;
 import static io.orderingengine.benchmarks.checkout.Workload.UNIFORM;
 
+import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
 
 /**
- * One comparison of the {@link Report}: the engine on a path, against one or more baselines.
+ * One row of the {@link Report}: the engine and its baselines on the same path.
  *
  * @param name selects the scenario on the command line
- * @param contestants the engine first, then its baselines
+ * @param hostWork how long a joined transaction works between its checkout and its commit
  */
 record Scenario(
     String name,
@@ -21,110 +29,89 @@ record Scenario(
     StoreKind store,
     Workload workload,
     int callers,
-    List<Contestant> contestants) {
+    SalePath path,
+    Duration hostWork,
+    boolean hasForeignKeys) {
   static final List<Scenario> ALL =
       List.of(
-          of(
-              "hot",
-              "PostgreSQL, hot SKU",
-              POSTGRESQL,
-              HOT,
-              128,
-              CHECKOUT,
-              ArmKind.JDBC,
-              ArmKind.JPA),
-          of("spread", "PostgreSQL, spread", POSTGRESQL, UNIFORM, 64, CHECKOUT, ArmKind.JDBC),
-          of("single", "PostgreSQL, spread", POSTGRESQL, UNIFORM, 1, CHECKOUT, ArmKind.JDBC),
-          of(
-              "card",
-              "PostgreSQL, card order",
-              POSTGRESQL,
-              HOT,
-              64,
-              SalePath.CARD_ORDER,
-              ArmKind.JDBC,
-              ArmKind.OURS),
-          of(
-              "cancel",
-              "PostgreSQL, checkout and cancel",
-              POSTGRESQL,
-              HOT,
-              64,
-              SalePath.CANCELLATION,
-              ArmKind.JDBC,
-              ArmKind.OURS),
-          of(
-              "joined-hot",
-              "PostgreSQL, in your transaction, hot SKU",
-              POSTGRESQL,
-              HOT,
-              64,
-              SalePath.JOINED_TRANSACTION,
-              ArmKind.JDBC),
+          of("hot", "PostgreSQL, hot SKU", POSTGRESQL, HOT, 128, CHECKOUT),
+          of("hot-no-keys", "PostgreSQL, hot SKU, no foreign keys", POSTGRESQL, HOT, 128, CHECKOUT)
+              .withoutForeignKeys(),
+          of("spread", "PostgreSQL, spread", POSTGRESQL, UNIFORM, 64, CHECKOUT),
+          of("single", "PostgreSQL, spread", POSTGRESQL, UNIFORM, 1, CHECKOUT),
+          of("card", "PostgreSQL, card order", POSTGRESQL, HOT, 64, CARD_ORDER),
+          of("cancel", "PostgreSQL, checkout and cancel", POSTGRESQL, HOT, 64, CANCELLATION),
+          of("coupon", "PostgreSQL, first-come coupon", POSTGRESQL, HOT, 64, COUPON_ISSUE),
+          of("sold-out", "PostgreSQL, sold-out rejection", POSTGRESQL, HOT, 64, SOLD_OUT),
           of(
               "joined-spread",
               "PostgreSQL, in your transaction, spread",
               POSTGRESQL,
               UNIFORM,
               64,
-              SalePath.JOINED_TRANSACTION,
-              ArmKind.JDBC),
+              JOINED_TRANSACTION),
           of(
-              "coupon",
-              "PostgreSQL, first-come coupon",
+              "joined-hot",
+              "PostgreSQL, in your transaction, hot SKU",
               POSTGRESQL,
               HOT,
               64,
-              SalePath.COUPON_ISSUE,
-              ArmKind.JDBC),
+              JOINED_TRANSACTION),
           of(
-              "sold-out",
-              "PostgreSQL, sold-out rejection",
-              POSTGRESQL,
+                  "joined-work",
+                  "PostgreSQL, in your transaction, hot SKU, 5 ms of work",
+                  POSTGRESQL,
+                  HOT,
+                  64,
+                  JOINED_TRANSACTION)
+              .withHostWork(Duration.ofMillis(5)),
+          of("mysql-hot", "MySQL, hot SKU", MYSQL, HOT, 128, CHECKOUT),
+          of("mysql-single", "MySQL, spread", MYSQL, UNIFORM, 1, CHECKOUT),
+          of(
+              "mysql-joined-spread",
+              "MySQL, in your transaction, spread",
+              MYSQL,
+              UNIFORM,
+              64,
+              JOINED_TRANSACTION),
+          of(
+              "mysql-joined-hot",
+              "MySQL, in your transaction, hot SKU",
+              MYSQL,
               HOT,
               64,
-              SalePath.SOLD_OUT,
-              ArmKind.JDBC),
-          of("mariadb", "MariaDB, hot SKU", StoreKind.MARIADB, HOT, 128, CHECKOUT, ArmKind.JDBC),
-          of("h2", "H2 in memory, spread", StoreKind.H2, UNIFORM, 1, CHECKOUT, ArmKind.JDBC),
-          of(
-              "memory",
-              "In-memory store, hot SKU",
-              StoreKind.MEMORY,
-              HOT,
-              8,
-              CHECKOUT,
-              ArmKind.MAPS));
+              JOINED_TRANSACTION),
+          of("mariadb", "MariaDB, hot SKU", MARIADB, HOT, 128, CHECKOUT),
+          of("h2", "H2 in memory, spread", H2, UNIFORM, 1, CHECKOUT),
+          of("memory", "In-memory store, hot SKU", MEMORY, HOT, 8, CHECKOUT));
 
-  /** An implementation on a path. */
-  record Contestant(ArmKind arm, SalePath path) {
-    String label() {
-      return switch (arm) {
-        case OURS -> "engine's " + path.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        case MAPS -> "plain maps";
-        default -> arm.name();
-      };
-    }
+  private static Scenario of(
+      String name, String title, StoreKind store, Workload workload, int callers, SalePath path) {
+    return new Scenario(name, title, store, workload, callers, path, Duration.ZERO, true);
   }
 
-  /** As a baseline, the engine runs its plain checkout. */
-  private static Scenario of(
-      String name,
-      String title,
-      StoreKind store,
-      Workload workload,
-      int callers,
-      SalePath path,
-      ArmKind... baselines) {
-    Stream<Contestant> others =
-        Stream.of(baselines).map(arm -> new Contestant(arm, arm == ArmKind.OURS ? CHECKOUT : path));
-    return new Scenario(
-        name,
-        title,
-        store,
-        workload,
-        callers,
-        Stream.concat(Stream.of(new Contestant(ArmKind.OURS, path)), others).toList());
+  private Scenario withHostWork(Duration time) {
+    return new Scenario(name, title, store, workload, callers, path, time, hasForeignKeys);
+  }
+
+  private Scenario withoutForeignKeys() {
+    return new Scenario(name, title, store, workload, callers, path, hostWork, false);
+  }
+
+  /** Returns a scenario that runs the same code at a higher rate, to warm up the JIT compiler. */
+  Scenario withoutContention() {
+    return hasServer() ? of(name, title, store, UNIFORM, 32, path) : this;
+  }
+
+  /** Returns the engine, followed by its baselines. */
+  List<ArmKind> arms() {
+    return hasServer()
+        ? List.of(ArmKind.OURS, ArmKind.JPA, ArmKind.JDBC)
+        : List.of(ArmKind.OURS, store == MEMORY ? ArmKind.MAPS : ArmKind.JDBC);
+  }
+
+  private boolean hasServer() {
+    return store != MEMORY && store != H2;
   }
 
   static Scenario named(String name) {

@@ -30,6 +30,11 @@ interface Shop {
     return 0;
   }
 
+  /** Drops the foreign keys of the engine's tables permanently. Needs PostgreSQL. */
+  default void dropForeignKeys() throws SQLException {
+    throw new UnsupportedOperationException("this store has no foreign keys");
+  }
+
   /** The processor time of the database's processes so far, or 0 if they are not known. */
   default long cpuNanos() {
     return 0;

@@ -25,6 +25,7 @@ final class Trial {
   private int firstComeCoupons;
   private boolean hasSoldOutSku;
   private SalePath path = SalePath.CHECKOUT;
+  private Duration hostWork = Duration.ZERO;
   private Carts carts;
 
   Trial(StoreKind store, ArmKind kind, InitialRows rows, Settings settings)
@@ -63,6 +64,15 @@ final class Trial {
     prepare(next, workload, (int) (store.checkoutsPerSecond * (time.toMillis() + 1_000) / 1_000));
   }
 
+  /** Sets how long a joined transaction works between its checkout and its commit. */
+  void setHostWork(Duration time) {
+    hostWork = time;
+  }
+
+  void dropForeignKeys() throws SQLException {
+    shop.dropForeignKeys();
+  }
+
   /** Runs the prepared path once. */
   long run() throws SQLException {
     return switch (path) {
@@ -77,7 +87,7 @@ final class Trial {
       }
       case JOINED_TRANSACTION -> {
         hostRows.increment();
-        yield arm.checkoutInTransaction(nextCart());
+        yield arm.checkoutInTransaction(nextCart(), hostWork);
       }
       case COUPON_ISSUE -> {
         int claim = claims.getAndIncrement();

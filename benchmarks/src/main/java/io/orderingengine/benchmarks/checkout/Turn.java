@@ -88,6 +88,10 @@ record Turn(long calls, double rate, double ownMicros, double databaseMicros, do
         (last.compilerMillis - first.compilerMillis) / 1e3 / seconds);
   }
 
+  static boolean hasEnoughCalls(List<Turn> turns) {
+    return turns.stream().mapToLong(Turn::calls).sum() >= MIN_CALLS;
+  }
+
   /**
    * Returns whether a warm-up is over: the last two turns were at most 5% faster than the two
    * before, and the JIT compiler was mostly idle in them.
@@ -95,7 +99,7 @@ record Turn(long calls, double rate, double ownMicros, double databaseMicros, do
   static boolean isStable(List<Turn> turns) {
     int n = turns.size();
     return n >= 4
-        && turns.stream().mapToLong(Turn::calls).sum() >= MIN_CALLS
+        && hasEnoughCalls(turns)
         && turns.get(n - 1).rate + turns.get(n - 2).rate
             <= 1.05 * (turns.get(n - 3).rate + turns.get(n - 4).rate)
         && turns.get(n - 1).compiling + turns.get(n - 2).compiling < 2 * 0.15;

@@ -14,6 +14,7 @@ import org.w3c.dom.Document;
 
 class ReportTest {
   private static final Scenario SINGLE = Scenario.named("single");
+  private static final Scenario MEMORY = Scenario.named("memory");
 
   private static List<Turn> turns(double compiling, double... rates) {
     return DoubleStream.of(rates)
@@ -21,13 +22,46 @@ class ReportTest {
         .toList();
   }
 
-  private static List<Comparison> comparisons() {
+  private static List<String> lines(Scenario scenario, ArmKind arm, double... rates) {
+    return turns(0, rates).stream().map(turn -> Comparison.line(scenario, arm, turn)).toList();
+  }
+
+  private static List<String> lines() {
     List<String> lines = new ArrayList<>(List.of(Comparison.HEADER));
-    turns(0, 1_000, 3_000, 2_049)
-        .forEach(turn -> lines.add(Comparison.line(SINGLE, SINGLE.contestants().get(0), turn)));
-    turns(0, 2_000, 1_000, 683)
-        .forEach(turn -> lines.add(Comparison.line(SINGLE, SINGLE.contestants().get(1), turn)));
-    return Comparison.of(List.of(SINGLE), lines);
+    lines.addAll(lines(SINGLE, ArmKind.OURS, 1_000, 3_000, 2_049));
+    lines.addAll(lines(SINGLE, ArmKind.JPA, 250, 500, 683));
+    lines.addAll(lines(SINGLE, ArmKind.JDBC, 2_000, 1_000, 683));
+    lines.addAll(lines(MEMORY, ArmKind.OURS, 100));
+    lines.addAll(lines(MEMORY, ArmKind.MAPS, 400));
+    return lines;
+  }
+
+  private static List<Comparison> comparisons() {
+    return Comparison.of(lines());
+  }
+
+  @Test
+  void resumingMeasuresTheMissingOrTheNamedScenarios(@TempDir Path folder) throws Exception {
+    Path file = Files.write(folder.resolve("turns.csv"), lines());
+    assertThat(Report.select(List.of("--resume", "--publish"), file))
+        .hasSize(Scenario.ALL.size() - 2)
+        .doesNotContain(SINGLE, MEMORY);
+    assertThat(Files.readAllLines(file)).isEqualTo(lines());
+
+    assertThat(Report.select(List.of("--resume", "single"), file)).containsExactly(SINGLE);
+    assertThat(Comparison.of(Files.readAllLines(file)))
+        .map(Comparison::scenario)
+        .containsExactly(MEMORY);
+
+    assertThat(Report.select(List.of("--publish"), file)).isEqualTo(Scenario.ALL);
+    assertThat(Files.readAllLines(file)).containsExactly(Comparison.HEADER);
+  }
+
+  @Test
+  void scenarioWithoutForeignKeysRunsLast() {
+    assertThat(Rounds.inRunOrder(List.of("hot-no-keys", "single", "hot")))
+        .map(Scenario::name)
+        .containsExactly("single", "hot", "hot-no-keys");
   }
 
   @Test
@@ -42,7 +76,21 @@ class ReportTest {
   @Test
   void ratiosAreTakenWithinEachRound() {
     assertThat(Comparison.table(comparisons()))
-        .endsWith("| PostgreSQL, spread | 1 | 2,000 | JDBC | 1,000 | **3.0** | 0.50 to 3.0 |\n");
+        .endsWith(
+            """
+            | PostgreSQL, spread | 1 | 2,000 | **4.0** | 3.0 to 6.0 | **3.0** | 0.50 to 3.0 |
+            | In-memory store, hot SKU | 8 | 100 | | | **0.25** (plain maps) | 0.25 to 0.25 |
+            """);
+  }
+
+  @Test
+  void publishedTableListsEveryScenario() throws Exception {
+    String page = Files.readString(Path.of("../docs/performance.md"));
+    assertThat(Scenario.ALL)
+        .allSatisfy(
+            scenario ->
+                assertThat(page)
+                    .contains("| " + scenario.title() + " | " + scenario.callers() + " |"));
   }
 
   @Test
@@ -50,11 +98,6 @@ class ReportTest {
     String before =
         Files.readString(
             Files.copy(Path.of("../docs/performance.md"), docs.resolve("performance.md")));
-    assertThat(Scenario.ALL)
-        .allSatisfy(
-            scenario ->
-                assertThat(before)
-                    .contains("| " + scenario.title() + " | " + scenario.callers() + " |"));
 
     Report.publish(comparisons(), docs);
 
@@ -66,6 +109,7 @@ class ReportTest {
         DocumentBuilderFactory.newInstance()
             .newDocumentBuilder()
             .parse(docs.resolve("performance.svg").toFile());
-    assertThat(chart.getDocumentElement().getTextContent()).contains("1 caller, vs JDBC", "3.0×");
+    assertThat(chart.getDocumentElement().getTextContent())
+        .contains("1 caller", "vs JPA", "4.0×", "vs JDBC", "3.0×");
   }
 }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -13,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each path leaves consistent rows, with the engine and with hand-written JDBC. */
+/** Each path leaves consistent rows, with the engine, hand-written JDBC and JPA. */
 @Tag("everything")
 class TrialTest {
   private static final InitialRows ROWS = new InitialRows(50, 400, 50, 0);
@@ -29,7 +32,7 @@ class TrialTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"OURS", "JDBC"})
+  @EnumSource(names = {"OURS", "JDBC", "JPA"})
   void allPathsLeaveConsistentRows(ArmKind kind) throws Exception {
     Trial trial = trial(kind);
     for (SalePath path : SalePath.values()) {
@@ -38,6 +41,26 @@ class TrialTest {
           .parallel()
           .forEach(call -> assertThatNoException().as("%s", path).isThrownBy(trial::run));
     }
+    assertThatNoException().isThrownBy(trial::check);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"OURS", "JDBC", "JPA"})
+  void joinedWorkWithoutForeignKeysLeavesConsistentRows(ArmKind kind) throws Exception {
+    Trial trial = trial(kind);
+    trial.dropForeignKeys();
+    try (Connection connection = DriverManager.getConnection(url);
+        ResultSet keys =
+            connection.getMetaData().getImportedKeys(null, null, "ordering_order_item")) {
+      assertThat(keys.next()).as("a foreign key is left").isFalse();
+    }
+    Duration work = Duration.ofMillis(50);
+    trial.setHostWork(work);
+    trial.prepare(SalePath.JOINED_TRANSACTION, Workload.HOT, 2);
+    trial.run();
+    long start = System.nanoTime();
+    trial.run();
+    assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(work.toNanos());
     assertThatNoException().isThrownBy(trial::check);
   }
 
