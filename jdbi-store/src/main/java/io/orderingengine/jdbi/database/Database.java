@@ -243,6 +243,14 @@ public interface Database {
   JoinSettings join(Handle handle, boolean isLockingQuery) throws SQLException;
 
   /**
+   * Returns a statement with which a joined step waits for its turn to update a hot row, or null if
+   * waiting for the row itself is as cheap.
+   */
+  default @Nullable Select<?> queueFor(String table, long id) {
+    return null;
+  }
+
+  /**
    * Discards the work of the host's transaction. If the database can, it also refuses writes until
    * the host ends the transaction.
    */

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
 
 /**
  * PostgreSQL 15 or newer, with pgjdbc, which sends several parameterized statements in one round
@@ -66,13 +67,15 @@ public final class PostgreSql implements Database {
   private final Map<List<Object>, String> texts = new ConcurrentHashMap<>();
 
   private final Duration deadlockTimeout;
+  private final boolean mayQueue;
 
   /** Creates a PostgreSQL database whose settings are not known yet. */
   public PostgreSql() {
-    this(Duration.ofSeconds(1));
+    this(Duration.ofSeconds(1), false);
   }
 
-  private PostgreSql(Duration deadlockTimeout) {
+  private PostgreSql(Duration deadlockTimeout, boolean mayQueue) {
+    this.mayQueue = mayQueue;
     this.deadlockTimeout = deadlockTimeout;
   }
 
@@ -93,7 +96,8 @@ public final class PostgreSql implements Database {
             "SELECT e FROM current_setting('server_encoding') AS e WHERE e <> 'UTF8'",
             "the database cannot store all characters: create one with ENCODING 'UTF8'");
     requireSeveral(handle.getConnection());
-    return new PostgreSql(PostgreSqlSettings.deadlockTimeout(handle));
+    return new PostgreSql(
+        PostgreSqlSettings.deadlockTimeout(handle), PostgreSqlQueue.isPermitted(handle));
   }
 
   /** Checks that the driver can send statements with different columns in one round trip. */
@@ -252,6 +256,12 @@ public final class PostgreSql implements Database {
   @Override
   public JoinSettings join(Handle handle, boolean isLockingQuery) {
     return PostgreSqlSettings.join(handle, deadlockTimeout);
+  }
+
+  @Override
+  public @Nullable Select<?> queueFor(String table, long id) {
+
+    return mayQueue ? PostgreSqlQueue.enter(table, id) : null;
   }
 
   /**

@@ -30,13 +30,21 @@ final class PostgreSqlSettings {
               Stream.of("statement_timeout", "lock_timeout", "plan_cache_mode"), SCANS.stream())
           .toList();
 
+  /** Whether the transaction had neither written nor locked a row when the current step began. */
+  static final String HELD_NO_ROWS = "ordering_engine.held_no_rows";
+
   /**
-   * The server keeps the host's settings in variables, because reading them would take a round
+   * Copies the host's settings to variables in the server, because reading them would take a round
    * trip.
    */
-  private static final Simple SAVE = copy("", "ordering_engine.");
+  private static final Simple SAVE =
+      new Simple(
+          copy("", "ordering_engine.")
+              + ", set_config('"
+              + HELD_NO_ROWS
+              + "', CAST(pg_current_xact_id_if_assigned() IS NULL AS TEXT), true)");
 
-  private static final Simple RESTORE = copy("ordering_engine.", "");
+  private static final Simple RESTORE = new Simple(copy("ordering_engine.", ""));
 
   private static final String BLOCKS_OTHERS =
       "SELECT EXISTS (SELECT 1 FROM pg_locks"
@@ -61,14 +69,13 @@ final class PostgreSqlSettings {
     return "set_config('" + setting + "', '" + value + "', true)";
   }
 
-  private static Simple copy(String fromPrefix, String toPrefix) {
-    return new Simple(
-        CHANGED.stream()
-            .map(
-                setting ->
-                    "set_config('%2$s%3$s', current_setting('%1$s%3$s'), true)"
-                        .formatted(fromPrefix, toPrefix, setting))
-            .collect(Collectors.joining(", ", "SELECT ", "")));
+  private static String copy(String fromPrefix, String toPrefix) {
+    return CHANGED.stream()
+        .map(
+            setting ->
+                "set_config('%2$s%3$s', current_setting('%1$s%3$s'), true)"
+                    .formatted(fromPrefix, toPrefix, setting))
+        .collect(Collectors.joining(", ", "SELECT ", ""));
   }
 
   static Duration deadlockTimeout(Handle handle) {

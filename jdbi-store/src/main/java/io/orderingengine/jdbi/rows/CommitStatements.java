@@ -1,5 +1,7 @@
 package io.orderingengine.jdbi.rows;
 
+import static java.util.function.Predicate.not;
+
 import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.sql.SqlColumn;
@@ -12,6 +14,7 @@ import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.TableColumn;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,14 +55,30 @@ public final class CommitStatements {
   private static final List<Table<?>> CONTESTED =
       List.of(Table.CUSTOMER_LIMITS, Table.COMMAND_KEYS);
 
+  /**
+   * The tables besides the order items whose new rows reference product options. A commit with such
+   * rows does not queue: it would wait with a key lock on the option, and could deadlock with a
+   * host's {@code FOR UPDATE}.
+   */
+  private static final Set<Table<?>> REFERENCE_OPTIONS =
+      Set.of(Table.STOCK_ADJUSTMENTS, Table.CUSTOMER_LIMITS);
+
   private final List<Write> writes;
   private final List<Write> guardsFirst;
+  private final List<Write> beforeOptions;
+  private final List<Write> fromOptions;
+  private final StoreTables tables;
 
   /** The rows of one kind of change to one table, and the statement that writes them. */
   private record Write(
-      Table<?> table, Function<Changes, List<?>> rows, Function<Changes, SqlStatement> statement) {}
+      Table<?> table, Function<Changes, List<?>> rows, Function<Changes, SqlStatement> statement) {
+    boolean precedesOptions() {
+      return table.ordinal() < Table.PRODUCT_OPTIONS.ordinal();
+    }
+  }
 
   public CommitStatements(StoreTables tables) {
+    this.tables = tables;
     List<Write> inserts =
         Table.ALL.stream()
             .map(table -> new Write(table, all -> all.inserts(table), inserts(table, tables)))
@@ -89,6 +108,19 @@ public final class CommitStatements {
                     : Stream.concat(inserts.stream(), updates.stream()),
                 deletes.stream())
             .toList();
+    Predicate<Write> isItems = insert -> insert.table == Table.ORDER_ITEMS;
+    beforeOptions =
+        Stream.concat(
+                inserts.stream().filter(isItems.negate()),
+                updates.stream().filter(Write::precedesOptions))
+            .toList();
+    fromOptions =
+        Stream.of(
+                updates.stream().filter(not(Write::precedesOptions)),
+                inserts.stream().filter(isItems),
+                deletes.stream())
+            .flatMap(Function.identity())
+            .toList();
   }
 
   /**
@@ -97,7 +129,7 @@ public final class CommitStatements {
    * as they do in {@link #guardsFirst}.
    */
   private static Stream<Write> updatesBeforeReferences(List<Write> inserts, List<Write> updates) {
-    Predicate<Write> isEarly = update -> update.table.ordinal() < Table.PRODUCT_OPTIONS.ordinal();
+    Predicate<Write> isEarly = Write::precedesOptions;
     Predicate<Write> isLate =
         insert -> REFERENCE_UPDATED_ROWS.contains(insert.table) || CONTESTED.contains(insert.table);
     return Stream.of(
@@ -278,6 +310,23 @@ public final class CommitStatements {
    */
   public List<SqlStatement> guardsFirst(Changes changes) {
     return of(changes, guardsFirst);
+  }
+
+  /**
+   * Returns the statements of a joined commit that competes for a product option. If the database
+   * can queue for the option, everything else is written first, with its foreign key checks. The
+   * order items follow the option, because their checks lock it too.
+   */
+  public List<SqlStatement> withHotOption(Changes changes, long optionId) {
+    SqlStatement queue =
+        tables.database().queueFor(tables.name(Table.PRODUCT_OPTIONS.name()), optionId);
+    if (queue == null || !Collections.disjoint(changes.inserted(), REFERENCE_OPTIONS)) {
+      return of(changes);
+    }
+    List<SqlStatement> statements = of(changes, beforeOptions);
+    statements.add(queue);
+    statements.addAll(of(changes, fromOptions));
+    return statements;
   }
 
   private static List<SqlStatement> of(Changes changes, List<Write> writes) {

@@ -216,12 +216,19 @@ public final class HostTransactions implements Transactions {
         transaction -> {
           boolean locksGaps =
               database.hasLockingReads() && transaction.reads() == Reads.SNAPSHOT_UNLESS_LOCKING;
-          List<SqlStatement> all = locksGaps ? writes.guardsFirst(changes) : writes.of(changes);
-          hotRows.watch(changes, () -> transaction.write(all));
+          hotRows.watch(changes, hot -> transaction.write(statements(changes, locksGaps, hot)));
           if (locksGaps) {
             written.add(transaction.connection());
           }
         });
+  }
+
+  private List<SqlStatement> statements(
+      Changes changes, boolean locksGaps, @Nullable Long hotOption) {
+    if (locksGaps) {
+      return writes.guardsFirst(changes);
+    }
+    return hotOption == null ? writes.of(changes) : writes.withHotOption(changes, hotOption);
   }
 
   /** Inserts the key and undoes that, which fails if another transaction has inserted it. */

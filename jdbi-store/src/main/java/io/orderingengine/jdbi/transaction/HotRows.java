@@ -11,10 +11,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Logs one warning if commands in the host's transactions keep waiting for the same row. A command
- * counts as waiting if it starts to write a row while another one still is. Thread-safe.
+ * Finds the rows that commands in the host's transactions compete for, and logs one warning if they
+ * keep waiting for the same row. A command counts as waiting if it starts to write a row while
+ * another one still is. Thread-safe.
  */
 final class HotRows {
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
@@ -28,12 +31,12 @@ final class HotRows {
           + " afterwards: see docs/recipes.md#your-own-rows-under-high-load";
 
   private final StoreTables tables;
-  private volatile boolean hasWarned;
 
   // Guarded by this.
   private final Map<Id, Integer> writers = new HashMap<>();
   private final Map<Id, Integer> waits = new HashMap<>();
   private long windowStart = System.nanoTime();
+  private boolean hasWarned;
 
   private record Id(Table<?> table, long id) {}
 
@@ -41,19 +44,20 @@ final class HotRows {
     this.tables = tables;
   }
 
-  /** Runs the statements that write these changes. */
-  void watch(Changes changes, Runnable write) {
-    if (hasWarned) {
-      write.run();
-      return;
-    }
+  /**
+   * Runs the statements that write these changes.
+   *
+   * @param write receives the id of the product option that most other commands are writing, or
+   *     null if they write none of these
+   */
+  void watch(Changes changes, Consumer<@Nullable Long> write) {
     List<Id> rows = new ArrayList<>();
     for (Table<? extends Row> table : changes.updated()) {
       changes.updates(table).forEach(update -> rows.add(new Id(table, update.after().id())));
     }
     try {
       warn(enter(rows));
-      write.run();
+      write.accept(hottestOption(rows));
     } finally {
       leave(rows);
     }
@@ -75,6 +79,19 @@ final class HotRows {
     }
     hasWarned |= !hot.isEmpty();
     return hot;
+  }
+
+  private synchronized @Nullable Long hottestOption(List<Id> rows) {
+    Long hottest = null;
+    int most = 1;
+    for (Id row : rows) {
+      int count = writers.getOrDefault(row, 0);
+      if (row.table == Table.PRODUCT_OPTIONS && count > most) {
+        hottest = row.id;
+        most = count;
+      }
+    }
+    return hottest;
   }
 
   private synchronized void leave(List<Id> rows) {
