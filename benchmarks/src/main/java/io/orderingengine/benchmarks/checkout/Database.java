@@ -55,7 +55,6 @@ enum Database {
       // Without local states the driver asks the server for them in each transaction.
       case MYSQL ->
           Map.of(
-              "useLocalSessionState", "true",
               "useLocalTransactionState", "true",
               "cachePrepStmts", "true",
               "allowMultiQueries", "true",

@@ -136,6 +136,9 @@ final class DatabaseShop implements Shop {
           kind == ArmKind.UPDATE || (kind != ArmKind.JPA && database == Database.POSTGRESQL));
       database.rivalsSettings(kind).forEach(config::addDataSourceProperty);
     }
+    if (database == Database.MYSQL) { // as docs/databases.md recommends
+      config.addDataSourceProperty("useLocalSessionState", "true");
+    }
     if (kind == ArmKind.UPDATE && (database == Database.MARIADB || database == Database.MYSQL)) {
       config.addDataSourceProperty("useServerPrepStmts", "true");
     }

@@ -10,8 +10,9 @@ import java.util.function.ToLongFunction;
 import javax.sql.DataSource;
 
 /**
- * PostgreSQL: a single statement writes everything and commits by itself. It updates the stocks
- * after all other writes, in the order of their ids, and divides by zero if a guard fails.
+ * PostgreSQL: one round trip writes everything and commits by itself. It updates the stocks after
+ * all other writes, in the order of their ids, and divides by zero if a guard fails. Callers queue
+ * for a hot SKU or coupon on an advisory lock.
  */
 final class PostgreSqlJdbcArm extends JdbcArm {
   private static final String VALUES =
@@ -156,17 +157,22 @@ final class PostgreSqlJdbcArm extends JdbcArm {
       INSERT INTO ordering_stock_adjustment (id, product_detail_id, units, created_at, order_id)
       SELECT id, sku, quantity, now(), order_id FROM s""";
 
+  /** Queues on an advisory lock. Its key is negative, unlike a SKU's. */
   private static final String ISSUE =
       """
+      SELECT pg_advisory_xact_lock(?);
       WITH c AS (
         UPDATE ordering_coupon SET quantity = quantity - 1, modified_at = now()
         WHERE id = ? AND quantity > 0 RETURNING id, validity_micros),
       i AS (
         INSERT INTO ordering_issued_coupon (id, user_id, coupon_id, status, expired_at, created_at)
         SELECT ?, ?, id, 'ISSUED', now() + validity_micros * INTERVAL '1 microsecond', now() FROM c
-        RETURNING id, user_id)
-      INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version, created_at)
-      SELECT id, id % 13, 'COUPON_ISSUED', id, user_id, 0, 1, now() FROM i""";
+        RETURNING id, user_id),
+      e AS (
+        INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version, created_at)
+        SELECT id, id % 13, 'COUPON_ISSUED', id, user_id, 0, 1, now() FROM i
+        RETURNING 1)
+      SELECT 1 / COUNT(*) FROM e""";
 
   /** The rows that a checkout writes besides its items and its stocks. */
   private static final long OTHER_ROWS = 7;
@@ -217,7 +223,9 @@ final class PostgreSqlJdbcArm extends JdbcArm {
   @Override
   public long issueCoupon(long coupon, long user) throws SQLException {
     long id = newIds(1);
-    change(ISSUE, coupon, id, user);
+    try (Connection connection = pool.getConnection()) {
+      execute(connection, ISSUE, -coupon, coupon, id, user);
+    }
     return id;
   }
 
@@ -239,7 +247,7 @@ final class PostgreSqlJdbcArm extends JdbcArm {
     long[] quantities = numbers(cart, Cart.Line::quantity);
     long lines = skus.length;
     long lastSku = skus[skus.length - 1];
-    boolean queues = Boolean.getBoolean("advisory") && previousSku.getAndSet(lastSku) == lastSku;
+    boolean queues = previousSku.getAndSet(lastSku) == lastSku;
     List<Object> values =
         List.of(
             order.id,
