@@ -2,6 +2,10 @@ package io.orderingengine.jdbi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.alibaba.druid.pool.DruidDataSource;
+import com.alibaba.druid.wall.WallConfig;
+import com.alibaba.druid.wall.WallFilter;
+import com.alibaba.druid.wall.spi.PGWallProvider;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
@@ -114,6 +118,32 @@ class HotOptionQueueTest {
           whileBuyersWait(connection -> connection);
           assertThat(acceptedBuyers()).isEqualTo(BUYERS);
         });
+  }
+
+  @Test
+  void queuePassesDruidsWallFilter() throws Exception {
+    Schema.in(EachDatabase.at(url)).migrate();
+    var config = new WallConfig(PGWallProvider.DEFAULT_CONFIG_DIR);
+    config.setStrictSyntaxCheck(false);
+    config.setNoneBaseStatementAllow(true);
+    config.setMultiStatementAllow(true);
+    var wall = new WallFilter();
+    wall.setConfig(config);
+    try (var pool = new DruidDataSource()) {
+      pool.setUrl(url);
+      pool.setTestWhileIdle(false);
+      pool.setMaxActive(16);
+      pool.setProxyFilters(List.of(wall));
+      open(pool, red(BUYERS + 1));
+      whileBuyersWait(
+          connection -> assertThat(locks("locktype = 'advisory'")).isEqualTo(BUYERS - 1));
+      assertThat(acceptedBuyers()).isEqualTo(BUYERS);
+      engine.close();
+      engine =
+          OrderingEngine.builder()
+              .store(JdbiStore.of(EachDatabase.at(url)).build())
+              .build(); // for the audit
+    }
   }
 
   @Test

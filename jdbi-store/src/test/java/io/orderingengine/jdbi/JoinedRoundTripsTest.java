@@ -34,8 +34,8 @@ class JoinedRoundTripsTest {
   }
 
   @Test
-  void checkoutOnMariaDbTakesOneReadAndOneWrite() throws SQLException {
-    assertThat(roundTrips(MariaDbServer.NEWEST.url())).isEqualTo(2);
+  void checkoutOnMariaDbAlsoQueriesTheIsolationLevel() throws SQLException {
+    assertThat(roundTrips(MariaDbServer.NEWEST.url())).isEqualTo(4);
   }
 
   /** Connector/J asks the server for the isolation level, unless it may use its local state. */
