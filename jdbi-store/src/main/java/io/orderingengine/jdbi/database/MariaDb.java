@@ -167,8 +167,20 @@ public final class MariaDb extends InnoDb {
   public void send(
       Connection connection, Timeouts timeouts, List<? extends SqlStatement> statements)
       throws SQLException {
+    String prefix =
+        areSimple(statements) ? "" : within(timeouts, statements.contains(Simple.COMMIT));
+    if (isCluster) {
+      GaleraResponses.send(statements, checked -> run(connection, prefix, checked));
+    } else {
+      run(connection, prefix, statements);
+    }
+  }
+
+  private static void run(
+      Connection connection, String prefix, List<? extends SqlStatement> statements)
+      throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      statement.execute(text(timeouts, statements));
+      statement.execute(text(prefix, statements));
       for (SqlStatement each : statements) {
         if (each instanceof Select<?> select) {
           read(statement, select);
@@ -178,15 +190,11 @@ public final class MariaDb extends InnoDb {
     }
   }
 
-  private String text(Timeouts timeouts, List<? extends SqlStatement> statements) {
+  private static String text(String prefix, List<? extends SqlStatement> statements) {
     if (statements.size() == 1 && statements.get(0) instanceof Simple alone) {
       return alone.sql();
     }
-    var text = new StringBuilder();
-    if (!areSimple(statements)) {
-      text.append(within(timeouts, statements.contains(Simple.COMMIT)));
-    }
-    text.append("BEGIN NOT ATOMIC\n");
+    var text = new StringBuilder(prefix).append("BEGIN NOT ATOMIC\n");
     for (SqlStatement each : statements) {
       text.append(text(each)).append(guard(each)).append(";\n");
     }
