@@ -90,11 +90,8 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
     return new DatabaseServer(url, process(data.resolve("postmaster.pid")));
   }
 
-  /**
-   * MariaDB from Maven Central, which is in a jar beside this one. Concurrent installations fail,
-   * so they run one at a time.
-   */
-  private static synchronized DatabaseServer mariaDb(Path directory) throws IOException {
+  /** MariaDB from Maven Central, which is in a jar beside this one. */
+  private static DatabaseServer mariaDb(Path directory) throws IOException {
     Path data = directory.resolve("data-" + UUID.randomUUID());
     String user = "--user=" + System.getProperty("user.name");
     DBConfiguration files =
