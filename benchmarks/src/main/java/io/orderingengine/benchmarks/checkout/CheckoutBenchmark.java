@@ -42,7 +42,7 @@ public class CheckoutBenchmark {
   @Param("postgresql")
   public String store;
 
-  /** One of {@link ArmKind}. */
+  /** One of {@link Implementation}. */
   @Param({"ours", "jdbc"})
   public String arm;
 
@@ -58,7 +58,7 @@ public class CheckoutBenchmark {
     trial =
         new Trial(
             constant(StoreKind.class, store),
-            constant(ArmKind.class, arm),
+            constant(Implementation.class, arm),
             InitialRows.of(settings.oldOrders()),
             settings);
   }

@@ -24,7 +24,7 @@ record Comparison(Scenario scenario, List<String> turns) {
       """;
 
   /** Returns a line of the file with all turns. */
-  static String line(Scenario scenario, ArmKind arm, Turn turn) {
+  static String line(Scenario scenario, Implementation arm, Turn turn) {
     return String.format(
         Locale.ROOT,
         "%s,%s,%s,%.1f,%.1f,%.1f",
@@ -50,12 +50,12 @@ record Comparison(Scenario scenario, List<String> turns) {
         .toList();
   }
 
-  List<ArmKind> baselines() {
+  List<Implementation> baselines() {
     return scenario.arms().stream().skip(1).toList();
   }
 
   /** Returns the calls per second, round by round. */
-  double[] rates(ArmKind arm) {
+  double[] rates(Implementation arm) {
     return turns.stream()
         .map(line -> line.split(",", -1))
         .filter(fields -> fields[1].equals(arm.name()))
@@ -64,8 +64,8 @@ record Comparison(Scenario scenario, List<String> turns) {
   }
 
   /** Returns the ratios of the rates within each round. */
-  Statistics ratios(ArmKind baseline) {
-    double[] ours = rates(ArmKind.OURS);
+  Statistics ratios(Implementation baseline) {
+    double[] ours = rates(Implementation.OURS);
     double[] theirs = rates(baseline);
     return new ListStatistics(
         IntStream.range(0, ours.length)
@@ -88,11 +88,11 @@ record Comparison(Scenario scenario, List<String> turns) {
             scenario.title(),
             scenario.callers(),
             rate(),
-            baselines().contains(ArmKind.JPA) ? "" : "| | ",
+            baselines().contains(Implementation.JPA) ? "" : "| | ",
             baselines().stream().map(this::cells).collect(Collectors.joining(" | ")));
   }
 
-  private String cells(ArmKind baseline) {
+  private String cells(Implementation baseline) {
     Statistics ratios = ratios(baseline);
     return "**%s**%s | %s to %s"
         .formatted(
@@ -103,13 +103,13 @@ record Comparison(Scenario scenario, List<String> turns) {
   }
 
   /** Returns a label for the plain maps, which are shown in place of JDBC. */
-  static String note(ArmKind baseline) {
-    return baseline == ArmKind.MAPS ? " (plain maps)" : "";
+  static String note(Implementation baseline) {
+    return baseline == Implementation.MAPS ? " (plain maps)" : "";
   }
 
   /** Returns the engine's median with two significant digits, because a third would be noise. */
   private String rate() {
-    double median = new ListStatistics(rates(ArmKind.OURS)).getPercentile(50);
+    double median = new ListStatistics(rates(Implementation.OURS)).getPercentile(50);
     return String.format(Locale.ENGLISH, "%,.0f", new BigDecimal(median, new MathContext(2)));
   }
 }

@@ -43,11 +43,11 @@ enum Database {
   }
 
   /** The driver's settings that serve hand-written JDBC and Hibernate best. */
-  Map<String, String> rivalsSettings(ArmKind kind) {
+  Map<String, String> rivalsSettings(Implementation kind) {
     return switch (this) {
       case H2, MARIADB -> Map.of();
       case POSTGRESQL ->
-          kind == ArmKind.JPA
+          kind == Implementation.JPA
               ? Map.of("reWriteBatchedInserts", "true")
               : Map.of(
                   "prepareThreshold", "1",

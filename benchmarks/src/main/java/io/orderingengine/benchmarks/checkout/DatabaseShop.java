@@ -102,7 +102,7 @@ final class DatabaseShop implements Shop {
   }
 
   @Override
-  public Arm open(ArmKind kind) {
+  public Arm open(Implementation kind) {
     HikariDataSource pool = openPool(kind);
     if (kind.isEngine()) {
       var host = new HostTransaction(pool);
@@ -126,20 +126,22 @@ final class DatabaseShop implements Shop {
     };
   }
 
-  private HikariDataSource openPool(ArmKind kind) {
+  private HikariDataSource openPool(Implementation kind) {
     HikariConfig config = config(connections);
     if (!kind.isEngine()) {
       if (database != Database.MYSQL) { // MySQL is measured at its default, REPEATABLE READ
         config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
       }
       config.setAutoCommit(
-          kind == ArmKind.UPDATE || (kind != ArmKind.JPA && database == Database.POSTGRESQL));
+          kind == Implementation.UPDATE
+              || (kind != Implementation.JPA && database == Database.POSTGRESQL));
       database.rivalsSettings(kind).forEach(config::addDataSourceProperty);
     }
     if (database == Database.MYSQL) { // as docs/databases.md recommends
       config.addDataSourceProperty("useLocalSessionState", "true");
     }
-    if (kind == ArmKind.UPDATE && (database == Database.MARIADB || database == Database.MYSQL)) {
+    if (kind == Implementation.UPDATE
+        && (database == Database.MARIADB || database == Database.MYSQL)) {
       config.addDataSourceProperty("useServerPrepStmts", "true");
     }
     return new HikariDataSource(config);

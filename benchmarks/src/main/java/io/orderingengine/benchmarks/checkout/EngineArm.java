@@ -36,13 +36,13 @@ record EngineArm(OrderingEngine engine, List<OrderingEngine> relays, @Nullable H
 
   /** Opens an arm on a store, and its relays on another one with the same rows. */
   static EngineArm of(
-      ArmKind kind,
+      Implementation kind,
       OrderingStore own,
       Supplier<OrderingStore> stores,
       @Nullable HostTransaction host) {
     OrderingEngine engine =
-        OrderingEngine.builder().store(own).events(kind != ArmKind.SILENT).build();
-    if (kind != ArmKind.RELAYED) {
+        OrderingEngine.builder().store(own).events(kind != Implementation.SILENT).build();
+    if (kind != Implementation.RELAYED) {
       return new EngineArm(engine, List.of(), host);
     }
     OrderingStore store = stores.get();

@@ -5,7 +5,7 @@ import io.orderingengine.spi.OrderingStore;
 /** The engine's in-memory store. */
 record MemoryShop(OrderingStore rows, InitialRows initial) implements Shop {
   @Override
-  public Arm open(ArmKind kind) {
+  public Arm open(Implementation kind) {
     return switch (kind) {
       case OURS, SILENT, RELAYED -> EngineArm.of(kind, rows, () -> rows, null);
       case MAPS -> new MapsArm(initial);

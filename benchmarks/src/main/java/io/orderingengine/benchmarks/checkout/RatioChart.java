@@ -33,9 +33,9 @@ final class RatioChart {
         "<text x='12' y='24' font-size='15' font-weight='bold'>Throughput of the engine, relative to JPA and to hand-written JDBC</text>");
     chart.add(
         "<text x='12' y='44' fill='#5b6577'>Median and range of %s paired rounds. Callers and database share %s cores.</text>",
-        all.get(0).rates(ArmKind.OURS).length, Runtime.getRuntime().availableProcessors());
-    chart.legend(ArmKind.JPA, EVEN - 100);
-    chart.legend(ArmKind.JDBC, EVEN + 20);
+        all.get(0).rates(Implementation.OURS).length, Runtime.getRuntime().availableProcessors());
+    chart.legend(Implementation.JPA, EVEN - 100);
+    chart.legend(Implementation.JDBC, EVEN + 20);
     for (int power = -MOST_HALVINGS; power < MOST_DOUBLINGS; power++) {
       chart.gridLine(power, bottom);
     }
@@ -53,7 +53,7 @@ final class RatioChart {
         x, bottom + 18, power < 0 ? "1/" + (1 << -power) : (1 << power) + "×");
   }
 
-  private void legend(ArmKind baseline, int x) {
+  private void legend(Implementation baseline, int x) {
     add("<path d='M%s 64h%s' stroke='%s' stroke-width='%s'/>", x, BAR, colour(baseline), BAR);
     add("<text x='%s' y='68'>vs %s</text>", x + BAR + 6, baseline);
   }
@@ -66,14 +66,14 @@ final class RatioChart {
         y + 4,
         scenario.title(),
         scenario.callers() == 1 ? "1 caller" : scenario.callers() + " callers");
-    List<ArmKind> baselines = comparison.baselines();
+    List<Implementation> baselines = comparison.baselines();
     int first = y - (baselines.size() - 1) * BAR / 2;
     for (int i = 0; i < baselines.size(); i++) {
       bar(baselines.get(i), comparison.ratios(baselines.get(i)), first + i * BAR);
     }
   }
 
-  private void bar(ArmKind baseline, Statistics ratios, int y) {
+  private void bar(Implementation baseline, Statistics ratios, int y) {
     double median = ratios.getPercentile(50);
     add(
         "<path d='M%s %sH%s' stroke='%s' stroke-width='%s'/>",
@@ -87,8 +87,8 @@ final class RatioChart {
         Comparison.note(baseline));
   }
 
-  private static String colour(ArmKind baseline) {
-    return baseline == ArmKind.JPA ? "#6f93f5" : "#f0a35e";
+  private static String colour(Implementation baseline) {
+    return baseline == Implementation.JPA ? "#6f93f5" : "#f0a35e";
   }
 
   private static long x(double ratio) {

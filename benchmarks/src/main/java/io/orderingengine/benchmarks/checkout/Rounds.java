@@ -28,15 +28,15 @@ public final class Rounds {
 
   private static final int LATER_WARM_UP = 18;
 
-  private final Map<ArmKind, Trial> trials = new ConcurrentHashMap<>();
+  private final Map<Implementation, Trial> trials = new ConcurrentHashMap<>();
   private final Map<CodePath, List<Turn>> history = new HashMap<>();
   private final int rounds = Integer.getInteger("rounds", 7);
 
   /** The code that a turn runs. It stays warm from one scenario to the next. */
-  private record CodePath(ArmKind arm, SalePath path) {}
+  private record CodePath(Implementation arm, SalePath path) {}
 
   private interface ArmTask {
-    void run(ArmKind arm) throws Exception;
+    void run(Implementation arm) throws Exception;
   }
 
   private Rounds() {}
@@ -86,10 +86,10 @@ public final class Rounds {
     }
   }
 
-  private static void inParallel(List<ArmKind> arms, ArmTask task)
+  private static void inParallel(List<Implementation> arms, ArmTask task)
       throws InterruptedException, ExecutionException {
-    List<Callable<ArmKind>> calls = new ArrayList<>();
-    for (ArmKind arm : arms) {
+    List<Callable<Implementation>> calls = new ArrayList<>();
+    for (Implementation arm : arms) {
       calls.add(
           () -> {
             task.run(arm);
@@ -98,7 +98,7 @@ public final class Rounds {
     }
     ExecutorService threads = Executors.newCachedThreadPool();
     try {
-      for (Future<ArmKind> call : threads.invokeAll(calls)) {
+      for (Future<Implementation> call : threads.invokeAll(calls)) {
         call.get();
       }
     } finally {
@@ -112,10 +112,10 @@ public final class Rounds {
    */
   private void warmUp(Scenario scenario) throws Exception {
     int limit = history.isEmpty() ? FIRST_WARM_UP : LATER_WARM_UP;
-    List<ArmKind> cold = new ArrayList<>(scenario.arms());
+    List<Implementation> cold = new ArrayList<>(scenario.arms());
     for (int round = 1; round <= limit && !cold.isEmpty(); round++) {
       System.out.printf("%s: warm-up %s", scenario.name(), round);
-      for (ArmKind arm : List.copyOf(cold)) {
+      for (Implementation arm : List.copyOf(cold)) {
         boolean isReady = round == limit || Turn.hasEnoughCalls(history(scenario, arm));
         turn(isReady ? scenario : scenario.withoutContention(), arm);
         if (isReady && Turn.isStable(history(scenario, arm))) {
@@ -132,10 +132,10 @@ public final class Rounds {
 
   private List<String> measure(Scenario scenario) throws Exception {
     List<String> lines = new ArrayList<>();
-    List<ArmKind> order = new ArrayList<>(scenario.arms());
+    List<Implementation> order = new ArrayList<>(scenario.arms());
     for (int round = 1; round <= rounds; round++) {
       System.out.printf("%s: round %s of %s", scenario.name(), round, rounds);
-      for (ArmKind arm : order) {
+      for (Implementation arm : order) {
         lines.add(Comparison.line(scenario, arm, turn(scenario, arm)));
       }
       System.out.println();
@@ -145,7 +145,7 @@ public final class Rounds {
   }
 
   /** Turns in memory are shorter, because the heap keeps every order. */
-  private Turn turn(Scenario scenario, ArmKind arm) throws Exception {
+  private Turn turn(Scenario scenario, Implementation arm) throws Exception {
     Duration time = Duration.ofMillis(scenario.store() == StoreKind.MEMORY ? 750 : 1_000);
     Trial trial = trial(arm);
     trial.prepare(scenario.path(), scenario.workload(), time);
@@ -157,11 +157,11 @@ public final class Rounds {
     return turn;
   }
 
-  private Trial trial(ArmKind arm) {
+  private Trial trial(Implementation arm) {
     return Objects.requireNonNull(trials.get(arm));
   }
 
-  private List<Turn> history(Scenario scenario, ArmKind arm) {
+  private List<Turn> history(Scenario scenario, Implementation arm) {
     return history.computeIfAbsent(new CodePath(arm, scenario.path()), key -> new ArrayList<>());
   }
 }

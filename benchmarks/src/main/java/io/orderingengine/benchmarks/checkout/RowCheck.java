@@ -23,17 +23,20 @@ record RowCheck(OrderingStore store, Carts carts) {
    * @param issued the number of issued first-come coupons
    * @throws IllegalStateException if anything does not add up
    */
-  void finish(Arm arm, ArmKind kind, int completed, long changed, long issued) throws SQLException {
-    for (int i = Math.max(0, completed - REPEATED); i < completed && kind != ArmKind.UPDATE; i++) {
+  void finish(Arm arm, Implementation kind, int completed, long changed, long issued)
+      throws SQLException {
+    for (int i = Math.max(0, completed - REPEATED);
+        i < completed && kind != Implementation.UPDATE;
+        i++) {
       arm.checkout(carts.get(i));
     }
-    if (kind == ArmKind.MAPS) { // which checks the rest itself
+    if (kind == Implementation.MAPS) { // which checks the rest itself
       requireEqual("orders", completed, arm.checkout(carts.get(completed)));
       arm.close();
       return;
     }
     arm.close();
-    if (kind == ArmKind.UPDATE) {
+    if (kind == Implementation.UPDATE) {
       long sold = sum(Table.PRODUCT_OPTIONS, 0, row -> InitialRows.STOCK - row.stock());
       requireEqual("updates", completed, sold);
       return;
@@ -42,7 +45,7 @@ record RowCheck(OrderingStore store, Carts carts) {
     if (!drifts.isEmpty()) {
       throw new IllegalStateException(drifts.size() + " rows are wrong: " + drifts.get(0));
     }
-    boolean hasEvents = kind != ArmKind.SILENT && kind != ArmKind.RELAYED;
+    boolean hasEvents = kind != Implementation.SILENT && kind != Implementation.RELAYED;
     requireEqual("orders", completed, countNew(Table.ORDERS));
     requireEqual("issued coupons", issued, countNew(Table.ISSUED_COUPONS));
     requireEqual("events", hasEvents ? completed + changed + issued : 0, countNew(Table.EVENTS));

@@ -104,10 +104,10 @@ record Scenario(
   }
 
   /** Returns the engine, followed by its baselines. */
-  List<ArmKind> arms() {
+  List<Implementation> arms() {
     return hasServer()
-        ? List.of(ArmKind.OURS, ArmKind.JPA, ArmKind.JDBC)
-        : List.of(ArmKind.OURS, store == MEMORY ? ArmKind.MAPS : ArmKind.JDBC);
+        ? List.of(Implementation.OURS, Implementation.JPA, Implementation.JDBC)
+        : List.of(Implementation.OURS, store == MEMORY ? Implementation.MAPS : Implementation.JDBC);
   }
 
   private boolean hasServer() {

@@ -20,7 +20,7 @@ interface Shop {
    *
    * @throws IllegalArgumentException if this store does not have it
    */
-  Arm open(ArmKind kind);
+  Arm open(Implementation kind);
 
   /** The rows, for queries and checks. */
   OrderingStore rows();

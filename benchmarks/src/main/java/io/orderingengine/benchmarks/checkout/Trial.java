@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.LongAdder;
  */
 final class Trial {
   private final StoreKind store;
-  private final ArmKind kind;
+  private final Implementation kind;
   private final InitialRows rows;
   private final Shop shop;
   private final Arm arm;
@@ -28,7 +28,7 @@ final class Trial {
   private Duration hostWork = Duration.ZERO;
   private Carts carts;
 
-  Trial(StoreKind store, ArmKind kind, InitialRows rows, Settings settings)
+  Trial(StoreKind store, Implementation kind, InitialRows rows, Settings settings)
       throws IOException, SQLException {
     this.store = store;
     this.kind = kind;
@@ -44,7 +44,7 @@ final class Trial {
     path = next;
     carts = new Carts(workload, rows);
     for (;
-        kind != ArmKind.MAPS && issuedCoupons < orders.get() + calls;
+        kind != Implementation.MAPS && issuedCoupons < orders.get() + calls;
         issuedCoupons += rows.users()) {
       rows.insertIssuedCoupons(shop.rows(), issuedCoupons);
     }

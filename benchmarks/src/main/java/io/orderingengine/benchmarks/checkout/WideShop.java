@@ -59,7 +59,7 @@ final class WideShop implements Shop {
   }
 
   @Override
-  public Arm open(ArmKind kind) {
+  public Arm open(Implementation kind) {
     return switch (kind) {
       case OURS -> {
         int lanes = Math.max(2, Math.min(32, settings.pool() / 2));
@@ -74,7 +74,7 @@ final class WideShop implements Shop {
   private Arm open(Costs costs, Grouping grouping) {
     List<EngineArm> processes =
         Stream.generate(() -> new Connections(costs, grouping))
-            .map(store -> EngineArm.of(ArmKind.OURS, store, () -> store, null))
+            .map(store -> EngineArm.of(Implementation.OURS, store, () -> store, null))
             .limit(settings.processes())
             .toList();
     var next = new AtomicInteger();

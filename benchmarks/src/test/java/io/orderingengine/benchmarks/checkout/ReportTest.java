@@ -22,17 +22,17 @@ class ReportTest {
         .toList();
   }
 
-  private static List<String> lines(Scenario scenario, ArmKind arm, double... rates) {
+  private static List<String> lines(Scenario scenario, Implementation arm, double... rates) {
     return turns(0, rates).stream().map(turn -> Comparison.line(scenario, arm, turn)).toList();
   }
 
   private static List<String> lines() {
     List<String> lines = new ArrayList<>(List.of(Comparison.HEADER));
-    lines.addAll(lines(SINGLE, ArmKind.OURS, 1_000, 3_000, 2_049));
-    lines.addAll(lines(SINGLE, ArmKind.JPA, 250, 500, 683));
-    lines.addAll(lines(SINGLE, ArmKind.JDBC, 2_000, 1_000, 683));
-    lines.addAll(lines(MEMORY, ArmKind.OURS, 100));
-    lines.addAll(lines(MEMORY, ArmKind.MAPS, 400));
+    lines.addAll(lines(SINGLE, Implementation.OURS, 1_000, 3_000, 2_049));
+    lines.addAll(lines(SINGLE, Implementation.JPA, 250, 500, 683));
+    lines.addAll(lines(SINGLE, Implementation.JDBC, 2_000, 1_000, 683));
+    lines.addAll(lines(MEMORY, Implementation.OURS, 100));
+    lines.addAll(lines(MEMORY, Implementation.MAPS, 400));
     return lines;
   }
 

@@ -26,7 +26,7 @@ class RowCheckTest {
 
   @ParameterizedTest
   @EnumSource
-  void acceptsEveryArm(ArmKind kind) throws Exception {
+  void acceptsEveryArm(Implementation kind) throws Exception {
     run(kind, arm -> arm);
   }
 
@@ -40,7 +40,7 @@ class RowCheckTest {
           SILENT | 0 events were expected, but 1 are stored      | INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version, created_at) VALUES (9999999999, 1, 'ORDER_PAID', 1, 1, 1, 1, CURRENT_TIMESTAMP)
           UPDATE | 200 updates were expected, but 199 are stored | UPDATE ordering_product_details SET stock = stock + 1 WHERE id = (SELECT MAX(id) FROM ordering_product_details)
           """)
-  void findsWrongRows(ArmKind kind, String message, String damage) {
+  void findsWrongRows(Implementation kind, String message, String damage) {
     assertThatThrownBy(() -> run(kind, arm -> new DamagingArm(arm, url, damage)))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining(message);
@@ -51,14 +51,14 @@ class RowCheckTest {
     assertThatThrownBy(
             () ->
                 run(
-                    ArmKind.JDBC,
+                    Implementation.JDBC,
                     arm -> cart -> cart.key().equals("cart-7") ? 7 : arm.checkout(cart)))
         .hasMessage("200 orders were expected, but 199 are stored");
   }
 
   @ParameterizedTest
   @EnumSource(names = {"JDBC", "MAPS"})
-  void findsAForgottenKey(ArmKind kind) {
+  void findsAForgottenKey(Implementation kind) {
     assertThatThrownBy(
             () -> run(kind, arm -> cart -> arm.checkout(withKey(cart, "" + UUID.randomUUID()))))
         .isInstanceOf(RefusedException.class)
@@ -74,7 +74,7 @@ class RowCheckTest {
     assertThatThrownBy(
             () ->
                 run(
-                    ArmKind.MAPS,
+                    Implementation.MAPS,
                     arm -> cart -> cart.key().equals("cart-7") ? 7 : arm.checkout(cart)))
         .hasMessage("200 orders were expected, but 199 are stored");
   }
@@ -89,10 +89,10 @@ class RowCheckTest {
     assertThatThrownBy(arm::close).hasMessageContaining("do not match the orders");
   }
 
-  private void run(ArmKind kind, UnaryOperator<Arm> bug) throws Exception {
+  private void run(Implementation kind, UnaryOperator<Arm> bug) throws Exception {
     var carts = new Carts(Workload.HOT, ROWS);
     var settings = new Settings(4, 0, 0, url, 1, 1, 1);
-    StoreKind store = kind == ArmKind.MAPS ? StoreKind.MEMORY : StoreKind.URL;
+    StoreKind store = kind == Implementation.MAPS ? StoreKind.MEMORY : StoreKind.URL;
     Shop shop = Shop.open(store, ROWS, settings);
     Arm arm = bug.apply(shop.open(kind));
     IntStream.range(0, CHECKOUTS).parallel().forEach(number -> order(arm, carts.get(number)));

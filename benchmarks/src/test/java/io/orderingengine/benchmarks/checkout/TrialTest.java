@@ -27,13 +27,13 @@ class TrialTest {
     url = DatabaseServer.start(StoreKind.POSTGRESQL, Settings.read()).url();
   }
 
-  private static Trial trial(ArmKind kind) throws Exception {
+  private static Trial trial(Implementation kind) throws Exception {
     return new Trial(StoreKind.URL, kind, ROWS, new Settings(6, 0, 0, url, 1, 1, 1));
   }
 
   @ParameterizedTest
   @EnumSource(names = {"OURS", "JDBC", "JPA"})
-  void allPathsLeaveConsistentRows(ArmKind kind) throws Exception {
+  void allPathsLeaveConsistentRows(Implementation kind) throws Exception {
     Trial trial = trial(kind);
     for (SalePath path : SalePath.values()) {
       trial.prepare(path, Workload.HOT, 120);
@@ -46,7 +46,7 @@ class TrialTest {
 
   @ParameterizedTest
   @EnumSource(names = {"OURS", "JDBC", "JPA"})
-  void joinedWorkWithoutForeignKeysLeavesConsistentRows(ArmKind kind) throws Exception {
+  void joinedWorkWithoutForeignKeysLeavesConsistentRows(Implementation kind) throws Exception {
     Trial trial = trial(kind);
     trial.dropForeignKeys();
     try (Connection connection = DriverManager.getConnection(url);
@@ -66,7 +66,7 @@ class TrialTest {
 
   @Test
   void cancellationThatNobodyCountedIsFound() throws Exception {
-    Trial trial = trial(ArmKind.JDBC);
+    Trial trial = trial(Implementation.JDBC);
     trial.prepare(SalePath.CHECKOUT, Workload.HOT, 1);
     trial.arm().cancel(trial.run());
     assertThatThrownBy(trial::check).hasMessage("1 events were expected, but 2 are stored");
@@ -74,7 +74,7 @@ class TrialTest {
 
   @Test
   void turnCountsCallsAndPassesOnFailures() throws Exception {
-    var trial = new Trial(StoreKind.MEMORY, ArmKind.MAPS, ROWS, Settings.read());
+    var trial = new Trial(StoreKind.MEMORY, Implementation.MAPS, ROWS, Settings.read());
     assertThat(Turn.run(trial, 2, Duration.ofMillis(200)).rate()).isPositive();
 
     trial.prepare(SalePath.CARD_ORDER, Workload.HOT, 1);

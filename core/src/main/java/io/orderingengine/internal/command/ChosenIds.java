@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ChosenIds(Table<? extends Row> table, long id, @Nullable String externalId) {
   /** Adds the id. Without one, the content is that of earlier versions. */
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     if (id != 0) {
       content.text("id").number(id);
     }

@@ -14,7 +14,7 @@ public interface RepeatableCommand<T> extends Command<T> {
   }
 
   /** Adds the command's arguments, which must be the same in each retry under a key. */
-  void describe(Content content);
+  void describe(Fingerprint content);
 
   /** The result of an earlier run, in its current state. */
   T read(StoreQueries queries, long resultId, Instant now);

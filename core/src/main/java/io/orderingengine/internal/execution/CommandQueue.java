@@ -13,11 +13,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
- * The command queue, and the threads that run groups from it, one per lane; a {@link LaneLimit}
- * tells how many may work. A lane takes as many waiting commands as can share a commit. Another
- * lane is woken when at least half as many commands are waiting as running: two callers run in
- * parallel, but a crowd is not split into many small commits. For those who come during a slow
- * commit, a free lane looks again soon. Thread-safe; only lanes take the lock.
+ * The command queue, and the threads that run groups from it, one per lane; a {@link
+ * CommitThreadLimit} tells how many may work. A lane takes as many waiting commands as can share a
+ * commit. Another lane is woken when at least half as many commands are waiting as running: two
+ * callers run in parallel, but a crowd is not split into many small commits. For those who come
+ * during a slow commit, a free lane looks again soon. Thread-safe; only lanes take the lock.
  */
 final class CommandQueue {
   private static final int MAX_WAITING = 100_000;
@@ -37,16 +37,15 @@ final class CommandQueue {
   private final int rows;
   private final LockedRows locked;
   private final GroupCommit groups;
-  private final LaneLimit limit;
+  private final CommitThreadLimit limit;
   private final Workers lanes;
   private volatile boolean closed;
 
-  CommandQueue(
-      CommandContext context, RememberedRows memory, Grouping grouping, Listeners listeners) {
+  CommandQueue(CommandContext context, RowCache memory, Grouping grouping, Listeners listeners) {
     rows = grouping.rows();
     locked = new LockedRows(context.store());
     groups = new GroupCommit(context, memory, locked, listeners);
-    limit = new LaneLimit(grouping, System.nanoTime());
+    limit = new CommitThreadLimit(grouping, System.nanoTime());
     lanes = new Workers("ordering-engine-lane", grouping.lanes(), limit::lanes, this::runGroup);
   }
 

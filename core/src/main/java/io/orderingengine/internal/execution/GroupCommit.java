@@ -31,13 +31,12 @@ final class GroupCommit {
   private final CommandContext context;
   private final LockedRows locked;
   private final Listeners listeners;
-  private final RememberedRows memory;
+  private final RowCache memory;
 
   /** The reason why the store was unreachable at the last attempt, or null if it was not. */
   private volatile @Nullable StoreUnavailableException unreachable;
 
-  GroupCommit(
-      CommandContext context, RememberedRows memory, LockedRows locked, Listeners listeners) {
+  GroupCommit(CommandContext context, RowCache memory, LockedRows locked, Listeners listeners) {
     this.memory = memory;
     this.listeners = listeners;
     this.context = context;

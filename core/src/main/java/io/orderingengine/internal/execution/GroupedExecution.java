@@ -25,7 +25,7 @@ public final class GroupedExecution implements Execution {
 
   private final CommandContext context;
   private final Executor executor;
-  private final RememberedRows memory = new RememberedRows();
+  private final RowCache memory = new RowCache();
   private final CommandQueue queue;
   private final Retry retry;
 

@@ -43,17 +43,17 @@ class ContentTest {
             new RegisterUser(NewUser.named("a;s1:b")),
             new RegisterUser(NewUser.named("a")));
     Set<Object> digests = new HashSet<>();
-    commands.forEach(command -> digests.add(Content.digest(command)));
+    commands.forEach(command -> digests.add(Fingerprint.digest(command)));
     assertThat(digests).hasSameSizeAs(commands);
   }
 
   @Test
   void theTimeToPayAndTheOrderOfItemsDoNotChangeTheDigest() {
     assertThat(
-            Content.digest(
+            Fingerprint.digest(
                 new PlaceOrder(CART.item(TWO, 1), null, false, RefundTracking.OFF, null)))
         .isEqualTo(
-            Content.digest(
+            Fingerprint.digest(
                 new PlaceOrder(
                     Checkout.by(UserId.of(7)).item(TWO, 1).item(ONE, 2),
                     null,
@@ -61,10 +61,10 @@ class ContentTest {
                     RefundTracking.OFF,
                     null)));
     assertThat(
-            Content.digest(
+            Fingerprint.digest(
                 new PlaceOrder(CART, Duration.ofMinutes(1), false, RefundTracking.OFF, null)))
         .isEqualTo(
-            Content.digest(
+            Fingerprint.digest(
                 new PlaceOrder(CART, Duration.ofMinutes(2), false, RefundTracking.OFF, null)));
   }
 
@@ -72,7 +72,7 @@ class ContentTest {
   void theCanonicalFormIsTheOneThatIsStored() throws Exception {
     byte[] canonical = "s5:order;t;-;-;-;n1;n2;".getBytes(StandardCharsets.UTF_8);
     byte[] digest = MessageDigest.getInstance("SHA-256").digest(canonical);
-    String stored = Content.digest(new PlaceOrder(CART, null, false, RefundTracking.OFF, null));
+    String stored = Fingerprint.digest(new PlaceOrder(CART, null, false, RefundTracking.OFF, null));
     assertThat(stored).hasSize(43);
     assertThat(Base64.getDecoder().decode(stored)).isEqualTo(digest);
   }

@@ -149,7 +149,7 @@ final class ConnectionReserve {
 
   /** Makes a change, does what follows from it, and returns the change's result. */
   private boolean change(BooleanSupplier change) {
-    List<Loan> ended = new ArrayList<>(0);
+    List<BorrowedConnection> ended = new ArrayList<>(0);
     State state = monitor.state();
     ReserveThreads retired = null;
     lock.lock();
@@ -177,14 +177,14 @@ final class ConnectionReserve {
     return !monitor.hasClosedGetter() && !loans.canReserve() && loans.isEmpty();
   }
 
-  private void drain(State state, List<Loan> ended) {
+  private void drain(State state, List<BorrowedConnection> ended) {
     loans.drain(ended);
     loans.fail(
         loans.lastRequest(),
         state == State.OPEN ? new SQLException("the store is closed") : state.refusal());
   }
 
-  private void serve(State state, List<Loan> ended) {
+  private void serve(State state, List<BorrowedConnection> ended) {
     ReserveThreads running;
     try {
       running = threads();
@@ -267,13 +267,13 @@ final class ConnectionReserve {
       var unused = connection.getMetaData(); // Spring's lazy connections are only now real ones
       return connection;
     } catch (SQLException | RuntimeException | Error broken) {
-      close(new Loan(connection));
+      close(new BorrowedConnection(connection));
       throw broken;
     }
   }
 
-  private void giveToPool(List<Loan> ended, State state) {
-    for (Loan loan : ended) {
+  private void giveToPool(List<BorrowedConnection> ended, State state) {
+    for (BorrowedConnection loan : ended) {
       if (state == State.CLOSED) {
         loan.closePhysical();
       }
@@ -284,7 +284,7 @@ final class ConnectionReserve {
   /**
    * Returns a connection to the pool. A broken one may fail, because the pool tries to reset it.
    */
-  private void close(Loan loan) {
+  private void close(BorrowedConnection loan) {
     boolean isBroken = loan.isClosed();
     try {
       loan.connection.close();

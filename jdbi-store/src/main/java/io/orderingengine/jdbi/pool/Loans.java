@@ -31,8 +31,8 @@ final class Loans {
   private final Queue<Request> requests =
       new PriorityQueue<>(
           Comparator.comparing(Request::purpose).thenComparingLong(Request::number));
-  private final Deque<Loan> idle = new ArrayDeque<>();
-  private final IdentityHashMap<Connection, Loan> used = new IdentityHashMap<>();
+  private final Deque<BorrowedConnection> idle = new ArrayDeque<>();
+  private final IdentityHashMap<Connection, BorrowedConnection> used = new IdentityHashMap<>();
   private HostPool limits;
   private long lastRequest;
 
@@ -82,7 +82,7 @@ final class Loans {
 
   /** Records that a call has ended. Returns false if its connection is not from the reserve. */
   boolean release(Connection connection) {
-    Loan loan = used.remove(connection);
+    BorrowedConnection loan = used.remove(connection);
     if (loan == null) {
       return false;
     }
@@ -95,7 +95,7 @@ final class Loans {
   void borrowed(Connection connection) {
     asked--;
     refillNow();
-    idle.push(new Loan(connection));
+    idle.push(new BorrowedConnection(connection));
   }
 
   /**
@@ -117,7 +117,7 @@ final class Loans {
   }
 
   /** Moves all idle connections to {@code ended}. */
-  void drain(List<Loan> ended) {
+  void drain(List<BorrowedConnection> ended) {
     ended.addAll(idle);
     idle.clear();
   }
@@ -127,7 +127,7 @@ final class Loans {
    *
    * @return how many connections are {@link #missing}
    */
-  int balance(List<Loan> ended) {
+  int balance(List<BorrowedConnection> ended) {
     removeSurplus(ended);
     boolean isOld = idle.stream().anyMatch(loan -> loan.isOlderThan(RENEWAL));
     lend();
@@ -147,9 +147,9 @@ final class Loans {
     return missing;
   }
 
-  private void removeSurplus(List<Loan> ended) {
-    for (Iterator<Loan> oldest = idle.descendingIterator(); oldest.hasNext(); ) {
-      Loan loan = oldest.next();
+  private void removeSurplus(List<BorrowedConnection> ended) {
+    for (Iterator<BorrowedConnection> oldest = idle.descendingIterator(); oldest.hasNext(); ) {
+      BorrowedConnection loan = oldest.next();
       boolean isOver = loan.isOlderThan(TURN) || (!loan.wasUsed && requests.isEmpty());
       if ((isOver && held() - queries > needed()) || loan.isClosed()) {
         oldest.remove();
@@ -163,7 +163,7 @@ final class Loans {
       if (idle.isEmpty() || held() - queries <= left(next.purpose())) {
         return;
       }
-      Loan loan = idle.pop();
+      BorrowedConnection loan = idle.pop();
       loan.purpose = next.purpose();
       loan.wasUsed = true;
       count(loan, 1);
@@ -173,7 +173,7 @@ final class Loans {
     }
   }
 
-  private void count(Loan loan, int change) {
+  private void count(BorrowedConnection loan, int change) {
     switch (loan.purpose) {
       case COMMAND -> {}
       case QUERY -> queries += change;

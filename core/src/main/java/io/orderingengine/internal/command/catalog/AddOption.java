@@ -4,9 +4,9 @@ import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductNotFound;
 import io.orderingengine.catalog.ProductOption;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.spi.ProductOptionRow;
@@ -26,7 +26,7 @@ public record AddOption(ProductId productId, NewProductOption option)
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     content.number(productId.value());
     OptionRows.describe(option, content);
   }

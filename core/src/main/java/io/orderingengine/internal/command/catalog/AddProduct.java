@@ -5,9 +5,9 @@ import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.ChosenIds;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.spi.ProductOptionRow;
@@ -29,7 +29,7 @@ public record AddProduct(NewProduct product) implements RepeatableCommand<Produc
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     content.text(product.brand()).text(product.name()).text(product.externalId());
     product.options().forEach(option -> OptionRows.describe(option, content));
     chosen().describe(content);

@@ -7,9 +7,9 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockChanged;
 import io.orderingengine.catalog.StockOutOfRange;
 import io.orderingengine.event.EventType;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.spi.ProductOptionRow;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,7 @@ public record AdjustStock(
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     content.number(id.value()).number(units);
   }
 

@@ -4,9 +4,9 @@ import io.orderingengine.catalog.PriceChanged;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.EventType;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.value.Money;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ public record ChangePrice(ProductOptionId id, Money price, @Nullable Money expec
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     content.number(id.value()).number(price.amount());
   }
 

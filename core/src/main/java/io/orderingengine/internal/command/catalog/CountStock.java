@@ -4,9 +4,9 @@ import io.orderingengine.catalog.CountTooOld;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.event.EventType;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowKeys;
@@ -49,7 +49,7 @@ public record CountStock(
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     content.number(seen().id()).number(units);
   }
 

@@ -5,9 +5,9 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.spi.ProductOptionRow;
@@ -37,7 +37,7 @@ public record LimitOptions(List<ProductOptionId> ids, @Nullable Long units)
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     content.number(units);
     ids.forEach(id -> content.number(id.value()));
   }

@@ -3,8 +3,8 @@ package io.orderingengine.internal.command.catalog;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.ChosenIds;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.StockAdjustmentRow;
@@ -21,7 +21,7 @@ final class OptionRows {
 
   private OptionRows() {}
 
-  static void describe(NewProductOption option, Content content) {
+  static void describe(NewProductOption option, Fingerprint content) {
     content.text(option.value()).number(option.price().amount());
     content.number(option.stock()).text(option.externalId());
     if (option.perCustomer() != null) {

@@ -4,9 +4,9 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.event.EventType;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.spi.ProductOptionRow;
@@ -30,7 +30,7 @@ public record RenameOption(ProductOptionId id, String value, @Nullable Long prod
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     content.number(id.value()).text(value);
   }
 

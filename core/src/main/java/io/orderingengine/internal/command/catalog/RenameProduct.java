@@ -2,9 +2,9 @@ package io.orderingengine.internal.command.catalog;
 
 import io.orderingengine.catalog.Product;
 import io.orderingengine.event.EventType;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.spi.ProductOptionRow;
@@ -33,7 +33,7 @@ public record RenameProduct(ProductRows known, @Nullable String name, @Nullable 
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     content.number(known.product().id()).text(name);
     if (brand != null) {
       content.text("brand").text(brand);

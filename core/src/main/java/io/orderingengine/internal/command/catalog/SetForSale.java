@@ -3,9 +3,9 @@ package io.orderingengine.internal.command.catalog;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.EventType;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.spi.ProductOptionRow;
 
 /** Puts an option on sale, or takes it off sale. Setting the current value changes nothing. */
@@ -16,7 +16,7 @@ public record SetForSale(ProductOptionId id, boolean forSale) implements Product
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     content.number(id.value()).flag(forSale);
   }
 

@@ -5,9 +5,9 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotFound;
 import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.spi.CouponRow;
@@ -24,7 +24,7 @@ interface CouponCommand extends RepeatableCommand<Coupon> {
   Decision<Coupon> decide(CouponRow row, DecisionContext context);
 
   @Override
-  default void describe(Content content) {
+  default void describe(Fingerprint content) {
     content.number(id().value());
   }
 

@@ -5,9 +5,9 @@ import io.orderingengine.coupon.CouponTerms;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.ChosenIds;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.spi.CouponRow;
@@ -27,7 +27,7 @@ public record CreateCoupon(NewCoupon coupon) implements RepeatableCommand<Coupon
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     content.number(coupon.discount().amount()).number(coupon.quantity());
     content.text(coupon.validity().toString());
     content.time(coupon.issueFrom()).time(coupon.issueUntil()).text(coupon.externalId());

@@ -3,9 +3,9 @@ package io.orderingengine.internal.command.coupon;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.event.EventType;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
@@ -18,7 +18,7 @@ public record ExtendCoupon(CouponId id, long coupons) implements CouponCommand {
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     content.number(id.value()).number(coupons);
   }
 

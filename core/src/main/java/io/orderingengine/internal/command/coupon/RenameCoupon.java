@@ -3,9 +3,9 @@ package io.orderingengine.internal.command.coupon;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.event.EventSubtype;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.spi.CouponRow;
 
 /** Renames a coupon. Giving it the name that it has changes nothing. */
@@ -16,7 +16,7 @@ public record RenameCoupon(CouponId id, String name) implements CouponCommand {
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     content.number(id.value()).text(name);
   }
 

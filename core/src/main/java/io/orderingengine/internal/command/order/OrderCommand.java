@@ -1,8 +1,8 @@
 package io.orderingengine.internal.command.order;
 
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.order.OrderChanged;
 import io.orderingengine.order.OrderId;
@@ -33,7 +33,7 @@ public record OrderCommand<T>(
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     operation.arguments().accept(content.number(known.rows().order().id()));
     if (!options.restocks() && kind().equals(OrderOperation.CANCEL)) {
       content.text("without restocking");

@@ -1,8 +1,8 @@
 package io.orderingengine.internal.command.order;
 
 import io.orderingengine.coupon.IssuedCouponId;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.ledger.AttemptResults;
 import io.orderingengine.internal.command.ledger.RefundAttempts;
 import io.orderingengine.order.NewShipment;
@@ -39,7 +39,7 @@ public record OrderOperation<T>(
     String kind,
     boolean needsLedger,
     BiConsumer<OrderRows, RowKeys.Builder> rows,
-    Consumer<Content> arguments,
+    Consumer<Fingerprint> arguments,
     Function<OrderUpdate, Decision<T>> body,
     Reader<T> reader) {
   static final String CANCEL = "cancel";

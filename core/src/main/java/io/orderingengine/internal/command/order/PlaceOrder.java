@@ -3,9 +3,9 @@ package io.orderingengine.internal.command.order;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.ChosenIds;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
@@ -70,7 +70,7 @@ public record PlaceOrder(
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     IssuedCouponId coupon = checkout.issuedCouponId();
     Money expected = checkout.expectedTotal();
     content.flag(paysNow()).number(coupon == null ? null : coupon.value());
@@ -100,7 +100,7 @@ public record PlaceOrder(
   }
 
   private static void describe(
-      String what, CheckoutItem[] items, Function<ProductOptionId, Money> of, Content content) {
+      String what, CheckoutItem[] items, Function<ProductOptionId, Money> of, Fingerprint content) {
     for (CheckoutItem item : items) {
       Money amount = of.apply(item.optionId());
       if (amount.isPositive()) {

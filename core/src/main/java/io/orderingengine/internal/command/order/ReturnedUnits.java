@@ -1,8 +1,8 @@
 package io.orderingengine.internal.command.order;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.catalog.Stock;
 import io.orderingengine.order.AmbiguousReturn;
 import io.orderingengine.order.OrderId;
@@ -62,7 +62,7 @@ final class ReturnedUnits {
     }
   }
 
-  void describe(Content content) {
+  void describe(Fingerprint content) {
     for (Group group : groups.keySet().stream().sorted(Group.ORDER).toList()) {
       content.number(group.option).number(units(group).all).number(units(group).toStock);
       if (group.origin != null) {

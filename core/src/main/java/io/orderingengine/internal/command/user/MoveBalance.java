@@ -4,9 +4,9 @@ import io.orderingengine.balance.Balance;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.event.EventType;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.spi.BalanceHistoryRow;
@@ -55,7 +55,7 @@ public record MoveBalance(UserId userId, Money amount, Direction direction, @Nul
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     content.number(amount.amount());
   }
 

@@ -3,9 +3,9 @@ package io.orderingengine.internal.command.user;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.ChosenIds;
-import io.orderingengine.internal.command.Content;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.spi.BalanceHistoryRow;
@@ -28,7 +28,7 @@ public record RegisterUser(NewUser user) implements RepeatableCommand<User> {
   }
 
   @Override
-  public void describe(Content content) {
+  public void describe(Fingerprint content) {
     content.text(user.name()).text(user.email()).text(user.externalId());
     content.number(user.openingBalance().amount());
     chosen().describe(content);

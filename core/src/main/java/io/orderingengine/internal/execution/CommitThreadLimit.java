@@ -14,7 +14,7 @@ import java.time.Duration;
  * that a large server is soon busy. After a trial that has changed nothing, the next waits longer.
  * Thread-safe; only lanes take the lock.
  */
-final class LaneLimit {
+final class CommitThreadLimit {
   private static final long TURN = Duration.ofMillis(200).toNanos();
   private static final long SHORTEST_PAUSE = Duration.ofMillis(500).toNanos();
   private static final long LONGEST_PAUSE = Duration.ofSeconds(10).toNanos();
@@ -54,7 +54,7 @@ final class LaneLimit {
   private int commands;
   private int groups;
 
-  LaneLimit(Grouping grouping, long now) {
+  CommitThreadLimit(Grouping grouping, long now) {
     least = grouping.leastLanes();
     most = grouping.lanes();
     settled = least;

@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
  * with their length, so that different arguments never look alike. Its digest is stored, so the
  * form must not change. Not thread-safe.
  */
-public final class Content {
+public final class Fingerprint {
   /** One per thread, because looking up the algorithm costs more than running it. */
   private static final ThreadLocal<MessageDigest> SHA_256 =
-      ThreadLocal.withInitial(Content::sha256);
+      ThreadLocal.withInitial(Fingerprint::sha256);
 
   private final StringBuilder canonical = new StringBuilder(128);
 
-  private Content() {}
+  private Fingerprint() {}
 
   /** The SHA-256 of a command's content, in Base64. */
   static String digest(RepeatableCommand<?> command) {
-    var content = new Content();
+    var content = new Fingerprint();
     command.describe(content.text(command.kind()));
     byte[] bytes = content.canonical.toString().getBytes(StandardCharsets.UTF_8);
     return Base64.getEncoder().withoutPadding().encodeToString(SHA_256.get().digest(bytes));
@@ -37,21 +37,21 @@ public final class Content {
     }
   }
 
-  public Content number(long value) {
+  public Fingerprint number(long value) {
     canonical.append('n').append(value).append(';');
     return this;
   }
 
-  public Content number(@Nullable Long value) {
+  public Fingerprint number(@Nullable Long value) {
     return value == null ? none() : number(value.longValue());
   }
 
-  public Content flag(boolean value) {
+  public Fingerprint flag(boolean value) {
     canonical.append(value ? "t;" : "f;");
     return this;
   }
 
-  public Content text(@Nullable String value) {
+  public Fingerprint text(@Nullable String value) {
     if (value == null) {
       return none();
     }
@@ -59,11 +59,11 @@ public final class Content {
     return this;
   }
 
-  public Content time(@Nullable Instant value) {
+  public Fingerprint time(@Nullable Instant value) {
     return value == null ? none() : text(value.toString());
   }
 
-  private Content none() {
+  private Fingerprint none() {
     canonical.append("-;");
     return this;
   }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * therefore need not be known, and an idempotency key that was used. The command is then decided
  * again on fresh rows, as is one that was rejected.
  */
-final class RememberedRows {
+final class RowCache {
   private static final List<Table<? extends Row>> KEPT =
       List.of(Table.USERS, Table.COUPONS, Table.ISSUED_COUPONS, Table.PRODUCT_OPTIONS);
 

@@ -1,7 +1,7 @@
 package io.orderingengine.benchmarks.checkout;
 
 /** The ways to write a checkout. */
-enum ArmKind {
+enum Implementation {
   /** The engine. */
   OURS,
 

@@ -10,7 +10,7 @@ import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** The number of lanes on calculated servers. */
-class LaneLimitTest {
+class CommitThreadLimitTest {
   private static final int CALLERS = 256;
 
   /** What a group costs besides its commands: trips, and the flush of the log. */
@@ -19,7 +19,7 @@ class LaneLimitTest {
   private static final double COMMAND_MICROS = 165;
 
   private final Random random = new Random(20_261_222);
-  private final LaneLimit limit = new LaneLimit(Grouping.between(2, 32, 2_000), 0);
+  private final CommitThreadLimit limit = new CommitThreadLimit(Grouping.between(2, 32, 2_000), 0);
   private double now;
 
   /**

@@ -4,13 +4,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /** A connection that the reserve has borrowed from the pool. Guarded by the reserve's lock. */
-final class Loan {
+final class BorrowedConnection {
   final Connection connection;
   Purpose purpose = Purpose.COMMAND;
   boolean wasUsed;
   private final long begin = System.nanoTime();
 
-  Loan(Connection connection) {
+  BorrowedConnection(Connection connection) {
     this.connection = connection;
   }
 
