@@ -1,14 +1,16 @@
 package io.orderingengine.jdbi;
 
-import static io.orderingengine.jdbi.EachDatabase.MARIADB;
-import static io.orderingengine.jdbi.EachDatabase.MYSQL;
-import static io.orderingengine.jdbi.EachDatabase.POSTGRESQL;
-import static io.orderingengine.jdbi.SchemaSuite.NEWEST;
-import static io.orderingengine.jdbi.SchemaSuite.execute;
+import static io.orderingengine.jdbi.SchemaTestSupport.NEWEST;
+import static io.orderingengine.jdbi.fixture.EachDatabase.MARIADB;
+import static io.orderingengine.jdbi.fixture.EachDatabase.MYSQL;
+import static io.orderingengine.jdbi.fixture.EachDatabase.POSTGRESQL;
+import static io.orderingengine.jdbi.fixture.TestSql.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -106,7 +108,8 @@ class CopyingTriggersTest {
             message ->
                 assertThat(names(message))
                     .hasSameElementsAs(bad.stream().map(Trigger::name).toList()));
-    assertThat(SchemaSuite.catalog(database).toString()).doesNotContain("setting: column note");
+    assertThat(SchemaTestSupport.catalog(database).toString())
+        .doesNotContain("setting: column note");
 
     bad.forEach(each -> each.drop(database));
     nextVersion(database).createIfMissing();
@@ -126,7 +129,7 @@ class CopyingTriggersTest {
         .isInstanceOf(SchemaException.class)
         .hasMessageContaining("trigger order_audit on ")
         .hasMessageNotContaining("payment_audit");
-    assertThat(SchemaSuite.versions(database)).isEqualTo(SchemaSuite.upTo(5));
+    assertThat(SchemaTestSupport.versions(database)).isEqualTo(SchemaTestSupport.upTo(5));
   }
 
   private static DataSource shop(EachDatabase kind) {

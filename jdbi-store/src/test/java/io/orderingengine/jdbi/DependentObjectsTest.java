@@ -1,14 +1,19 @@
 package io.orderingengine.jdbi;
 
-import static io.orderingengine.jdbi.EachDatabase.H2;
-import static io.orderingengine.jdbi.EachDatabase.MARIADB;
-import static io.orderingengine.jdbi.EachDatabase.MYSQL;
-import static io.orderingengine.jdbi.EachDatabase.POSTGRESQL;
-import static io.orderingengine.jdbi.SchemaSuite.execute;
-import static io.orderingengine.jdbi.SchemaSuite.query;
+import static io.orderingengine.jdbi.fixture.EachDatabase.H2;
+import static io.orderingengine.jdbi.fixture.EachDatabase.MARIADB;
+import static io.orderingengine.jdbi.fixture.EachDatabase.MYSQL;
+import static io.orderingengine.jdbi.fixture.EachDatabase.POSTGRESQL;
+import static io.orderingengine.jdbi.fixture.TestSql.execute;
+import static io.orderingengine.jdbi.fixture.TestSql.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.StoredShop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -97,14 +102,14 @@ class DependentObjectsTest {
   void harmedObjectsAreNamedAndNothingChanges(EachDatabase kind) {
     DataSource database = OlderShop.empty(kind, 4);
     String created = create(kind, database, UNHARMED + HARMED);
-    TableCatalog before = SchemaSuite.catalog(database);
+    TableCatalog before = SchemaTestSupport.catalog(database);
     assertThatThrownBy(Schema.in(database)::migrate)
         .isInstanceOf(SchemaException.class)
         .message()
         .contains("ordering_order.money_version", "ordering_product_details.on_shared_sale")
         .doesNotContainIgnoringCase("fine_", "money_version_check")
         .satisfies(message -> assertThat(badNames(message)).hasSameElementsAs(badNames(created)));
-    assertThat(SchemaSuite.catalog(database)).isEqualTo(before);
+    assertThat(SchemaTestSupport.catalog(database)).isEqualTo(before);
     assertThat(query(database, "SELECT id FROM bad_nested")).isEmpty();
   }
 
@@ -146,7 +151,7 @@ class DependentObjectsTest {
     DataSource database = OlderShop.empty(H2, 2);
     execute(database, "CREATE VIEW report AS SELECT * FROM ordering_product_details");
     assertThatThrownBy(Schema.in(database)::migrate).hasMessageContaining("view PUBLIC.REPORT");
-    assertThat(SchemaSuite.versions(database)).isEqualTo(SchemaSuite.upTo(2));
+    assertThat(SchemaTestSupport.versions(database)).isEqualTo(SchemaTestSupport.upTo(2));
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package io.orderingengine.jdbi;
 
 import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.database.Prefix;
+import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.spi.Table;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -14,13 +15,13 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /** The tables of a store as an SQL script, with the statements that create them. */
-final class Dump {
+public final class Dump {
   private static final String END = ";\n";
   private static final String IDS = Prefix.DEFAULT.table("id_block");
 
   private Dump() {}
 
-  static String of(DataSource dataSource) throws SQLException {
+  public static String of(DataSource dataSource) throws SQLException {
     try (Connection connection = dataSource.getConnection();
         Statement statement = connection.createStatement()) {
       Database database = Dialect.of(connection).database();
@@ -68,7 +69,7 @@ final class Dump {
         : "'" + row.getString(column).replace("'", "''") + "'";
   }
 
-  static void load(DataSource dataSource, String script) {
-    SchemaSuite.execute(dataSource, script.split(END));
+  public static void load(DataSource dataSource, String script) {
+    TestSql.execute(dataSource, script.split(END));
   }
 }

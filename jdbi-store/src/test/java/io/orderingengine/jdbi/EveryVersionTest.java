@@ -3,6 +3,12 @@ package io.orderingengine.jdbi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.MariaDbServer;
+import io.orderingengine.jdbi.fixture.MySqlServer;
+import io.orderingengine.jdbi.fixture.OlderH2;
+import io.orderingengine.jdbi.fixture.OnMySql;
+import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -78,7 +84,7 @@ class EveryVersionTest {
     try (Connection connection = dataSource.getConnection()) {
       assertThat(connection.getMetaData().getDatabaseProductVersion()).startsWith(version);
       Database database = Dialect.of(connection).database();
-      assertThat(SchemaSuite.catalog(dataSource).toString())
+      assertThat(SchemaTestSupport.catalog(dataSource).toString())
           .isEqualTo(TableCatalog.expected(database, true).toString());
     }
   }

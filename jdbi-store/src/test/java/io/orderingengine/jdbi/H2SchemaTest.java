@@ -1,7 +1,10 @@
 package io.orderingengine.jdbi;
 
+import static io.orderingengine.jdbi.SchemaTestSupport.useTables;
+import static io.orderingengine.jdbi.fixture.TestSql.execute;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.jdbi.fixture.H2Databases;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;

@@ -1,7 +1,12 @@
 package io.orderingengine.jdbi;
 
+import static io.orderingengine.jdbi.SchemaTestSupport.store;
+import static io.orderingengine.jdbi.SchemaTestSupport.useTables;
+import static io.orderingengine.jdbi.fixture.TestSql.execute;
+import static io.orderingengine.jdbi.fixture.TestSql.query;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.jdbi.fixture.EachDatabase;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;

@@ -1,14 +1,20 @@
 package io.orderingengine.jdbi;
 
-import static io.orderingengine.jdbi.EachDatabase.H2;
-import static io.orderingengine.jdbi.EachDatabase.MARIADB;
-import static io.orderingengine.jdbi.EachDatabase.MYSQL;
-import static io.orderingengine.jdbi.EachDatabase.POSTGRESQL;
-import static io.orderingengine.jdbi.SchemaSuite.execute;
-import static io.orderingengine.jdbi.SchemaSuite.query;
+import static io.orderingengine.jdbi.fixture.EachDatabase.H2;
+import static io.orderingengine.jdbi.fixture.EachDatabase.MARIADB;
+import static io.orderingengine.jdbi.fixture.EachDatabase.MYSQL;
+import static io.orderingengine.jdbi.fixture.EachDatabase.POSTGRESQL;
+import static io.orderingengine.jdbi.fixture.TestSql.execute;
+import static io.orderingengine.jdbi.fixture.TestSql.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.JdbcProxy;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.OneConnection;
+import io.orderingengine.jdbi.fixture.Polling;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -100,7 +106,7 @@ class LongUpgradeTest {
     Observer explain = (sql, session) -> plans.addAll(query(session, "EXPLAIN " + sql));
     Schema.in(observed(database, REFUNDS, explain)).withoutForeignKeys().migrate();
     assertThat(plans).singleElement().asString().doesNotContain("ORDERING_REFUND.tableScan");
-    assertThat(SchemaSuite.catalog(database).entries())
+    assertThat(SchemaTestSupport.catalog(database).entries())
         .doesNotContainKey("refund: index (order_id)");
   }
 

@@ -1,9 +1,13 @@
 package io.orderingengine.jdbi;
 
+import static io.orderingengine.jdbi.SchemaTestSupport.store;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.jdbi.fixture.JdbcProxy;
+import io.orderingengine.jdbi.fixture.MySqlServer;
+import io.orderingengine.jdbi.fixture.OnMySql;
 import java.sql.DatabaseMetaData;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;

@@ -1,11 +1,13 @@
 package io.orderingengine.jdbi;
 
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.TestSql;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
 /** Creates the tables of an older version, and fills those of version 4 with SQL. */
-final class OlderShop {
+public final class OlderShop {
   private static final String TIME = "TIMESTAMP '2026-03-01 09:00:00'";
 
   /**
@@ -48,7 +50,7 @@ final class OlderShop {
   private OlderShop() {}
 
   /** Creates empty tables of a version. */
-  static void create(Schema schema, int version) {
+  public static void create(Schema schema, int version) {
     schema.scripts(database -> Script.of(database).subList(0, version)).createIfMissing();
   }
 
@@ -70,8 +72,8 @@ final class OlderShop {
   }
 
   /** Creates the tables {@code digits} and {@code numbers}, whose column n counts from zero. */
-  static void createNumbers(DataSource database, int count) {
-    SchemaSuite.execute(
+  public static void createNumbers(DataSource database, int count) {
+    TestSql.execute(
         database,
         "CREATE TABLE digits (d INT)",
         "INSERT INTO digits VALUES (0), (1), (2), (3), (4), (5), (6), (7), (8), (9)",

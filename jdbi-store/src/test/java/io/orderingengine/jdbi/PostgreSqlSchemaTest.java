@@ -1,8 +1,14 @@
 package io.orderingengine.jdbi;
 
+import static io.orderingengine.jdbi.SchemaTestSupport.NEWEST;
+import static io.orderingengine.jdbi.SchemaTestSupport.catalog;
+import static io.orderingengine.jdbi.SchemaTestSupport.store;
+import static io.orderingengine.jdbi.SchemaTestSupport.useTables;
+import static io.orderingengine.jdbi.fixture.TestSql.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

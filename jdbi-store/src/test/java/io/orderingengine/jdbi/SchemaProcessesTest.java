@@ -2,6 +2,11 @@ package io.orderingengine.jdbi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.Jvm;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.TestSql;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -74,10 +79,9 @@ class SchemaProcessesTest {
 
   private static void assertMadeOnce(DataSource dataSource, String prefix) {
     Schema.in(dataSource).tablePrefix(prefix).validate();
-    assertThat(
-            SchemaSuite.query(dataSource, "SELECT ABS(version) FROM " + prefix + "schema_version"))
-        .containsExactlyInAnyOrderElementsOf(SchemaSuite.upTo(SchemaSuite.NEWEST));
-    SchemaSuite.useTables(dataSource, prefix);
+    assertThat(TestSql.query(dataSource, "SELECT ABS(version) FROM " + prefix + "schema_version"))
+        .containsExactlyInAnyOrderElementsOf(SchemaTestSupport.upTo(SchemaTestSupport.NEWEST));
+    SchemaTestSupport.useTables(dataSource, prefix);
   }
 
   private void assertAllEndWell() throws IOException, InterruptedException {

@@ -1,29 +1,28 @@
 package io.orderingengine.jdbi;
 
+import static io.orderingengine.jdbi.SchemaTestSupport.NEWEST;
+import static io.orderingengine.jdbi.SchemaTestSupport.catalog;
+import static io.orderingengine.jdbi.SchemaTestSupport.store;
+import static io.orderingengine.jdbi.SchemaTestSupport.upTo;
+import static io.orderingengine.jdbi.SchemaTestSupport.useTables;
+import static io.orderingengine.jdbi.SchemaTestSupport.versions;
+import static io.orderingengine.jdbi.fixture.TestSql.execute;
+import static io.orderingengine.jdbi.fixture.TestSql.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.database.Prefix;
-import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of {@link Schema} on one kind of database. */
 abstract class SchemaSuite {
-  static final int NEWEST = Script.of(Dialect.H2.database()).size();
   private static final String BROKEN = "CREATE TABLE ${prefix}half (id BIGINT);\nNOT SQL AT ALL;";
 
   /** An empty schema, with whatever the connections need to be in it. */
@@ -43,55 +41,6 @@ abstract class SchemaSuite {
 
   final DataSource dataSource = emptySchema();
   final Schema schema = Schema.in(dataSource);
-
-  static void execute(DataSource dataSource, String... statements) {
-    try (Connection connection = dataSource.getConnection();
-        Statement statement = connection.createStatement()) {
-      for (String sql : statements) {
-        statement.execute(sql);
-      }
-    } catch (SQLException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  static List<String> query(DataSource dataSource, String sql) {
-    List<String> rows = new ArrayList<>();
-    try (Connection connection = dataSource.getConnection();
-        Statement statement = connection.createStatement();
-        ResultSet results = statement.executeQuery(sql)) {
-      while (results.next()) {
-        rows.add(results.getString(1));
-      }
-    } catch (SQLException e) {
-      throw new IllegalStateException(e);
-    }
-    return rows;
-  }
-
-  static JdbiStore store(DataSource dataSource, String prefix) {
-    return JdbiStore.of(dataSource).tablePrefix(prefix).build();
-  }
-
-  /** Registers a user, and finds it again. */
-  static User useTables(DataSource dataSource, String prefix) {
-    try (OrderingEngine engine =
-        OrderingEngine.builder().store(store(dataSource, prefix)).build()) {
-      User user = engine.users().register(NewUser.named("Ada").externalId("u-17")).orElseThrow();
-      assertThat(engine.users().find(user.id())).contains(user);
-      return user;
-    }
-  }
-
-  /** The versions that the tables have had, if they are of this one. */
-  static List<String> upTo(int version) {
-    return IntStream.rangeClosed(1, version).mapToObj(String::valueOf).toList();
-  }
-
-  static List<String> versions(DataSource dataSource) {
-    return query(
-        dataSource, "SELECT ABS(version) FROM ordering_schema_version ORDER BY ABS(version)");
-  }
 
   // creating tables
 
@@ -493,15 +442,6 @@ abstract class SchemaSuite {
 
   /** What the database calls a bigint, a varchar, a short varchar, a datetime of the model. */
   abstract String typeName(String type);
-
-  static TableCatalog catalog(DataSource dataSource) {
-    try (Handle handle = Jdbi.open(dataSource)) {
-      Database database = Dialect.of(handle.getConnection()).database();
-      return TableCatalog.read(handle, new StoreTables(database, Prefix.DEFAULT));
-    } catch (SQLException e) {
-      throw new IllegalStateException(e);
-    }
-  }
 
   // prefixes and schemas
 

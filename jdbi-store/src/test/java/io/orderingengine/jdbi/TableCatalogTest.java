@@ -3,6 +3,8 @@ package io.orderingengine.jdbi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +31,7 @@ class TableCatalogTest {
     Schema.in(dataSource).createIfMissing();
     try (Connection connection = dataSource.getConnection()) {
       Database database = Dialect.of(connection).database();
-      String catalog = SchemaSuite.catalog(dataSource).toString();
+      String catalog = SchemaTestSupport.catalog(dataSource).toString();
       Path file = FOLDER.resolve(database.folder()).resolve("catalog.txt");
       if (System.getProperty("catalog.accept") != null) {
         Files.writeString(file, catalog);

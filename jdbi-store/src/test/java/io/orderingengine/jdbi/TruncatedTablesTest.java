@@ -1,12 +1,12 @@
 package io.orderingengine.jdbi;
 
-import static io.orderingengine.jdbi.EachDatabase.H2;
-import static io.orderingengine.jdbi.EachDatabase.MARIADB;
-import static io.orderingengine.jdbi.EachDatabase.MYSQL;
-import static io.orderingengine.jdbi.EachDatabase.POSTGRESQL;
-import static io.orderingengine.jdbi.SchemaSuite.NEWEST;
-import static io.orderingengine.jdbi.SchemaSuite.execute;
-import static io.orderingengine.jdbi.SchemaSuite.query;
+import static io.orderingengine.jdbi.SchemaTestSupport.NEWEST;
+import static io.orderingengine.jdbi.fixture.EachDatabase.H2;
+import static io.orderingengine.jdbi.fixture.EachDatabase.MARIADB;
+import static io.orderingengine.jdbi.fixture.EachDatabase.MYSQL;
+import static io.orderingengine.jdbi.fixture.EachDatabase.POSTGRESQL;
+import static io.orderingengine.jdbi.fixture.TestSql.execute;
+import static io.orderingengine.jdbi.fixture.TestSql.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +14,10 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.StoredShop;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.NewUser;
@@ -127,7 +131,7 @@ class TruncatedTablesTest {
       execute(database, loss);
       Schema.in(database).createIfMissing();
       assertThat(Dump.of(database)).isEqualTo(rows);
-      assertThat(SchemaSuite.versions(database)).isEqualTo(SchemaSuite.upTo(NEWEST));
+      assertThat(SchemaTestSupport.versions(database)).isEqualTo(SchemaTestSupport.upTo(NEWEST));
     }
   }
 
@@ -143,13 +147,13 @@ class TruncatedTablesTest {
   @OnEachDatabase({H2, POSTGRESQL})
   void dataOfAnUnknownVersionIsRefused(EachDatabase kind) {
     DataSource database = OlderShop.empty(kind, NEWEST);
-    SchemaSuite.useTables(database, "ordering_");
+    SchemaTestSupport.useTables(database, "ordering_");
     execute(database, FORGET, "ALTER TABLE ordering_order DROP COLUMN kept_amount");
-    TableCatalog before = SchemaSuite.catalog(database);
+    TableCatalog before = SchemaTestSupport.catalog(database);
     assertThatThrownBy(Schema.in(database)::migrate)
         .isInstanceOf(SchemaException.class)
         .hasMessageContainingAll("version is unknown", "[order.kept_amount] are missing");
-    assertThat(SchemaSuite.catalog(database)).isEqualTo(before);
+    assertThat(SchemaTestSupport.catalog(database)).isEqualTo(before);
     assertThat(query(database, VERSIONS)).isEmpty();
   }
 }

@@ -2,6 +2,9 @@ package io.orderingengine.jdbi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.TestSql;
 import java.time.Duration;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -28,7 +31,7 @@ class UpgradeBenchmark {
       System.out.printf(
           "%s, %s orders: upgrade %s ms (set-up %s ms)%n",
           kind, size, millis(System.nanoTime() - filled), millis(filled - start));
-      assertThat(SchemaSuite.query(database, "SELECT COUNT(*) FROM ordering_outside_payment"))
+      assertThat(TestSql.query(database, "SELECT COUNT(*) FROM ordering_outside_payment"))
           .containsExactly(size);
     }
   }

@@ -1,8 +1,0 @@
-package io.orderingengine.jdbi;
-
-/** The store contract on MariaDB 10.11. */
-class MariaDb1011Test extends OlderDatabaseSuite {
-  MariaDb1011Test() {
-    super(MariaDbServer.V10_11.supply());
-  }
-}

@@ -1,8 +1,0 @@
-package io.orderingengine.jdbi;
-
-/** The store contract on PostgreSQL 15. */
-class PostgreSql15Test extends OlderDatabaseSuite {
-  PostgreSql15Test() {
-    super(PostgreSqlServer.V15.supply());
-  }
-}

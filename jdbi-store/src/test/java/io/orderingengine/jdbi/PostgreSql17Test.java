@@ -1,8 +1,0 @@
-package io.orderingengine.jdbi;
-
-/** The store contract on PostgreSQL 17. */
-class PostgreSql17Test extends OlderDatabaseSuite {
-  PostgreSql17Test() {
-    super(PostgreSqlServer.V17.supply());
-  }
-}

@@ -1,0 +1,57 @@
+package io.orderingengine.jdbi;
+
+import static io.orderingengine.jdbi.fixture.TestSql.query;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.Prefix;
+import io.orderingengine.jdbi.database.StoreTables;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.User;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
+
+/** Helpers that inspect the tables created by {@link Schema}, and check that they are usable. */
+public final class SchemaTestSupport {
+  public static final int NEWEST = Script.of(Dialect.H2.database()).size();
+
+  private SchemaTestSupport() {}
+
+  public static JdbiStore store(DataSource dataSource, String prefix) {
+    return JdbiStore.of(dataSource).tablePrefix(prefix).build();
+  }
+
+  /** Registers a user, and finds it again. */
+  public static User useTables(DataSource dataSource, String prefix) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().store(store(dataSource, prefix)).build()) {
+      User user = engine.users().register(NewUser.named("Ada").externalId("u-17")).orElseThrow();
+      assertThat(engine.users().find(user.id())).contains(user);
+      return user;
+    }
+  }
+
+  /** The versions that the tables have had, if they are of this one. */
+  public static List<String> upTo(int version) {
+    return IntStream.rangeClosed(1, version).mapToObj(String::valueOf).toList();
+  }
+
+  public static List<String> versions(DataSource dataSource) {
+    return query(
+        dataSource, "SELECT ABS(version) FROM ordering_schema_version ORDER BY ABS(version)");
+  }
+
+  static TableCatalog catalog(DataSource dataSource) {
+    try (Handle handle = Jdbi.open(dataSource)) {
+      Database database = Dialect.of(handle.getConnection()).database();
+      return TableCatalog.read(handle, new StoreTables(database, Prefix.DEFAULT));
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package io.orderingengine.jdbi.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.mysql.cj.jdbc.MysqlDataSource;
+import io.agroal.api.AgroalDataSource;
+import io.agroal.api.transaction.TransactionIntegration;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.JtaPool;
+import io.orderingengine.jdbi.fixture.MariaDbServer;
+import io.orderingengine.jdbi.fixture.OnMySql;
+import io.orderingengine.jdbi.fixture.PostgreSqlServer;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mariadb.jdbc.MariaDbDataSource;
+import org.postgresql.ds.PGSimpleDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+
+/** Servers and pools that would break the store's guarantees are rejected, or cause a warning. */
+@Tag("everything")
+class ServerSettingsTest {
+  private static void execute(DataSource database, String sql) throws SQLException {
+    try (Connection connection = database.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  @Test
+  void aDatabaseThatCannotKeepEveryTextIsRefused() throws SQLException {
+    execute(
+        PostgreSqlServer.NEWEST.dataSource(),
+        "CREATE DATABASE latin ENCODING 'LATIN1' LOCALE 'C' TEMPLATE template0");
+    PGSimpleDataSource latin = PostgreSqlServer.NEWEST.dataSource();
+    latin.setDatabaseName("latin");
+    assertThatThrownBy(() -> Schema.in(latin).createIfMissing())
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining("ENCODING 'UTF8'")
+        .hasMessageContaining("LATIN1");
+  }
+
+  @Test
+  void aPoolThatChoosesATenantByTheThreadIsRefused() {
+    DataSource first = H2Databases.inMemory();
+    Schema.in(first).createIfMissing();
+    var routing =
+        new AbstractRoutingDataSource() {
+          @Override
+          protected Object determineCurrentLookupKey() {
+            return "first";
+          }
+        };
+    routing.setTargetDataSources(Map.of("first", first));
+    routing.afterPropertiesSet();
+    for (DataSource each : List.of(routing, new LazyConnectionDataSourceProxy(routing))) {
+      assertThatThrownBy(() -> JdbiStore.of(each).build())
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContaining("build one engine for the DataSource of each tenant");
+    }
+    JdbiStore.of(first).build().close();
+  }
+
+  @Test
+  void aPoolWithJtaTransactionsThatNobodyJoinsIsWarnedOf() throws SQLException {
+    try (AgroalDataSource managed = JtaPool.on(EachDatabase.H2);
+        AgroalDataSource plain = JtaPool.on(EachDatabase.H2, TransactionIntegration.none())) {
+      assertThat(warnings(managed, "ordering_"))
+          .hasSize(1)
+          .allMatch(warning -> warning.contains(".joiningJta(registry::getTransactionStatus,"));
+      assertThat(warnings(plain, "ordering_")).isEmpty();
+    }
+  }
+
+  @Test
+  @OnMySql
+  void aUrlThatAllowsOneStatementAtATimeIsWarnedOf() {
+    assertThat(warnings(EachDatabase.MYSQL_ONE_BY_ONE.newDatabase(), "ordering_"))
+        .anyMatch(warning -> warning.contains("allowMultiQueries=true"));
+  }
+
+  @Test
+  void theDriverOfMySqlOnMariaDbIsRefused() throws SQLException {
+    String url = ((MariaDbDataSource) MariaDbServer.NEWEST.newDatabase()).getUrl();
+    var wrong = new MysqlDataSource();
+    wrong.setUrl(url.replace("jdbc:mariadb:", "jdbc:mysql:"));
+    assertThatThrownBy(() -> Schema.in(wrong).createIfMissing())
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContainingAll("the server is MariaDB", "jdbc:mariadb:");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"26000", "42P05"})
+  void aPoolThatLosesPreparedStatementsIsNamed(String state) {
+    var lost = new SQLException("prepared statement \"S_1\" does not exist", state);
+    assertThat(SqlErrorKind.exception(lost, new PostgreSql()))
+        .hasMessageContainingAll(state, "PgBouncer", "prepareThreshold=0");
+  }
+
+  /** What the store logs while it is built. */
+  private static List<String> warnings(DataSource database, String prefix) {
+    Schema.in(database).tablePrefix(prefix).createIfMissing();
+    List<String> warnings = new ArrayList<>();
+    Logger logger = Logger.getLogger("io.orderingengine.jdbi");
+    Thread test = Thread.currentThread();
+    var handler =
+        new Handler() {
+          @Override
+          public void publish(LogRecord record) {
+            if (Thread.currentThread() == test && record.getLevel().equals(Level.WARNING)) {
+              warnings.add(String.valueOf(record.getParameters()[0]));
+            }
+          }
+
+          @Override
+          public void flush() {}
+
+          @Override
+          public void close() {}
+        };
+    logger.addHandler(handler);
+    try {
+      JdbiStore.of(database).tablePrefix(prefix).build().close();
+    } finally {
+      logger.removeHandler(handler);
+    }
+    return warnings;
+  }
+
+  @Test
+  void aServerThatAnswersBeforeItHasWrittenIsWarnedOf() throws SQLException {
+    DataSource hasty = PostgreSqlServer.NEWEST.dataSource();
+    assertThat(warnings(hasty, TestDatabase.newPrefix()))
+        .hasSize(1)
+        .allMatch(warning -> warning.contains("synchronous_commit to on"));
+    assertThat(warnings(MariaDbServer.NEWEST.newDatabase(), "ordering_"))
+        .hasSize(1)
+        .allMatch(warning -> warning.contains("innodb_flush_log_at_trx_commit to 1"));
+    assertThat(warnings(H2Databases.inMemory(), "ordering_")).isEmpty();
+  }
+}

@@ -1,0 +1,78 @@
+package io.orderingengine.jdbi.multiprocess;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.event.Delivery;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.Jvm;
+import io.orderingengine.spi.Table;
+import io.orderingengine.user.NewUser;
+import java.io.BufferedReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A process is killed between the handler's return and the deletion. Starts a JVM. */
+@Tag("everything")
+class EventsCrashTest {
+  private static final int EVENTS = 100;
+
+  @TempDir Path folder;
+
+  private static OrderingEngine engine(DataSource database, Clock clock) {
+    return OrderingEngine.builder()
+        .store(JdbiStore.of(database).build())
+        .clock(clock)
+        .events(true)
+        .build();
+  }
+
+  @Test
+  void whatItsHandlerTookIsDeliveredAgain() throws Exception {
+    String url = "async:" + folder.resolve("shop") + ";WRITE_DELAY=0";
+    DataSource database = H2Databases.dataSource(url);
+    Schema.in(database).createIfMissing();
+    try (OrderingEngine engine = engine(database, Clock.systemUTC())) {
+      for (int i = 0; i < EVENTS; i++) {
+        engine.users().register(NewUser.named("Ada")).orElseThrow();
+      }
+    }
+
+    List<Long> taken = takenUntilKilled(url);
+
+    Queue<Long> again = new ConcurrentLinkedQueue<>();
+    Clock afterItsLease = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(1));
+    try (OrderingEngine engine = engine(database, afterItsLease)) {
+      engine.events().deliver(Delivery.to(event -> again.add(event.id())));
+    }
+    assertThat(taken).as("events that the killed process took").hasSize(EVENTS);
+    assertThat(again).as("events after its lease").containsExactlyInAnyOrderElementsOf(taken);
+    try (var books = JdbiStore.of(database).build()) {
+      assertThat(books.queries().chunk(Table.EVENTS, 0, 1)).isEmpty();
+    }
+  }
+
+  private static List<Long> takenUntilKilled(String url) throws Exception {
+    Process relay =
+        Jvm.of(CrashingRelayMain.class, url).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    try (BufferedReader told = relay.inputReader(StandardCharsets.UTF_8)) {
+      return told.lines()
+          .takeWhile(line -> !line.equals(CrashingRelayMain.BEFORE_DELETION))
+          .map(Long::valueOf)
+          .toList();
+    } finally {
+      relay.destroyForcibly().waitFor();
+    }
+  }
+}

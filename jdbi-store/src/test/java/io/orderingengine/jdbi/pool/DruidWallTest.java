@@ -1,0 +1,115 @@
+package io.orderingengine.jdbi.pool;
+
+import static io.orderingengine.jdbi.fixture.EachDatabase.H2;
+import static io.orderingengine.jdbi.fixture.EachDatabase.MARIADB;
+import static io.orderingengine.jdbi.fixture.EachDatabase.MYSQL;
+import static io.orderingengine.jdbi.fixture.EachDatabase.POSTGRESQL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.alibaba.druid.pool.DruidDataSource;
+import com.alibaba.druid.wall.WallConfig;
+import com.alibaba.druid.wall.WallFilter;
+import io.orderingengine.jdbi.Dialect;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.OlderShop;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.SchemaTestSupport;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.HostedStore;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.ShopDay;
+import io.orderingengine.spi.OrderingStore;
+import java.sql.SQLException;
+import java.util.List;
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+
+/** Druid's {@code wall} filter is refused at startup, and the advice in the message works. */
+@Tag("everything")
+class DruidWallTest {
+  private static DruidDataSource pool(String url) throws SQLException {
+    var pool = new DruidDataSource();
+    pool.setUrl(url);
+    pool.setTestWhileIdle(false);
+    pool.setFilters("wall");
+    return pool;
+  }
+
+  private static String newH2() {
+    return ((JdbcDataSource) H2Databases.inMemory()).getURL();
+  }
+
+  private static WallFilter wall(DruidDataSource pool) {
+    return (WallFilter) pool.getProxyFilters().get(0);
+  }
+
+  @Test
+  void everyWayToStartNamesTheFilter() throws SQLException {
+    String url = newH2();
+    Schema.in(EachDatabase.at(url)).createIfMissing();
+    try (DruidDataSource pool = pool(url)) {
+      DataSource proxy = new LazyConnectionDataSourceProxy(pool);
+      for (Runnable start :
+          List.<Runnable>of(
+              JdbiStore.of(pool).dialect(Dialect.H2)::build,
+              JdbiStore.of(pool)::build,
+              JdbiStore.of(proxy)::build,
+              Schema.in(pool)::createIfMissing,
+              Schema.in(pool)::validate)) {
+        assertThatThrownBy(start::run)
+            .isInstanceOf(IllegalStateException.class)
+            .hasMessageContainingAll("wall filter", "filters", "strictSyntaxCheck=false");
+      }
+    }
+  }
+
+  @Test
+  void filterThatOnlyLogsIsAccepted() throws SQLException {
+    try (DruidDataSource pool = pool(newH2())) {
+      assertThatThrownBy(Schema.in(pool)::migrate).hasMessageContaining("throwException=false");
+      wall(pool).setThrowException(false);
+      Schema.in(pool).migrate();
+      SchemaTestSupport.useTables(pool, "ordering_");
+    }
+  }
+
+  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  void advisedSettingsLetAllStatementsPass(EachDatabase kind) throws SQLException {
+    String prefix = kind.newPrefix();
+    String url = kind == H2 ? newH2() : kind.url();
+    Throwable refusal;
+    try (DruidDataSource pool = pool(url)) {
+      refusal = catchThrowable(Schema.in(pool).tablePrefix(prefix)::migrate);
+      assertThat(refusal).hasMessageContaining("WallConfig");
+    }
+    try (DruidDataSource pool = pool(url)) {
+      pool.init();
+      follow(refusal.getMessage(), wall(pool).getConfig());
+      Schema schema = Schema.in(pool).tablePrefix(prefix);
+      OlderShop.create(schema, 4);
+      schema.migrate();
+      schema.validate();
+      List<String> seen;
+      try (OrderingStore store = JdbiStore.of(pool).tablePrefix(prefix).build()) {
+        seen = ShopDay.in(store);
+      }
+      schema.deleteAllRows();
+      try (OrderingStore joined = new HostedStore(pool, prefix)) {
+        assertThat(ShopDay.in(joined)).hasSameSizeAs(seen);
+      }
+      assertThat(wall(pool).getViolationCount()).isZero();
+    }
+  }
+
+  private static void follow(String advice, WallConfig config) {
+    config.setStrictSyntaxCheck(!advice.contains("strictSyntaxCheck=false"));
+    config.setNoneBaseStatementAllow(advice.contains("noneBaseStatementAllow=true"));
+    config.setMultiStatementAllow(advice.contains("multiStatementAllow=true"));
+  }
+}

@@ -1,0 +1,63 @@
+package io.orderingengine.jdbi.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.jdbi.fixture.JdbcProxy;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.sql.DataSource;
+import net.ttddyy.dsproxy.support.ProxyDataSource;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+
+class HostPoolTest {
+  private static final int SIZE = 40;
+
+  @Test
+  void aPoolSaysHowLargeItIs() {
+    try (var pool = new HikariDataSource()) {
+      pool.setMaximumPoolSize(SIZE);
+      assertIsFound(pool, pool);
+      assertIsFound(pool, new TransactionAwareDataSourceProxy(pool));
+      assertIsFound(pool, new ProxyDataSource(pool));
+      assertIsFound(pool, new LazyConnectionDataSourceProxy(new ProxyDataSource(pool)));
+    }
+  }
+
+  private static void assertIsFound(DataSource pool, DataSource wrapper) {
+    assertThat(HostPool.of(wrapper)).isEqualTo(new HostPool(pool, SIZE, false));
+  }
+
+  @Test
+  void aPoolMayCloseAllItsConnections() {
+    try (var pool = new HikariDataSource()) {
+      pool.setMinimumIdle(0);
+      assertThat(HostPool.of(pool).mayBeEmpty()).isTrue();
+    }
+  }
+
+  /** The path to the size of an Agroal pool. */
+  public interface Agroal extends DataSource {
+    Agroal getConfiguration();
+
+    Agroal connectionPoolConfiguration();
+
+    int maxSize();
+  }
+
+  @Test
+  void anAgroalPoolSaysItElsewhere() {
+    var pool = new AtomicReference<Agroal>();
+    pool.set(
+        JdbcProxy.of(
+            Agroal.class, null, (name, proceed) -> name.equals("maxSize") ? SIZE : pool.get()));
+    assertThat(HostPool.of(pool.get()).size()).isEqualTo(SIZE);
+  }
+
+  @Test
+  void aDriverHasNoPool() {
+    assertThat(HostPool.of(new JdbcDataSource()).size()).isZero();
+  }
+}

@@ -1,0 +1,337 @@
+package io.orderingengine.jdbi.pool;
+
+import static java.util.concurrent.CompletableFuture.supplyAsync;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.alibaba.druid.pool.DruidDataSource;
+import com.zaxxer.hikari.HikariDataSource;
+import io.agroal.api.AgroalDataSource;
+import io.agroal.api.transaction.TransactionIntegration;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.JtaPool;
+import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.Polling;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.value.Outcome;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import net.ttddyy.dsproxy.support.ProxyDataSource;
+import org.apache.tomcat.jdbc.pool.ConnectionPool;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The store follows a pool that is suspended, closed, resized or emptied at run time. */
+@Tag("everything")
+class PoolLifecycleTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration SHORT_TIMEOUT = Duration.ofMillis(200);
+  private static final int CALLERS = 40;
+
+  private final DataSource database = H2Databases.inMemory();
+
+  PoolLifecycleTest() {
+    Schema.in(database).createIfMissing();
+  }
+
+  private HikariDataSource hikari(int size) {
+    var pool = new HikariDataSource();
+    pool.setDataSource(database);
+    pool.setMaximumPoolSize(size);
+    pool.setAllowPoolSuspension(true);
+    return pool;
+  }
+
+  /** Returns a pool that records which threads ask it for connections. */
+  private HikariDataSource watchedHikari(Set<Thread> borrowers) {
+    var pool =
+        new HikariDataSource() {
+          @Override
+          public Connection getConnection() throws SQLException {
+            borrowers.add(Thread.currentThread());
+            return super.getConnection();
+          }
+        };
+    pool.setDataSource(database);
+    pool.setAllowPoolSuspension(true);
+    return pool;
+  }
+
+  /** Like Tomcat 10.1.50, and unlike 11.0.29, it opens a new pool if it is used after close. */
+  private org.apache.tomcat.jdbc.pool.DataSource tomcat() {
+    var pool =
+        new org.apache.tomcat.jdbc.pool.DataSource() {
+          @Override
+          public synchronized ConnectionPool createPool() throws SQLException {
+            if (this.pool == null) {
+              this.pool = new ConnectionPool(getPoolProperties());
+            }
+            return this.pool;
+          }
+        };
+    pool.setDataSource(database);
+    pool.setInitialSize(1);
+    return pool;
+  }
+
+  private DruidDataSource druid() throws SQLException {
+    var pool = new DruidDataSource();
+    try (Connection connection = database.getConnection()) {
+      pool.setUrl(connection.getMetaData().getURL());
+    }
+    return pool;
+  }
+
+  private static MugShop shop(DataSource pool) {
+    return new MugShop(JdbiStore.of(pool).build());
+  }
+
+  private static void awaitBorrowed(int count, HikariDataSource pool) throws Exception {
+    awaitBorrowed(count, pool.getHikariPoolMXBean()::getActiveConnections);
+  }
+
+  /** The count must last, because it also changes for a moment during a renewal. */
+  private static void awaitBorrowed(int count, IntSupplier borrowed) throws Exception {
+    var polls = new int[1];
+    Polling.until(
+        count + " connections are borrowed",
+        () -> (polls[0] = borrowed.getAsInt() == count ? polls[0] + 1 : 0) > 10);
+  }
+
+  private static <T> CompletableFuture<T> inBackground(Supplier<T> call) {
+    return supplyAsync(call, task -> new Thread(task).start());
+  }
+
+  /** Asserts that a command fails when its timeout is over. */
+  private static void assertUnavailable(MugShop shop) {
+    try (OrderingEngine hurried =
+        OrderingEngine.builder().store(shop.store).commandTimeout(SHORT_TIMEOUT).build()) {
+      Checkout cart = Checkout.by(shop.user).item(shop.mug, 1);
+      assertThat(inBackground(() -> hurried.orders().checkout(cart)))
+          .failsWithin(PATIENCE)
+          .withThrowableThat()
+          .withCauseInstanceOf(StoreUnavailableException.class);
+    }
+  }
+
+  private List<Integer> sessions() {
+    String others = "SELECT session_id FROM information_schema.sessions";
+    return Jdbi.create(database)
+        .withHandle(
+            handle ->
+                handle
+                    .createQuery(others + " WHERE session_id <> SESSION_ID()")
+                    .mapTo(int.class)
+                    .list());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void nothingIsCommittedThroughASuspendedPool(boolean reserved) {
+    try (HikariDataSource pool = hikari(10);
+        MugShop shop =
+            new MugShop(
+                JdbiStore.of(new ProxyDataSource(pool)).reserveConnections(reserved).build())) {
+      pool.getHikariPoolMXBean().suspendPool();
+      assertUnavailable(shop);
+      CompletableFuture<Outcome<Order>> waiting = inBackground(shop::buy);
+      pool.getHikariPoolMXBean().resumePool();
+      MugShop.assertSold(waiting);
+      shop.assertSold(shop.store, 1);
+    }
+  }
+
+  @Test
+  void anIdleStoreLetsASuspendedPoolDrainAndRefillsAfterwards() throws Exception {
+    try (HikariDataSource pool = hikari(10);
+        MugShop shop = shop(pool)) {
+      awaitBorrowed(2, pool);
+      pool.getHikariPoolMXBean().suspendPool();
+      pool.getHikariPoolMXBean().softEvictConnections();
+      awaitBorrowed(0, pool);
+      pool.getHikariPoolMXBean().resumePool();
+      awaitBorrowed(2, pool);
+      shop.assertSells();
+    }
+  }
+
+  /** Each caller holds a connection during its order, as web requests do. */
+  @Test
+  void callersWhoQueueUpDuringASuspensionAreServed() throws Exception {
+    Set<Thread> borrowers = ConcurrentHashMap.newKeySet();
+    try (HikariDataSource pool = watchedHikari(borrowers);
+        MugShop shop = shop(pool)) {
+      pool.getHikariPoolMXBean().suspendPool();
+      Polling.until("the reserve has queued up", () -> countSuspended(borrowers) == 2);
+      Jdbi requests = Jdbi.create(pool);
+      List<CompletableFuture<Outcome<Order>>> orders =
+          Stream.generate(() -> inBackground(() -> requests.withHandle(held -> shop.buy())))
+              .limit(CALLERS)
+              .toList();
+      Polling.until("the callers have queued up", () -> countSuspended(borrowers) == 2 + CALLERS);
+      pool.getHikariPoolMXBean().resumePool();
+      orders.forEach(MugShop::assertSold);
+      shop.assertSold(shop.store, CALLERS);
+    }
+  }
+
+  private static long countSuspended(Set<Thread> borrowers) {
+    return borrowers.stream().filter(each -> each.getState() == Thread.State.WAITING).count();
+  }
+
+  @Test
+  void aDisabledDruidPoolCountsAsSuspended() throws Exception {
+    try (DruidDataSource pool = druid();
+        MugShop shop = shop(pool)) {
+      awaitBorrowed(2, pool::getActiveCount);
+      pool.setEnable(false);
+      awaitBorrowed(0, pool::getActiveCount);
+      assertUnavailable(shop);
+      pool.restart();
+      shop.assertSells();
+      awaitBorrowed(2, pool::getActiveCount);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void onlyTheApplicationReopensAClosedTomcatPool(boolean reserved) throws Exception {
+    org.apache.tomcat.jdbc.pool.DataSource pool = tomcat();
+    try (MugShop shop = new MugShop(JdbiStore.of(pool).reserveConnections(reserved).build())) {
+      ConnectionPool first = pool.getPool();
+      awaitBorrowed(reserved ? 2 : 0, first::getActive);
+      pool.close();
+      Polling.until("all connections are closed", () -> sessions().isEmpty());
+      assertUnavailable(shop);
+      assertThat(pool.getPoolSize()).isZero();
+      pool.getConnection().close();
+      shop.assertSells();
+      awaitBorrowed(reserved ? 2 : 0, pool::getActive);
+    } finally {
+      pool.close();
+    }
+  }
+
+  @Test
+  void theApplicationGetsAConnectionOfAShrunkPool() throws Exception {
+    try (HikariDataSource pool = hikari(10);
+        MugShop shop = shop(pool)) {
+      awaitBorrowed(2, pool);
+      pool.setMinimumIdle(2);
+      pool.setMaximumPoolSize(2);
+      pool.getHikariPoolMXBean().softEvictConnections();
+      awaitBorrowed(1, pool);
+      try (Connection held = pool.getConnection()) {
+        shop.assertSells();
+        assertThat(held.isValid(1)).isTrue();
+      }
+      pool.setMaximumPoolSize(1);
+      awaitBorrowed(0, pool);
+      shop.assertSells();
+      awaitBorrowed(0, pool);
+    }
+  }
+
+  @Test
+  void theReserveGrowsWithThePool() throws Exception {
+    try (HikariDataSource pool = hikari(1);
+        MugShop shop = shop(pool)) {
+      pool.setMaximumPoolSize(2);
+      awaitBorrowed(1, pool);
+      pool.setMaximumPoolSize(4);
+      awaitBorrowed(2, pool);
+      shop.assertSells();
+    }
+  }
+
+  @Test
+  void theReserveFollowsMinimumIdle() throws Exception {
+    try (HikariDataSource pool = hikari(10);
+        MugShop shop = shop(pool)) {
+      pool.setMinimumIdle(0);
+      shop.assertSells();
+      awaitBorrowed(0, pool);
+      pool.setMinimumIdle(1);
+      awaitBorrowed(2, pool);
+    }
+  }
+
+  @Test
+  void theReserveShrinksWithTomcatsPool() throws Exception {
+    org.apache.tomcat.jdbc.pool.DataSource pool = tomcat();
+    try (MugShop shop = shop(pool)) {
+      pool.setMaxActive(2);
+      awaitBorrowed(1, pool::getActive);
+      shop.assertSells();
+    } finally {
+      pool.close();
+    }
+  }
+
+  @Test
+  void theReserveShrinksWithDruid() throws Exception {
+    try (DruidDataSource pool = druid();
+        MugShop shop = shop(pool)) {
+      awaitBorrowed(2, pool::getActiveCount);
+      pool.setMaxActive(2);
+      awaitBorrowed(1, pool::getActiveCount);
+      shop.assertSells();
+    }
+  }
+
+  @Test
+  void theReserveShrinksWithAgroal() throws Exception {
+    try (AgroalDataSource pool = JtaPool.on(EachDatabase.H2, TransactionIntegration.none())) {
+      Schema.in(pool).createIfMissing();
+      try (MugShop shop = shop(pool)) {
+        pool.getConfiguration().connectionPoolConfiguration().setMaxSize(2);
+        awaitBorrowed(1, () -> (int) pool.getMetrics().activeCount());
+        shop.assertSells();
+      }
+    }
+  }
+
+  @Test
+  void evictedConnectionsAreReplacedWhileTheEngineIsBusy() throws Exception {
+    try (HikariDataSource pool = hikari(4);
+        MugShop shop = shop(pool)) {
+      Polling.until(
+          "the pool is full", () -> pool.getHikariPoolMXBean().getTotalConnections() == 4);
+      List<Integer> evicted = sessions();
+      pool.getHikariPoolMXBean().softEvictConnections();
+      Polling.until(
+          "the evicted connections are closed",
+          () ->
+              !shop.buyTooMany().isAccepted() && sessions().stream().noneMatch(evicted::contains));
+      awaitBorrowed(2, pool);
+    }
+  }
+
+  @Test
+  void withoutTheReserveEachCallBorrowsOnItsOwnThread() {
+    Set<Thread> borrowers = ConcurrentHashMap.newKeySet();
+    try (HikariDataSource pool = watchedHikari(borrowers);
+        JdbiStore store = JdbiStore.of(pool).reserveConnections(false).build()) {
+      assertThat(store.reserveIds(1)).isPositive();
+      assertThat(borrowers).containsOnly(Thread.currentThread());
+      assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
+    }
+  }
+}

@@ -1,0 +1,189 @@
+package io.orderingengine.jdbi.rows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.jdbi.Dump;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.OlderShop;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.TestSql;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.Orders;
+import io.orderingengine.user.UserId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/**
+ * Prints how long order queries take among a million orders. See docs/performance.md for the
+ * command.
+ */
+@EnabledIfSystemProperty(named = "query.benchmark", matches = "true")
+@Isolated
+class OrderQueryBenchmark {
+  /**
+   * One order per second. The newest 5,000 are not shipped, nor is every thousandth, which was
+   * refunded. Of each 50 orders, one is cancelled and one has expired. Coupon 1 has 100,000 orders
+   * throughout, coupon 2 has 20,000 early ones, coupon 3 has 65, and coupon 4 has 20,000 from
+   * before version 6. Option 1 is in a third of the orders, and 1,000 other options share the rest.
+   */
+  private static final String ROWS =
+      """
+      CREATE TABLE plan AS SELECT n + 1 AS id, n, $time AS placed,
+        CASE WHEN MOD(n, 10) = 3 THEN 1 WHEN MOD(n, 10) = 4 AND n < 200000 THEN 2 WHEN MOD(n, 15500) = 5 THEN 3
+          WHEN MOD(n, 10) = 6 AND n < 200000 THEN 4 ELSE 0 END AS coupon,
+        CASE WHEN MOD(n, 25) = 7 THEN 'CANCELLED' WHEN MOD(n, 1000) = 1 THEN 'REFUNDED' WHEN n >= 999000 AND MOD(n, 2) = 0 THEN 'PLACED'
+          WHEN n >= 995000 THEN 'PAID' ELSE 'SHIPPED' END AS state FROM numbers;
+      INSERT INTO ordering_user (id, name, created_at, modified_at) SELECT id, 'Ada', placed, placed FROM plan WHERE n < 100003;
+      INSERT INTO ordering_product (id, brand, name, created_at, modified_at) SELECT id, 'Acme', 'Mug', placed, placed FROM plan WHERE n = 0;
+      INSERT INTO ordering_product_details (id, product_id, option_value, price, stock, on_sale, created_at, modified_at)
+      SELECT id, 1, 'red', 1000, 10, TRUE, placed, placed FROM plan WHERE n < 1001;
+      INSERT INTO ordering_coupon (id, discount_price, quantity, opening_quantity, validity_micros, created_at, modified_at)
+      SELECT id, 0, 0, 100000, 1, placed, placed FROM plan WHERE n < 4;
+      INSERT INTO ordering_issued_coupon (id, user_id, coupon_id, status, used_at, expired_at, created_at)
+      SELECT id, 1 + MOD(n, 100003), coupon, 'USED', placed, placed, placed FROM plan WHERE coupon > 0;
+      INSERT INTO ordering_order (id, user_id, issued_coupon_id, coupon_id, order_date, status, is_expired, shipped_at, expires_at,
+        total_amount, discount_amount, payment_amount, version, created_at, modified_at)
+      SELECT id, 1 + MOD(n, 100003), CASE WHEN coupon > 0 THEN id END, NULLIF(coupon, 4), placed,
+        CASE WHEN state IN ('PLACED', 'CANCELLED') THEN state ELSE 'PAID' END, MOD(n, 50) = 7,
+        CASE WHEN state = 'SHIPPED' THEN placed END, placed, 1000, 0, 1000, 2, placed, placed FROM plan;
+      INSERT INTO ordering_order_item (id, order_id, product_detail_id, unit_price, quantity, discount_share, refunded, created_at, modified_at)
+      SELECT id, id, CASE WHEN MOD(n, 3) = 0 THEN 1 ELSE 2 + MOD(n, 1000) END, 1000, 1, 0, CASE WHEN state = 'REFUNDED' THEN 1 ELSE 0 END, placed, placed FROM plan;
+      INSERT INTO ordering_payment (id, order_id, status, amount, created_at, modified_at)
+      SELECT id, id, CASE state WHEN 'PLACED' THEN 'PENDING' WHEN 'SHIPPED' THEN 'PAID' ELSE state END, 1000, placed, placed FROM plan;
+      """;
+
+  /** When the last order was shipped. */
+  private static final Instant END = Instant.parse("2026-03-01T00:00:00Z").plusSeconds(995_000);
+
+  private static final QueryTimer TIMER = new QueryTimer(12, 9);
+
+  @OnEachDatabase({EachDatabase.POSTGRESQL, EachDatabase.MARIADB, EachDatabase.MYSQL})
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void query(EachDatabase kind) throws IOException {
+    try (var pool = new HikariDataSource()) {
+      pool.setDataSource(filled(kind));
+      try (var engine =
+          OrderingEngine.builder()
+              .store(JdbiStore.of(pool).build())
+              .clock(Clock.fixed(END, ZoneOffset.UTC))
+              .build()) {
+        System.out.printf("%s: median and longest of %s runs, in ms%n", kind, TIMER.runs());
+        measureShipping(engine);
+        if (Boolean.getBoolean("query.shipping-only")) {
+          return;
+        }
+        measureCoupons("before the update: ", engine.orders());
+        TestSql.execute(pool, documentedUpdate());
+        analyze(kind, pool);
+        measureCoupons("", engine.orders());
+        measure(engine);
+      }
+    }
+  }
+
+  private static DataSource filled(EachDatabase kind) {
+    DataSource database = kind.newDatabase();
+    boolean isPostgreSql = kind == EachDatabase.POSTGRESQL;
+    String time =
+        isPostgreSql
+            ? "TIMESTAMPTZ '2026-03-01 00:00:00+00' + n * INTERVAL '1 second'"
+            : "TIMESTAMP '2026-03-01 00:00:00' + INTERVAL n SECOND";
+    Schema.in(database).migrate();
+    OlderShop.createNumbers(database, 1_000_000);
+    Dump.load(database, ROWS.replace("$time", time));
+    analyze(kind, database);
+    return database;
+  }
+
+  private static void analyze(EachDatabase kind, DataSource database) {
+    TestSql.execute(
+        database,
+        (kind == EachDatabase.POSTGRESQL ? "VACUUM ANALYZE" : "ANALYZE TABLE")
+            + " ordering_order, ordering_order_item, ordering_payment, ordering_issued_coupon");
+  }
+
+  /** Returns the statement that gives older orders their coupon. */
+  private static String documentedUpdate() throws IOException {
+    String page = Files.readString(Path.of("../docs/upgrades.md"));
+    int start = page.indexOf("UPDATE ordering_order SET coupon_id");
+    return page.substring(start, page.indexOf("```", start));
+  }
+
+  /** Each count is a microsecond newer than the last, so that none is ignored. */
+  private static void measureShipping(OrderingEngine engine) {
+    ProductOptionId frequent = ProductOptionId.of(1);
+    pages("to ship", engine.orders(), OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT));
+    TIMER.time("stock level", () -> engine.catalog().stockLevel(frequent).orElseThrow());
+    var counts = new AtomicLong();
+    for (Duration age : List.of(Duration.ofDays(1), Duration.ofHours(1), Duration.ofMinutes(10))) {
+      TIMER.time(
+          "count from " + age + " ago",
+          () -> {
+            Instant countedAt = END.minus(age).plusNanos(1_000 * counts.incrementAndGet());
+            return engine
+                .catalog()
+                .setStockOnHand(frequent, 100_000 + counts.get(), countedAt)
+                .orElseThrow();
+          });
+    }
+    TIMER.time(
+        "count without a time",
+        () ->
+            engine
+                .catalog()
+                .setStockOnHand(frequent, 100_000 + counts.incrementAndGet())
+                .orElseThrow());
+  }
+
+  private static void measureCoupons(String prefix, Orders orders) {
+    for (int coupon = 1; coupon <= 4; coupon++) {
+      pages(prefix + "coupon " + coupon, orders, OrderQuery.all().withCoupon(CouponId.of(coupon)));
+    }
+  }
+
+  private static void measure(OrderingEngine engine) {
+    Orders orders = engine.orders();
+    OrderQuery all = OrderQuery.all();
+    OrderQuery toShip = all.inState(OrderState.AWAITING_SHIPMENT);
+    pages("all", orders, all);
+    for (OrderState state : OrderState.values()) {
+      pages(state.name(), orders, all.inState(state));
+    }
+    pages("coupon 1, to ship", orders, toShip.withCoupon(CouponId.of(1)));
+    pages("coupon 2, shipped", orders, all.withCoupon(CouponId.of(2)).inState(OrderState.SHIPPED));
+    pages("frequent option", orders, all.withOption(ProductOptionId.of(1)));
+    pages("rare option", orders, all.withOption(ProductOptionId.of(500)));
+    pages("frequent option, to ship", orders, toShip.withOption(ProductOptionId.of(1)));
+    pages("user", orders, all.ofUser(UserId.of(77)));
+    Instant day = Instant.parse("2026-03-05T00:00:00Z");
+    pages("one day", orders, all.placedSince(day).placedBefore(day.plusSeconds(86_400)));
+    TIMER.pages("holders of coupon 1", page -> engine.coupons().holders(CouponId.of(1), page));
+    TIMER.time("count to ship, up to 1,000", () -> orders.count(toShip, 1_000));
+
+    assertThat(orders.count(all.withCoupon(CouponId.of(3)), 1_000)).isEqualTo(65);
+    assertThat(orders.count(toShip, 10_000)).isBetween(4_000, 5_000);
+  }
+
+  private static void pages(String name, Orders orders, OrderQuery query) {
+    TIMER.pages(name, page -> orders.page(query, page));
+  }
+}

@@ -1,0 +1,112 @@
+package io.orderingengine.jdbi.rows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.contract.SettableClock;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.JdbcProxy;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+
+/**
+ * What each database gets for a coupon, a checkout and a refund, as last reviewed in {@code
+ * docs/statements}. To accept changes, run it with {@code -Dstatements.accept}.
+ */
+class SentStatementsTest {
+  private static final Path DOCUMENTS = Path.of("..", "docs", "statements");
+
+  /** Times, some of which are the machine's. */
+  private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+");
+
+  private final Queue<String> sent = new ConcurrentLinkedQueue<>();
+
+  @OnEachDatabase({
+    EachDatabase.H2,
+    EachDatabase.POSTGRESQL,
+    EachDatabase.MARIADB,
+    EachDatabase.MYSQL
+  })
+  void areAsReviewed(EachDatabase kind) throws IOException {
+    DataSource database = kind.newDatabase();
+    Schema.in(database).createIfMissing();
+    DataSource heard =
+        JdbcProxy.statements(
+            database,
+            (sql, proceed) -> {
+              sent.add(sql);
+              return proceed.call();
+            });
+    String found = statements(heard);
+    Path reviewed = DOCUMENTS.resolve(kind.name().toLowerCase(Locale.ROOT) + ".sql");
+    if (System.getProperty("statements.accept") != null) {
+      Files.createDirectories(DOCUMENTS);
+      Files.writeString(reviewed, found);
+    }
+    assertThat(found)
+        .as("the statements: if the change is right, accept it with -Dstatements.accept")
+        .isEqualTo(Files.readString(reviewed));
+  }
+
+  private String statements(DataSource database) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder()
+            .store(JdbiStore.of(database).build())
+            .clock(new SettableClock(Instant.parse("2026-03-01T10:00:00Z")))
+            .build()) {
+      NewProduct mugs =
+          NewProduct.of("Acme", "Mug")
+              .option("red", Money.of(40), 100)
+              .option("blue", Money.of(30), 100);
+      List<ProductOption> options = engine.catalog().add(mugs).orElseThrow().options();
+      CouponId coupon = engine.coupons().create(NewCoupon.of(Money.of(5), 10)).orElseThrow().id();
+      String text = "";
+      // The first customer is there for the engine to know the rows and to have ids.
+      for (String name : List.of("Ada", "Ben")) {
+        NewUser user = NewUser.named(name).openingBalance(Money.of(1_000));
+        UserId id = engine.users().register(user).orElseThrow().id();
+        sent.clear();
+        IssuedCouponId mine = engine.coupons().issue(coupon, id, "coupon").orElseThrow().id();
+        String issue = taken("A coupon");
+        Checkout cart = Checkout.by(id).coupon(mine);
+        for (ProductOption option : options) {
+          cart = cart.item(option.id(), 1);
+        }
+        OrderId order = engine.orders().checkout(cart, "order").orElseThrow().id();
+        String checkout = taken("A checkout of two items with a coupon");
+        List<ReturnedItem> back = List.of(ReturnedItem.toStock(options.get(0).id(), 1));
+        engine.orders().refundItems(order, back, "refund of " + name).orElseThrow();
+        text = issue + checkout + taken("A refund of one item");
+      }
+      return text;
+    }
+  }
+
+  private String taken(String what) {
+    String statements = String.join(";\n\n", sent);
+    sent.clear();
+    return "-- %s\n\n%s;\n\n".formatted(what, TIME.matcher(statements).replaceAll("..."));
+  }
+}

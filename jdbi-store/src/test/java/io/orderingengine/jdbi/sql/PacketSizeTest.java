@@ -1,0 +1,83 @@
+package io.orderingengine.jdbi.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.contract.Conservation;
+import io.orderingengine.contract.SettableClock;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/**
+ * Many large orders expire in one statement, whose text must fit into one packet on MariaDB and
+ * MySQL. Takes some seconds to create the orders; the packets are small, so that fewer are needed.
+ */
+@Tag("everything")
+@Isolated("it changes a setting of the server")
+class PacketSizeTest {
+  private static final int PACKET = 256 * 1024;
+  private static final int ORDERS = 400;
+  private static final int LINES = 20;
+
+  /** Sets what connections get that are made from now on; returns what it was. */
+  private static long setPacket(DataSource database, long bytes) throws SQLException {
+    try (Connection connection = database.getConnection();
+        Statement statement = connection.createStatement();
+        var found = statement.executeQuery("SELECT @@GLOBAL.max_allowed_packet")) {
+      found.next();
+      long before = found.getLong(1);
+      statement.execute("SET GLOBAL max_allowed_packet = " + bytes);
+      return before;
+    }
+  }
+
+  @OnEachDatabase({EachDatabase.MARIADB, EachDatabase.MYSQL})
+  void manyLargeOrdersExpire(EachDatabase kind) throws SQLException {
+    DataSource database = kind.newDatabase();
+    Schema.in(database).createIfMissing();
+    long before = setPacket(database, PACKET);
+    var clock = new SettableClock(Instant.parse("2026-03-01T10:00:00Z"));
+    try (HikariDataSource pool = TestDatabase.pool(database);
+        OrderingStore store = JdbiStore.of(pool).build();
+        OrderingEngine engine = OrderingEngine.builder().store(store).clock(clock).build()) {
+      UserId ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();
+      for (int i = 0; i < ORDERS; i++) {
+        NewProduct product = NewProduct.of("Acme", "Mug " + i);
+        for (int line = 0; line < LINES; line++) {
+          product = product.option("colour " + line, Money.of(1), 1);
+        }
+        Checkout cart = Checkout.by(ada);
+        for (ProductOption option : engine.catalog().add(product).orElseThrow().options()) {
+          cart = cart.item(option.id(), 1);
+        }
+        engine.orders().place(cart).orElseThrow();
+      }
+      clock.advance(Duration.ofHours(1));
+      assertThat(List.of(engine.orders().expireUnpaid(1_000), engine.orders().expireUnpaid(1_000)))
+          .containsExactly(ORDERS, 0);
+      Conservation.assertHolds(store);
+    } finally {
+      setPacket(database, before);
+    }
+  }
+}

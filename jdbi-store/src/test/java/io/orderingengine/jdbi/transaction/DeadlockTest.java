@@ -1,0 +1,80 @@
+package io.orderingengine.jdbi.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.Conservation;
+import io.orderingengine.exception.HostTransactionLostException;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.HostShop;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.Polling;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Outcome;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * An order of the engine and a transaction of the host wait for each other's rows. The database
+ * ends one of the two, and nothing of it may be left.
+ */
+class DeadlockTest {
+  private static final long STOCK = 100;
+  private static final ThreadLocal<Connection> TRANSACTION = new ThreadLocal<>();
+
+  /** Bob has ordered b; Ada orders a, b and c; Bob orders a. */
+  @OnEachDatabase
+  void leavesNoHalfOrder(EachDatabase kind) throws Exception {
+    try (HostShop shop = new HostShop(kind, STOCK);
+        OrderingStore books = shop.store();
+        OrderingEngine engine =
+            OrderingEngine.builder().store(shop.joining(TRANSACTION::get)).build();
+        Connection bobs = shop.pool.getConnection()) {
+      bobs.setAutoCommit(false);
+      TRANSACTION.set(bobs);
+      engine.orders().checkout(cart(shop, 0, 1)).orElseThrow();
+      CompletableFuture<Outcome<Order>> ada =
+          CompletableFuture.supplyAsync(() -> engine.orders().checkout(cart(shop, 1, 0, 1, 2)));
+      RowKeys a = RowKeys.builder().row(Table.PRODUCT_OPTIONS, shop.skus.get(0).value()).build();
+      Polling.until("Ada has changed a", () -> books.held(a).size() > 0);
+      boolean bobIsDone = isDone(engine, cart(shop, 0, 0), bobs);
+      assertThat(ada.get().isAccepted()).isTrue();
+
+      Conservation.assertHolds(books);
+      int bob = bobIsDone ? 1 : 0;
+      assertThat(shop.skus)
+          .extracting(
+              sku -> STOCK - books.queries().find(Table.PRODUCT_OPTIONS, sku.value()).stock())
+          .as("sold units of a, b, c and d")
+          .containsExactly(1L + bob, 1L + bob, 1L, 0L);
+    } finally {
+      TRANSACTION.remove();
+    }
+  }
+
+  private static Checkout cart(HostShop shop, int user, int... skus) {
+    Checkout cart = Checkout.by(shop.users.get(user));
+    for (int sku : skus) {
+      cart = cart.item(shop.skus.get(sku), 1);
+    }
+    return cart;
+  }
+
+  /** Orders and commits, or rolls back if the database has chosen this transaction. */
+  private static boolean isDone(OrderingEngine engine, Checkout cart, Connection transaction)
+      throws SQLException {
+    try {
+      engine.orders().checkout(cart).orElseThrow();
+      transaction.commit();
+      return true;
+    } catch (HostTransactionLostException lost) {
+      transaction.rollback();
+      return false;
+    }
+  }
+}

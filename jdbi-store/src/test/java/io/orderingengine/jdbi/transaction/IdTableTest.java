@@ -1,0 +1,40 @@
+package io.orderingengine.jdbi.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.JdbcProxy;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.spi.OrderingStore;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.sql.DataSource;
+
+/** What it costs to reserve ids. */
+class IdTableTest {
+  /** The store would keep each text for H2, and PostgreSQL would plan each. */
+  @OnEachDatabase({EachDatabase.H2, EachDatabase.POSTGRESQL})
+  void allBlocksAreCheckedWithTheSameStatement(EachDatabase kind) {
+    Set<String> texts = ConcurrentHashMap.newKeySet();
+    try (TestDatabase database = kind.take();
+        OrderingStore store = watched(database, texts)) {
+      store.reserveIds(1);
+      Set<String> first = Set.copyOf(texts);
+      store.reserveIds(1);
+      assertThat(texts).as("statements").isNotEmpty().isEqualTo(first);
+    }
+  }
+
+  private static OrderingStore watched(TestDatabase database, Set<String> texts) {
+    DataSource watched =
+        JdbcProxy.statements(
+            database.unpooled(),
+            (sql, proceed) -> {
+              texts.add(sql);
+              return proceed.call();
+            });
+    return JdbiStore.of(watched).tablePrefix(database.prefix()).build();
+  }
+}

@@ -1,0 +1,98 @@
+package io.orderingengine.jdbi.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.MariaDbServer;
+import io.orderingengine.jdbi.fixture.MySqlServer;
+import io.orderingengine.jdbi.fixture.OnMySql;
+import io.orderingengine.jdbi.fixture.PostgreSqlServer;
+import io.orderingengine.jdbi.fixture.RoundTrips;
+import io.orderingengine.jdbi.fixture.TcpProxy;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Counts a checkout's round trips in the host's transaction, at the database's default isolation
+ * level.
+ */
+@Tag("everything")
+class JoinedRoundTripsTest {
+  /** Exceeds the five executions after which pgjdbc prepares a statement on the server. */
+  private static final int CHECKOUTS = 10;
+
+  @Test
+  void checkoutOnPostgreSqlTakesOneReadAndOneWrite() throws SQLException {
+    assertThat(roundTrips(PostgreSqlServer.NEWEST.url())).isEqualTo(2);
+  }
+
+  @Test
+  void checkoutOnMariaDbAlsoQueriesTheIsolationLevel() throws SQLException {
+    assertThat(roundTrips(MariaDbServer.NEWEST.url())).isEqualTo(4);
+  }
+
+  /** Connector/J asks the server for the isolation level, unless it may use its local state. */
+  @Test
+  @OnMySql
+  void checkoutOnMySqlAlsoQueriesTheIsolationLevel() throws SQLException {
+    String url = MySqlServer.newUrl();
+    assertThat(roundTrips(url)).isEqualTo(4);
+    assertThat(roundTrips(url + "&useLocalSessionState=true")).isEqualTo(2);
+  }
+
+  /** Returns the minimum of several checkouts, because some also reserve ids. */
+  private static int roundTrips(String url) throws SQLException {
+    DataSource database = EachDatabase.at(url);
+    String prefix = TestDatabase.newPrefix();
+    Schema.in(database).tablePrefix(prefix).migrate();
+    int port = URI.create(url.substring("jdbc:".length())).getPort();
+    var roundTrips = new RoundTrips();
+    try (var proxy = new TcpProxy(port, () -> roundTrips);
+        Connection host =
+            EachDatabase.at(url.replace(":" + port, ":" + proxy.port())).getConnection();
+        OrderingEngine engine =
+            OrderingEngine.builder()
+                .store(JdbiStore.of(database).tablePrefix(prefix).joining(() -> host).build())
+                .build()) {
+      Checkout cart = cart(engine);
+      host.setAutoCommit(false);
+      List<Integer> counts = new ArrayList<>();
+      for (int i = 0; i < CHECKOUTS; i++) {
+        int before = roundTrips.count();
+        engine.orders().checkout(cart, "key-" + i).orElseThrow();
+        counts.add(roundTrips.count() - before);
+        host.commit();
+      }
+      return Collections.min(counts);
+    }
+  }
+
+  private static Checkout cart(OrderingEngine engine) {
+    UserId ada =
+        engine
+            .users()
+            .register(NewUser.named("Ada").openingBalance(Money.of(1_000)))
+            .orElseThrow()
+            .id();
+    NewProduct product = NewProduct.of("Acme", "Mug").option("red", Money.of(10), CHECKOUTS);
+    ProductOptionId mug = engine.catalog().add(product).orElseThrow().options().get(0).id();
+    return Checkout.by(ada).item(mug, 1);
+  }
+}

@@ -1,0 +1,140 @@
+package io.orderingengine.jdbi.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.exception.StoreException;
+import io.orderingengine.exception.StoreTimeoutException;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Money;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jdbi.v3.core.Jdbi;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Somebody else has locked a whole table, as an ALTER TABLE behind a forgotten transaction does.
+ */
+@Tag("everything")
+class LockedTableTest {
+  /** On InnoDB a lock is waited for in whole seconds, and a top-up may meet the order twice. */
+  private static final Duration PATIENCE = Duration.ofSeconds(8);
+
+  private static final Duration BOUND = Duration.ofSeconds(40);
+  private static final int QUERIES = 4;
+
+  private static void whileLocked(
+      TestDatabase database, EachDatabase kind, String name, Runnable work) throws SQLException {
+    String table = database.prefix() + name;
+    boolean postgreSql = kind == EachDatabase.POSTGRESQL;
+    try (Connection connection = database.unpooled().getConnection();
+        Statement statement = connection.createStatement()) {
+      connection.setAutoCommit(false);
+      statement.execute(postgreSql ? "LOCK TABLE " + table : "LOCK TABLES " + table + " WRITE");
+      work.run();
+      statement.execute(postgreSql ? "ROLLBACK" : "UNLOCK TABLES");
+    }
+  }
+
+  @OnEachDatabase({EachDatabase.POSTGRESQL, EachDatabase.MARIADB, EachDatabase.MYSQL})
+  void delaysOnlyWhoWantsIt(EachDatabase kind) throws SQLException {
+    try (TestDatabase database = kind.take();
+        OrderingStore store =
+            JdbiStore.of(database.dataSource()).tablePrefix(database.prefix()).build();
+        MugShop shop = new MugShop(store, PATIENCE)) {
+      whileLocked(
+          database,
+          kind,
+          "order_item",
+          () -> {
+            long begin = System.nanoTime();
+            CompletableFuture<?> order = CompletableFuture.runAsync(shop::buy);
+            assertThat(shop.engine.balances().topUp(shop.user, Money.of(1)).isAccepted())
+                .as("a top-up, which needs no order item")
+                .isTrue();
+            assertThatThrownBy(order::join).hasCauseInstanceOf(StoreTimeoutException.class);
+            assertThat(Duration.ofNanos(System.nanoTime() - begin)).as("time").isLessThan(BOUND);
+          });
+      shop.assertSells();
+    }
+  }
+
+  @OnEachDatabase({EachDatabase.POSTGRESQL, EachDatabase.MARIADB, EachDatabase.MYSQL})
+  void leavesNoQueriesBehind(EachDatabase kind) throws SQLException {
+    try (TestDatabase database = kind.take();
+        OrderingStore store =
+            JdbiStore.of(database.dataSource())
+                .tablePrefix(database.prefix())
+                .answerTimeout(Duration.ofSeconds(1))
+                .build();
+        MugShop shop = new MugShop(store, Duration.ofSeconds(3))) {
+      whileLocked(
+          database,
+          kind,
+          "product",
+          () -> {
+            for (int i = 0; i < QUERIES; i++) {
+              assertThatThrownBy(() -> shop.engine.catalog().find(ProductId.of(1)))
+                  .isInstanceOf(StoreException.class);
+            }
+            assertThat(running(database, kind)).as("queries left in the server").isZero();
+          });
+    }
+  }
+
+  /** Else one command would keep all others from asking, for as long as a lock may take. */
+  @OnEachDatabase({EachDatabase.POSTGRESQL, EachDatabase.MARIADB, EachDatabase.MYSQL})
+  void isNotWaitedForToFindLockedRows(EachDatabase kind) throws SQLException {
+    try (TestDatabase database = kind.take();
+        OrderingStore store =
+            JdbiStore.of(database.dataSource())
+                .tablePrefix(database.prefix())
+                .lockTimeout(BOUND)
+                .build();
+        MugShop shop = new MugShop(store)) {
+      RowKeys mug = RowKeys.builder().row(Table.PRODUCT_OPTIONS, shop.mug.value()).build();
+      whileLocked(
+          database,
+          kind,
+          "product_details",
+          () -> {
+            long begin = System.nanoTime();
+            assertThatThrownBy(() -> store.held(mug)).isInstanceOf(StoreTimeoutException.class);
+            assertThat(Duration.ofNanos(System.nanoTime() - begin))
+                .as("time")
+                .isLessThan(BOUND.dividedBy(2));
+          });
+    }
+  }
+
+  private static int running(TestDatabase database, EachDatabase kind) {
+    String sql =
+        kind == EachDatabase.POSTGRESQL
+            ? "SELECT COUNT(*) FROM pg_stat_activity WHERE state = 'active' AND query LIKE 'SELECT %1$s'"
+            : "SELECT COUNT(*) FROM information_schema.processlist WHERE info LIKE '%1$s'";
+    String ours = "%" + database.prefix() + "product AS%";
+    return Jdbi.create(database.unpooled())
+        .withHandle(
+            handle ->
+                handle
+                    .createQuery(
+                        sql.formatted(ours)
+                            + " AND NOT "
+                            + (kind == EachDatabase.POSTGRESQL
+                                ? "pid = pg_backend_pid()"
+                                : "id = CONNECTION_ID()"))
+                    .mapTo(int.class)
+                    .one());
+  }
+}

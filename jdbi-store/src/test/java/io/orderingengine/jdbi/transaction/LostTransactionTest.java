@@ -1,0 +1,268 @@
+package io.orderingengine.jdbi.transaction;
+
+import static io.orderingengine.jdbi.fixture.EachDatabase.H2;
+import static io.orderingengine.jdbi.fixture.EachDatabase.POSTGRESQL;
+import static io.orderingengine.jdbi.fixture.JtaPool.REGISTRY;
+import static io.orderingengine.jdbi.fixture.JtaPool.TRANSACTIONS;
+import static java.sql.Connection.TRANSACTION_REPEATABLE_READ;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.agroal.api.AgroalDataSource;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.exception.HostTransactionLostException;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.JdbiStoreBuilder;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.Host;
+import io.orderingengine.jdbi.fixture.HostNotes;
+import io.orderingengine.jdbi.fixture.JtaPool;
+import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.spi.ForwardingStore;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import jakarta.transaction.RollbackException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * A host that catches a {@link HostTransactionLostException} and commits keeps none of its work,
+ * also if the database has reported no error. All transactions are at REPEATABLE READ.
+ */
+@Tag("everything")
+class LostTransactionTest {
+  private EachDatabase kind;
+  private TestDatabase database;
+  private MugShop other;
+
+  private void open(EachDatabase kind) throws SQLException {
+    this.kind = kind;
+    database = kind.take();
+    HostNotes.create(database);
+    other = new MugShop(JdbiStore.of(database.dataSource()).tablePrefix(database.prefix()).build());
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    if (TRANSACTIONS.getTransaction() != null) {
+      TRANSACTIONS.rollback();
+    }
+    other.close();
+    HostNotes.drop(database);
+    database.close();
+  }
+
+  private void refundChangedOrder(OrderingEngine joined, OrderId order) {
+    assertThat(joined.orders().find(order)).isPresent();
+    other.engine.orders().refund(order, Money.of(1)).orElseThrow();
+    joined.orders().refund(order, Money.of(1)).orElseThrow();
+  }
+
+  /** Returns calls that lose a transaction by changing an order that is newer than its snapshot. */
+  private Consumer<OrderingEngine> staleOrder() {
+    Checkout cart = Checkout.by(other.user).item(other.mug, 100);
+    OrderId order = other.engine.orders().checkout(cart).orElseThrow().id();
+    return joined -> refundChangedOrder(joined, order);
+  }
+
+  @OnEachDatabase
+  void staleOrderAbortsTheTransaction(EachDatabase kind) throws SQLException {
+    open(kind);
+    assertEachHostKeepsNothing(staleOrder());
+  }
+
+  /** PostgreSQL fails the key's guard. H2 shows the key, but not its order. */
+  @OnEachDatabase({H2, POSTGRESQL})
+  void keyUsedSinceTheSnapshotAbortsTheTransaction(EachDatabase kind) throws SQLException {
+    open(kind);
+    assertEachHostKeepsNothing(this::retryHiddenCheckout);
+  }
+
+  private void retryHiddenCheckout(OrderingEngine joined) {
+    String key = UUID.randomUUID().toString();
+    assertThat(joined.orders().find(OrderId.of(987_654_321))).isEmpty();
+    other.buy(key).orElseThrow();
+    joined.orders().checkout(Checkout.by(other.user).item(other.mug, 1), key).orElseThrow();
+  }
+
+  @OnEachDatabase(POSTGRESQL)
+  void rejectedRetryAbortsTheTransaction(EachDatabase kind) throws SQLException {
+    open(kind);
+    List<UserId> poor = Stream.generate(this::register).limit(Host.values().length).toList();
+    Iterator<UserId> users = poor.iterator();
+    assertEachHostKeepsNothing(
+        joined -> {
+          UserId bob = users.next();
+          Checkout cart = Checkout.by(bob).item(other.mug, 1);
+          other.engine.balances().topUp(bob, Money.of(1)).orElseThrow();
+          other.engine.orders().checkout(cart, "cart-17").orElseThrow();
+          joined.orders().checkout(cart, "cart-17").orElseThrow();
+        });
+  }
+
+  @OnEachDatabase(H2)
+  void issuedCouponWithoutItsCouponAbortsTheTransaction(EachDatabase kind) throws SQLException {
+    open(kind);
+    CouponId id = other.engine.coupons().create(NewCoupon.of(Money.of(1), 1)).orElseThrow().id();
+    IssuedCouponId issued = other.engine.coupons().issue(id, other.user).orElseThrow().id();
+    Host.Transactions transactions = Host.PLAIN_JDBC.over(database.dataSource());
+    var store = new WithoutCoupons(transactions.joining().tablePrefix(database.prefix()).build());
+    try (OrderingEngine joined = OrderingEngine.builder().store(store).build()) {
+      transactions.run(
+          connection -> {
+            loseAndContinue(
+                connection, () -> assertThat(joined.coupons().findIssued(issued)).isPresent());
+            return issued;
+          });
+    }
+    assertThat(HostNotes.in(database)).isEmpty();
+  }
+
+  /** Simulates a snapshot of the coupons that is older than the snapshot of the issued coupons. */
+  private static final class WithoutCoupons extends ForwardingStore {
+    WithoutCoupons(OrderingStore store) {
+      super(store);
+    }
+
+    @Override
+    public OrderingStore joined() {
+      OrderingStore joined = super.joined();
+      return joined == null ? null : new WithoutCoupons(joined);
+    }
+
+    @Override
+    public StoreQueries queries() {
+      return (StoreQueries)
+          Proxy.newProxyInstance(
+              StoreQueries.class.getClassLoader(),
+              new Class<?>[] {StoreQueries.class},
+              (self, method, arguments) ->
+                  Table.COUPONS.equals(arguments[0])
+                      ? List.of()
+                      : method.invoke(store().queries(), arguments));
+    }
+  }
+
+  /** With this setting, pgjdbc rolls back a failed statement, and the transaction continues. */
+  @OnEachDatabase(POSTGRESQL)
+  void autosaveDoesNotRescueTheTransaction(EachDatabase kind) throws SQLException {
+    open(kind);
+    DataSource autosaving = EachDatabase.at(kind.url() + "&autosave=always");
+    assertEachHostKeepsNothing(autosaving, this::retryHiddenCheckout);
+  }
+
+  private UserId register() {
+    return other.engine.users().register(NewUser.named("Bob")).orElseThrow().id();
+  }
+
+  private void assertEachHostKeepsNothing(Consumer<OrderingEngine> calls) throws SQLException {
+    assertEachHostKeepsNothing(database.dataSource(), calls);
+  }
+
+  private void assertEachHostKeepsNothing(DataSource pool, Consumer<OrderingEngine> calls)
+      throws SQLException {
+    for (Host host : Host.values()) {
+      Host.Transactions transactions = host.over(pool);
+      try (OrderingEngine joined = engine(transactions.joining())) {
+        transactions.run(
+            connection -> {
+              connection.setTransactionIsolation(TRANSACTION_REPEATABLE_READ);
+              loseAndContinue(connection, () -> calls.accept(joined));
+              return host;
+            });
+      }
+      assertThat(HostNotes.in(database)).as("committed by %s", host).isEmpty();
+    }
+  }
+
+  private OrderingEngine engine(JdbiStoreBuilder store) {
+    return OrderingEngine.builder().store(store.tablePrefix(database.prefix()).build()).build();
+  }
+
+  /** H2 cannot refuse the writes that follow a rollback. */
+  private void loseAndContinue(Connection connection, Runnable calls) throws SQLException {
+    HostNotes.write(connection, database, 1);
+    assertThatThrownBy(calls::run).isInstanceOf(HostTransactionLostException.class);
+    if (kind != H2) {
+      var unused = catchThrowable(() -> HostNotes.write(connection, database, 2));
+    }
+  }
+
+  @OnEachDatabase
+  void jtaTransactionKeepsNothing(EachDatabase kind) throws Exception {
+    open(kind);
+    for (boolean xa : List.of(false, true)) {
+      try (AgroalDataSource pool = JtaPool.atRepeatableRead(kind, url(), xa);
+          OrderingEngine joined =
+              engine(JdbiStore.of(pool).joiningJta(REGISTRY::getTransactionStatus))) {
+        loseJtaTransaction(pool, joined);
+        var unused = catchThrowable(TRANSACTIONS::commit);
+        assertThat(HostNotes.in(database)).as("committed, XA: %s", xa).isEmpty();
+
+        loseJtaTransaction(pool, joined);
+        TRANSACTIONS.rollback();
+        assertNextTransactionCommits(joined);
+      }
+    }
+  }
+
+  @OnEachDatabase
+  void jtaTransactionIsMarkedForRollback(EachDatabase kind) throws Exception {
+    open(kind);
+    for (boolean xa : List.of(false, true)) {
+      try (AgroalDataSource pool = JtaPool.atRepeatableRead(kind, url(), xa);
+          OrderingEngine joined =
+              engine(
+                  JdbiStore.of(pool)
+                      .joiningJta(REGISTRY::getTransactionStatus, REGISTRY::setRollbackOnly))) {
+        loseJtaTransaction(pool, joined);
+        assertThatThrownBy(TRANSACTIONS::commit).isInstanceOf(RollbackException.class);
+        assertThat(HostNotes.in(database)).isEmpty();
+        assertNextTransactionCommits(joined);
+      }
+    }
+  }
+
+  private void loseJtaTransaction(DataSource pool, OrderingEngine joined) throws Exception {
+    Consumer<OrderingEngine> calls = staleOrder();
+    TRANSACTIONS.begin();
+    try (Connection connection = pool.getConnection()) {
+      loseAndContinue(connection, () -> calls.accept(joined));
+    }
+  }
+
+  private void assertNextTransactionCommits(OrderingEngine joined) throws Exception {
+    TRANSACTIONS.begin();
+    Checkout cart = Checkout.by(other.user).item(other.mug, 1);
+    OrderId order = joined.orders().checkout(cart).orElseThrow().id();
+    TRANSACTIONS.commit();
+    assertThat(other.engine.orders().find(order)).isPresent();
+  }
+
+  private String url() throws SQLException {
+    try (Connection connection = database.dataSource().getConnection()) {
+      return kind == H2 ? connection.getMetaData().getURL() : kind.url();
+    }
+  }
+}

@@ -1,0 +1,162 @@
+package io.orderingengine.jdbi.upgrade;
+
+import static io.orderingengine.jdbi.upgrade.CardShop.PRICE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.contract.SettableClock;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.StoredShop;
+import io.orderingengine.jdbi.upgrade.CardProvider.Webhook;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Seeded histories of an order during a rolling upgrade: each call goes to a process of an earlier
+ * release or of this version, at random. {@code -Dmixed.orders} sets their number.
+ */
+@Tag("everything")
+class MixedVersionsTest {
+  private static final int STEPS = 8;
+
+  private final SettableClock clock = new SettableClock(StoredShop.OPENED);
+  private final CardProvider provider = new CardProvider();
+
+  @ParameterizedTest
+  @EnumSource
+  void amountsMatchTheProvidersBooks(Release release) throws Exception {
+    DataSource database = EachDatabase.H2.newDatabase();
+    try (var classes = new OlderClasses(release.commit);
+        CardShop older = classes.start(release.program, database, clock, true);
+        CardShop newer = new PaymentsShop(database, clock, true)) {
+      for (int seed = 0; seed < Integer.getInteger("mixed.orders", 30); seed++) {
+        new History(older, newer, seed).run();
+      }
+      assertThat(older.drifts()).as("audit of %s", release).isEmpty();
+      assertThat(newer.drifts()).as("audit of this version").isEmpty();
+    }
+  }
+
+  private final class History {
+    private final CardShop older;
+    private final CardShop newer;
+    private final Random random;
+    private final List<String> calls = new ArrayList<>();
+    private final List<Webhook> failed = new ArrayList<>();
+    private final long order;
+    private long entitled = PRICE;
+    private Webhook chargeback;
+
+    History(CardShop older, CardShop newer, int seed) {
+      this.older = older;
+      this.newer = newer;
+      random = new Random(seed);
+      calls.add("seed " + seed);
+      order = either("place").place();
+    }
+
+    private CardShop either(String call) {
+      boolean isOlder = random.nextBoolean();
+      calls.add((isOlder ? "older " : "newer ") + call);
+      return isOlder ? older : newer;
+    }
+
+    private void report(Webhook webhook) {
+      either(webhook.type() + " " + webhook.id() + " " + webhook.amount()).report(webhook);
+    }
+
+    void run() {
+      report(provider.charge(order, PRICE));
+      for (int i = 0; i < STEPS; i++) {
+        step();
+        // A refund that version 5 has recorded has no type, so it counts as a reversal.
+        long shortfall = older.toPay(order);
+        assertThat(newer.toPay(order))
+            .as("due after %s", calls)
+            .isBetween(Math.min(shortfall, provider.reversed(order)), shortfall);
+      }
+      for (CardShop shop : List.of(older, newer, older, newer)) {
+        runJob(shop);
+        provider.list(CardProvider.paymentOf(order)).forEach(shop::report);
+      }
+      long shortfall = entitled - provider.held(order);
+      assertThat(List.of(older.toPay(order), newer.toPay(order)))
+          .as("due after %s", calls)
+          .containsExactly(shortfall, Math.min(shortfall, provider.reversed(order)));
+      assertThat(newer.owed(order)).as("owed after %s", calls).isZero();
+    }
+
+    private void step() {
+      switch (random.nextInt(10)) {
+        case 0, 1, 2 -> refund(100 * (1 + random.nextInt(3)));
+        case 3, 4 -> runJob(either("job"));
+        case 5 -> repeatWebhook();
+        case 6 -> failRefund();
+        case 7 -> dispute();
+        case 8 -> refundManually();
+        default -> cancel();
+      }
+    }
+
+    private void refund(long amount) {
+      if (amount < entitled) {
+        either("refund " + amount).refund(order, amount);
+        entitled -= amount;
+      }
+    }
+
+    /** Earlier refunds are reported first: version 5 cannot match one that was partly used up. */
+    private void refundManually() {
+      provider.sent(order).forEach(this::report);
+      report(provider.refundManually(order, 7));
+    }
+
+    private void cancel() {
+      if (entitled > 0) {
+        either("cancel").cancel(order);
+        entitled = 0;
+      }
+    }
+
+    private void runJob(CardShop shop) {
+      clock.advance(Duration.ofHours(1));
+      provider.forgetKeys();
+      shop.sendRefunds(provider);
+    }
+
+    private void repeatWebhook() {
+      List<Webhook> all = provider.list(CardProvider.paymentOf(order));
+      report(all.get(random.nextInt(all.size())));
+    }
+
+    private void failRefund() {
+      for (Webhook refund : provider.sent(order)) {
+        if (!failed.contains(refund)) {
+          failed.add(refund);
+          report(provider.fail(refund));
+          return;
+        }
+      }
+    }
+
+    /** Version 5 knows no partial reinstatements, and matches by amount. So no refund has 455. */
+    private void dispute() {
+      if (chargeback == null) {
+        chargeback = provider.chargeBack(order, 455);
+        report(chargeback);
+      } else if (random.nextBoolean()) {
+        report(provider.reinstate(chargeback, chargeback.amount()));
+        chargeback = null;
+      } else {
+        calls.add("newer REINSTATED " + chargeback.id() + " 150");
+        newer.report(provider.reinstate(chargeback, 150));
+        chargeback = null;
+      }
+    }
+  }
+}

@@ -1,0 +1,490 @@
+package io.orderingengine.jdbi.upgrade;
+
+import static io.orderingengine.jdbi.fixture.EachDatabase.H2;
+import static io.orderingengine.jdbi.fixture.EachDatabase.MARIADB;
+import static io.orderingengine.jdbi.fixture.EachDatabase.MYSQL;
+import static io.orderingengine.jdbi.fixture.EachDatabase.POSTGRESQL;
+import static io.orderingengine.jdbi.upgrade.CardShop.PRICE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.SettableClock;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.SchemaTestSupport;
+import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.StoredShop;
+import io.orderingengine.jdbi.upgrade.CardProvider.Webhook;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.payment.CloseResult;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * A process of an earlier release, from its jars, shares a shop with a process of this version. The
+ * provider's own books show whether the money is right.
+ */
+@Tag("everything")
+class RollingUpgradeTest {
+  private static final Release PREVIOUS = Release.VERSION_6;
+
+  private final SettableClock clock = new SettableClock(StoredShop.OPENED);
+  private final CardProvider provider = new CardProvider();
+  private final List<CardShop> running = new ArrayList<>();
+
+  /** Keeps its connections, and so their prepared statements, across the upgrade. */
+  private final HikariDataSource database = new HikariDataSource();
+
+  private OlderClasses previous;
+  private CardShop older;
+  private CardShop newer;
+
+  @AfterEach
+  void stop() throws IOException {
+    running.forEach(CardShop::close);
+    database.close();
+    if (previous != null) {
+      previous.close();
+    }
+  }
+
+  private void startOlder(Release release, EachDatabase kind) throws Exception {
+    database.setDataSource(kind.newDatabase());
+    database.setMinimumIdle(1);
+    previous = new OlderClasses(release.commit);
+    older = started(previous.start(release.program, database, clock, true));
+    assertThat(SchemaTestSupport.versions(database))
+        .isEqualTo(SchemaTestSupport.upTo(release.schemaVersion));
+  }
+
+  private CardShop started(CardShop shop) {
+    running.add(shop);
+    return shop;
+  }
+
+  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
+  void olderProcessSellsDuringTheUpgradeAndAfterItsRestart(EachDatabase kind) throws Exception {
+    startOlder(PREVIOUS, kind);
+    for (int i = 0; i < 6; i++) { // PostgreSQL's driver prepares a statement at its fifth use
+      sellAndRefund(older);
+    }
+    long owedBefore = paidOrder(older);
+    older.refund(owedBefore, 400);
+    var upgrade = CompletableFuture.runAsync(() -> Schema.in(database).createIfMissing());
+    do {
+      sellAndRefund(older);
+    } while (!upgrade.isDone());
+    upgrade.join();
+    assertThat(SchemaTestSupport.versions(database))
+        .isEqualTo(SchemaTestSupport.upTo(SchemaTestSupport.NEWEST));
+
+    CardShop withDefaults = started(new PaymentsShop(database, clock, false));
+    newer = started(new PaymentsShop(database, clock, true));
+    sellAndRefund(older);
+    sellAndRefund(newer);
+    sellAndRefund(withDefaults);
+    older.close();
+    older = started(previous.start(PREVIOUS.program, database, clock, true));
+    sellAndRefund(older);
+    assertSettled(owedBefore, PRICE - 400, 400);
+    assertAuditsAreClean();
+  }
+
+  private void sellAndRefund(CardShop shop) {
+    shop.checkout();
+    long order = paidOrder(shop);
+    shop.refund(order, 300);
+    shop.sendRefunds(provider);
+    assertThat(provider.held(order)).isEqualTo(PRICE - 300);
+  }
+
+  /** The cases share one database, because creating it takes longer than all of them. */
+  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
+  void eachVersionUnderstandsTheOthersRefunds(EachDatabase kind) throws Exception {
+    startOlder(PREVIOUS, kind);
+    newer = started(new PaymentsShop(database, clock, true));
+    runCasesOfAnyRelease();
+    inBothDirections(this::leaseExcludesTheOtherSender);
+    inBothDirections(this::reversalBeforeItsPaymentCountsOnce);
+    assertAuditsAreClean();
+  }
+
+  @OnEachDatabase(POSTGRESQL)
+  void versionFiveStillUnderstandsTheRefunds(EachDatabase kind) throws Exception {
+    startOlder(Release.VERSION_5, kind);
+    paidOrder(older);
+    CardShop withDefaults = started(new PaymentsShop(database, clock, false));
+    assertThatIllegalStateException()
+        .as("version 5 has not stored that it tracks refunds")
+        .isThrownBy(() -> withDefaults.sendRefunds(provider))
+        .withMessageContaining("repayments(true)");
+    newer = started(new PaymentsShop(database, clock, true));
+    runCasesOfAnyRelease();
+    newerCorrectsThePartialReinstatementOfTheOlder();
+    jobWithoutClaimsIgnoresTheLeaseButSendsTheSameKey();
+    olderProcessIgnoresTheStoredTracking();
+    assertAuditsAreClean();
+  }
+
+  @OnEachDatabase(H2)
+  void olderProcessIgnoresOpenPaymentsAndCannotReadCouponChanges(EachDatabase kind)
+      throws Exception {
+    startOlder(PREVIOUS, kind);
+    var shop = new PaymentsShop(database, clock, true);
+    newer = started(shop);
+    olderExpiresAnOrderWhosePaymentIsOpen(shop.engine);
+    olderFollowsANewDeadlineButCannotDeliverItsEvent(shop.engine);
+    olderFollowsANewCouponButCannotReadItsReason(shop.engine);
+    assertAuditsAreClean();
+  }
+
+  private void olderExpiresAnOrderWhosePaymentIsOpen(OrderingEngine engine) {
+    long order = newer.place();
+    Webhook late = provider.charge(order, PRICE);
+    engine.payments().open(OrderId.of(order), late.payment()).orElseThrow();
+    clock.advance(Duration.ofHours(1));
+    newer.expireOrders();
+    assertAmounts(order, PRICE, 0);
+    older.expireOrders();
+    assertAmounts(order, 0, 0);
+
+    var paid = CloseResult.paid(List.of(PaymentEvent.received(late.payment(), Money.of(PRICE))));
+    MaintenanceSettings.of(engine.maintenance()).paymentCloser(request -> paid);
+    newer.expireOrders();
+    assertAmounts(order, 0, PRICE);
+    assertSettled(order, 0, PRICE);
+    older.deliverEvents();
+  }
+
+  private void olderFollowsANewDeadlineButCannotDeliverItsEvent(OrderingEngine engine) {
+    long order = older.place();
+    Instant tomorrow = clock.instant().plus(Duration.ofDays(1));
+    engine.orders().changeDeadline(OrderId.of(order), tomorrow).orElseThrow();
+    clock.advance(Duration.ofHours(1));
+    older.expireOrders();
+    assertAmounts(order, PRICE, 0);
+    assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("DEADLINE_CHANGED");
+    clock.advance(Duration.ofMinutes(1));
+    newer.deliverEvents();
+  }
+
+  private void olderFollowsANewCouponButCannotReadItsReason(OrderingEngine engine) {
+    long order = newer.place();
+    UserId user = engine.orders().find(OrderId.of(order)).orElseThrow().userId();
+    var campaign = engine.coupons().create(NewCoupon.of(Money.of(300), 1)).orElseThrow();
+    var coupon = engine.coupons().issue(campaign.id(), user).orElseThrow().id();
+    engine.orders().withReason("goodwill").applyCoupon(OrderId.of(order), coupon).orElseThrow();
+    assertAmounts(order, PRICE - 300, 0);
+    assertThat(newer.reasons(order)).containsExactly("goodwill");
+    assertThatThrownBy(() -> older.reasons(order)).hasStackTraceContaining("COUPON_CHANGED");
+    assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("COUPON_CHANGED");
+    older.report(provider.charge(order, PRICE - 300));
+    assertSettled(order, PRICE - 300);
+  }
+
+  @OnEachDatabase({H2, POSTGRESQL})
+  void newerProcessUnderstandsOlderShipmentsButNotTheReverse(EachDatabase kind) throws Exception {
+    startOlder(PREVIOUS, kind);
+    long shippedBefore = paidOrder(older);
+    older.ship(shippedBefore);
+    var shop = new PaymentsShop(database, clock, true);
+    newer = started(shop);
+    lateCountSeesOnlyTheShipmentsOfTheOlder(shop.engine);
+    older.deliverEvents();
+    shipmentOfTheOlderCanBeVoided(shop.engine, OrderId.of(shippedBefore));
+    assertAuditsAreClean();
+    olderIgnoresAPartialShipment(shop.engine);
+  }
+
+  /** Returns a paid order of 4 units of a new option, which had 9. */
+  private static Order orderOfFour(OrderingEngine engine) {
+    NewProduct plates = NewProduct.named("Plate", Money.of(PRICE), 9);
+    ProductOptionId plate = engine.catalog().add(plates).orElseThrow().onlyOption().id();
+    NewUser bob = NewUser.named("Bob").openingBalance(Money.of(4 * PRICE));
+    Checkout cart = Checkout.by(engine.users().register(bob).orElseThrow().id()).item(plate, 4);
+    return engine.orders().checkout(cart).orElseThrow();
+  }
+
+  private void lateCountSeesOnlyTheShipmentsOfTheOlder(OrderingEngine engine) {
+    Order order = orderOfFour(engine);
+    ProductOptionId plate = order.items().get(0).optionId();
+    Instant first = aMomentBetweenCalls();
+    older.ship(order.id().value());
+    assertThat(engine.catalog().setStockOnHand(plate, 9, first).orElseThrow().onHand())
+        .isEqualTo(5);
+
+    Instant second = aMomentBetweenCalls();
+    older.adjustStock(plate.value(), -3);
+    older.takeBack(order.id().value(), plate.value());
+    assertThat(engine.catalog().stockLevel(plate).orElseThrow().onHand()).isEqualTo(3);
+    assertThat(engine.catalog().setStockOnHand(plate, 5, second).orElseThrow().onHand())
+        .as("the late count undoes the adjustment and the return")
+        .isEqualTo(5);
+  }
+
+  private Instant aMomentBetweenCalls() {
+    clock.advance(Duration.ofMinutes(2));
+    return clock.instant().minus(Duration.ofMinutes(1));
+  }
+
+  private void shipmentOfTheOlderCanBeVoided(OrderingEngine engine, OrderId order) {
+    List<Shipment> shipments = engine.orders().shipments(order);
+    assertThat(shipments).extracting(Shipment::createdAt).containsExactly(StoredShop.OPENED);
+    Order voided =
+        engine
+            .orders()
+            .withReason("mistake")
+            .voidShipment(order, shipments.get(0).id())
+            .orElseThrow();
+    assertThat(voided.state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
+    assertThat(newer.reserved(voided.items().get(0).optionId().value())).isOne();
+    assertThatThrownBy(() -> older.reasons(order.value()))
+        .hasStackTraceContaining("SHIPMENT_VOIDED");
+    assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("ORDER_SHIPMENT_VOIDED");
+    clock.advance(Duration.ofMinutes(1));
+    newer.deliverEvents();
+  }
+
+  private void olderIgnoresAPartialShipment(OrderingEngine engine) {
+    Order order = orderOfFour(engine);
+    ProductOptionId plate = order.items().get(0).optionId();
+    engine.orders().ship(order.id(), NewShipment.of(plate, 1), "parcel").orElseThrow();
+    assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("ORDER_PARTLY_SHIPPED");
+    assertThat(newer.reserved(plate.value())).isEqualTo(3);
+    assertThat(older.reserved(plate.value())).isEqualTo(4);
+    assertThat(engine.orders().cancel(order.id()).isAccepted()).isFalse();
+    older.cancel(order.id().value());
+    assertThat(engine.catalog().stockLevel(plate).orElseThrow().available())
+        .as("for sale, with 8 on the shelf")
+        .isEqualTo(9);
+  }
+
+  private void runCasesOfAnyRelease() {
+    inBothDirections(this::refundIsSentOnceByTheOther);
+    inBothDirections(this::lostResponseIsResolvedByTheOther);
+    inBothDirections(this::dashboardRefundCountsOnce);
+    inBothDirections(this::failedRefundIsSentAgainOnce);
+    inBothDirections(this::chargebackAndReinstatementCountOnce);
+    partialReinstatementLeavesTheSameAmountDue();
+    claimAndLeaseExcludeEachOther();
+  }
+
+  private void inBothDirections(BiConsumer<CardShop, CardShop> steps) {
+    steps.accept(older, newer);
+    steps.accept(newer, older);
+  }
+
+  private void refundIsSentOnceByTheOther(CardShop first, CardShop second) {
+    long order = paidOrder(first);
+    first.refund(order, 300);
+    first.refund(order, 300);
+    assertAmounts(order, 0, 600);
+    second.sendRefunds(provider);
+    assertAmounts(order, 0, 0);
+    second.cancel(order);
+    first.sendRefunds(provider);
+    assertSettled(order, 0, 300, 300, 400);
+  }
+
+  private void lostResponseIsResolvedByTheOther(CardShop first, CardShop second) {
+    long order = paidOrder(first);
+    first.refund(order, 300);
+    provider.loseNextResponse();
+    first.sendRefunds(provider);
+    second.refund(order, 300);
+    runJob(second);
+    runJob(second);
+    assertAmounts(order, 0, 0);
+    assertSettled(order, PRICE - 600, 300, 300);
+  }
+
+  private void dashboardRefundCountsOnce(CardShop first, CardShop second) {
+    long order = paidOrder(first);
+    Webhook refund = provider.refundManually(order, 250);
+    first.report(refund);
+    second.report(refund);
+    assertThat(older.toPay(order)).as("due in the older process").isEqualTo(250);
+    assertThat(newer.toPay(order)).as("due in the newer process").isZero();
+    second.cancel(order);
+    assertSettled(order, 0, 750);
+  }
+
+  private void failedRefundIsSentAgainOnce(CardShop first, CardShop second) {
+    long order = paidOrder(first);
+    first.refund(order, 300);
+    first.sendRefunds(provider);
+    Webhook failure = provider.fail(provider.sent(order).get(0));
+    second.report(failure);
+    first.report(failure);
+    assertAmounts(order, 0, 300);
+    runJob(second);
+    assertSettled(order, PRICE - 300, 300, 300);
+  }
+
+  private void chargebackAndReinstatementCountOnce(CardShop first, CardShop second) {
+    long order = paidOrder(first);
+    Webhook chargeback = provider.chargeBack(order, PRICE);
+    first.report(chargeback);
+    second.report(chargeback);
+    assertAmounts(order, PRICE, 0);
+    Webhook reinstatement = provider.reinstate(chargeback, PRICE);
+    second.report(reinstatement);
+    assertAmounts(order, 0, 0);
+    first.report(reinstatement);
+    assertSettled(order, PRICE);
+    first.cancel(order);
+    assertSettled(order, 0, PRICE);
+  }
+
+  private void partialReinstatementLeavesTheSameAmountDue() {
+    for (CardShop first : List.of(older, newer)) {
+      long order = paidOrder(first);
+      Webhook chargeback = provider.chargeBack(order, PRICE);
+      first.report(chargeback);
+      newer.report(provider.reinstate(chargeback, 300));
+      assertAmounts(order, 700, 0);
+      assertSettled(order, PRICE);
+      assertAuditsAreClean();
+      older.cancel(order);
+      assertSettled(order, 0, 300);
+    }
+  }
+
+  /** Version 5 counts any reinstatement as the whole chargeback. */
+  private void newerCorrectsThePartialReinstatementOfTheOlder() {
+    for (CardShop first : List.of(older, newer)) {
+      long order = paidOrder(first);
+      Webhook chargeback = provider.chargeBack(order, PRICE);
+      first.report(chargeback);
+      Webhook reinstatement = provider.reinstate(chargeback, 300);
+      older.report(reinstatement);
+      assertAmounts(order, 0, 0);
+      newer.report(reinstatement);
+      assertAmounts(order, 700, 0);
+      assertSettled(order, PRICE);
+    }
+  }
+
+  private void leaseExcludesTheOtherSender(CardShop first, CardShop second) {
+    long order = paidOrder(first);
+    first.refund(order, 300);
+    provider.duringNextRefund(
+        () -> {
+          second.sendRefunds(provider);
+          provider.forgetKeys();
+        });
+    first.sendRefunds(provider);
+    assertSettled(order, PRICE - 300, 300);
+  }
+
+  /** Version 6 counts the reversal at once, and stores a negative amount with the order. */
+  private void reversalBeforeItsPaymentCountsOnce(CardShop first, CardShop second) {
+    long order = first.place();
+    Webhook payment = provider.charge(order, PRICE);
+    first.report(provider.chargeBack(order, 400));
+    assertThat(newer.drifts()).as("audit before the payment").isEmpty();
+    second.report(payment);
+    assertAmounts(order, 400, 0);
+    first.cancel(order);
+    assertSettled(order, 0, PRICE - 400);
+  }
+
+  private void claimAndLeaseExcludeEachOther() {
+    long order = paidOrder(older);
+    older.refund(order, 300);
+    assertThat(older.claim(order)).isTrue();
+    newer.sendRefunds(provider);
+    assertThat(provider.sent(order)).isEmpty();
+    List<Boolean> claims = new ArrayList<>();
+    provider.duringNextRefund(() -> claims.add(older.claim(order)));
+    runJob(newer);
+    assertThat(claims).containsExactly(false);
+    assertSettled(order, PRICE - 300, 300);
+  }
+
+  private void jobWithoutClaimsIgnoresTheLeaseButSendsTheSameKey() {
+    long order = paidOrder(older);
+    older.refund(order, 300);
+    List<Webhook> sentByOlder = new ArrayList<>();
+    provider.duringNextRefund(
+        () -> {
+          older.sendRefunds(provider);
+          sentByOlder.addAll(provider.sent(order));
+        });
+    newer.sendRefunds(provider);
+    assertThat(sentByOlder).hasSize(1);
+    assertSettled(order, PRICE - 300, 300);
+  }
+
+  private void olderProcessIgnoresTheStoredTracking() throws ReflectiveOperationException {
+    long order = paidOrder(newer);
+    try (CardShop withDefaults = previous.start(database, clock, false)) {
+      withDefaults.refund(order, 300);
+    }
+    assertAmounts(order, 0, 0);
+    provider.refundManually(order, 300); // the application's duty without tracking
+    assertSettled(order, PRICE - 300);
+  }
+
+  private long paidOrder(CardShop shop) {
+    long order = shop.place();
+    shop.report(provider.charge(order, PRICE));
+    return order;
+  }
+
+  /** Runs a job after all leases, pauses and idempotency keys have expired. */
+  private void runJob(CardShop shop) {
+    clock.advance(Duration.ofMinutes(10));
+    provider.forgetKeys();
+    shop.sendRefunds(provider);
+  }
+
+  private void assertAmounts(long order, long due, long owed) {
+    assertThat(List.of(older.toPay(order), newer.toPay(order))).as("due").containsOnly(due);
+    assertThat(List.of(older.owed(order), newer.owed(order))).as("owed").containsOnly(owed);
+  }
+
+  /**
+   * Lets both versions run their jobs and receive all webhooks again, and checks the books.
+   *
+   * @param entitled the money that the shop may keep
+   * @param sent all refunds that the jobs must have made
+   */
+  private void assertSettled(long order, long entitled, long... sent) {
+    for (CardShop shop : List.of(newer, older, newer, older)) {
+      runJob(shop);
+      provider.list(CardProvider.paymentOf(order)).forEach(shop::report);
+    }
+    assertThat(provider.sent(order).stream().mapToLong(Webhook::amount).toArray())
+        .containsExactlyInAnyOrder(sent);
+    assertAmounts(order, entitled - provider.held(order), 0);
+  }
+
+  private void assertAuditsAreClean() {
+    assertThat(older.drifts()).as("audit of the older version").isEmpty();
+    assertThat(newer.drifts()).as("audit of this version").isEmpty();
+  }
+}
