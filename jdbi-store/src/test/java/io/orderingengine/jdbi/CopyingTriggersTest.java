@@ -1,15 +1,15 @@
 package io.orderingengine.jdbi;
 
 import static io.orderingengine.jdbi.SchemaTestSupport.NEWEST;
-import static io.orderingengine.jdbi.fixture.EachDatabase.MARIADB;
-import static io.orderingengine.jdbi.fixture.EachDatabase.MYSQL;
-import static io.orderingengine.jdbi.fixture.EachDatabase.POSTGRESQL;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
 import static io.orderingengine.jdbi.fixture.TestSql.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -62,7 +62,7 @@ class CopyingTriggersTest {
 
   private static final String ADD_COLUMN = "ALTER TABLE ${prefix}setting ADD COLUMN note BIGINT;";
 
-  private record Trigger(EachDatabase kind, String name, String body, String table) {
+  private record Trigger(DatabaseKind kind, String name, String body, String table) {
     void create(DataSource database) {
       String head = "CREATE TRIGGER " + name + " AFTER UPDATE ON " + table();
       if (kind == POSTGRESQL) {
@@ -93,7 +93,7 @@ class CopyingTriggersTest {
   }
 
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
-  void onlyTriggersThatWouldFailStopTheUpgrade(EachDatabase kind) {
+  void onlyTriggersThatWouldFailStopTheUpgrade(DatabaseKind kind) {
     DataSource database = shop(kind);
     List<Trigger> all = triggers(kind);
     List<Trigger> bad = all.stream().filter(each -> each.name().startsWith("bad_")).toList();
@@ -119,8 +119,8 @@ class CopyingTriggersTest {
   }
 
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
-  void auditOfOrdersStopsTheUpgradeFromVersionFive(EachDatabase kind) {
-    DataSource database = OlderShop.empty(kind, 5);
+  void auditOfOrdersStopsTheUpgradeFromVersionFive(DatabaseKind kind) {
+    DataSource database = OlderSchemaFixture.empty(kind, 5);
     for (String table : List.of("order", "payment")) {
       String copy = "INSERT INTO audit_%s SELECT * FROM ordering_%1$s".formatted(table);
       new Trigger(kind, table + "_audit", copy, "ordering_" + table).create(database);
@@ -132,8 +132,8 @@ class CopyingTriggersTest {
     assertThat(SchemaTestSupport.versions(database)).isEqualTo(SchemaTestSupport.upTo(5));
   }
 
-  private static DataSource shop(EachDatabase kind) {
-    DataSource database = OlderShop.empty(kind, NEWEST);
+  private static DataSource shop(DatabaseKind kind) {
+    DataSource database = OlderSchemaFixture.empty(kind, NEWEST);
     String columns = "id BIGINT, name VARCHAR(255), created_at TIMESTAMP NULL";
     String archive = "INSERT INTO audit SELECT * FROM ordering_setting";
     execute(
@@ -151,7 +151,7 @@ class CopyingTriggersTest {
     return database;
   }
 
-  private static List<Trigger> triggers(EachDatabase kind) {
+  private static List<Trigger> triggers(DatabaseKind kind) {
     return TRIGGERS
         .lines()
         .filter(line -> line.charAt(kind == POSTGRESQL ? 0 : 1) != '-')
@@ -161,7 +161,7 @@ class CopyingTriggersTest {
   }
 
   /** On MariaDB and MySQL, a trigger cannot write to its own table. */
-  private static String table(EachDatabase kind, String body) {
+  private static String table(DatabaseKind kind, String body) {
     return kind != POSTGRESQL && body.contains("INTO ordering_setting")
         ? "fired"
         : "ordering_setting";

@@ -1,19 +1,19 @@
 package io.orderingengine.jdbi;
 
-import static io.orderingengine.jdbi.fixture.EachDatabase.H2;
-import static io.orderingengine.jdbi.fixture.EachDatabase.MARIADB;
-import static io.orderingengine.jdbi.fixture.EachDatabase.MYSQL;
-import static io.orderingengine.jdbi.fixture.EachDatabase.POSTGRESQL;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.H2;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
 import static io.orderingengine.jdbi.fixture.TestSql.execute;
 import static io.orderingengine.jdbi.fixture.TestSql.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.H2Databases;
-import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.StoredShop;
+import io.orderingengine.jdbi.fixture.SampleShopData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -80,14 +80,14 @@ class DependentObjectsTest {
       """;
 
   /** Creates the objects for one database, and returns the statements. */
-  private static String create(EachDatabase kind, DataSource database, String objects) {
+  private static String create(DatabaseKind kind, DataSource database, String objects) {
     boolean isInnoDb = kind == MARIADB || kind == MYSQL;
     String own = isInnoDb ? query(database, "SELECT DATABASE()").get(0) : "public";
     String other = "s" + UUID.randomUUID().toString().replace("-", "");
     List<String> statements = new ArrayList<>(List.of("CREATE SCHEMA " + other));
     objects
         .lines()
-        .filter(line -> line.charAt(List.of(EachDatabase.values()).indexOf(kind)) != '-')
+        .filter(line -> line.charAt(List.of(DatabaseKind.values()).indexOf(kind)) != '-')
         .map(line -> line.substring(5).replace("$own", own).replace("$other", other))
         .forEach(statements::add);
     execute(database, statements.toArray(String[]::new));
@@ -99,8 +99,8 @@ class DependentObjectsTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void harmedObjectsAreNamedAndNothingChanges(EachDatabase kind) {
-    DataSource database = OlderShop.empty(kind, 4);
+  void harmedObjectsAreNamedAndNothingChanges(DatabaseKind kind) {
+    DataSource database = OlderSchemaFixture.empty(kind, 4);
     String created = create(kind, database, UNHARMED + HARMED);
     TableCatalog before = SchemaTestSupport.catalog(database);
     assertThatThrownBy(Schema.in(database)::migrate)
@@ -114,12 +114,12 @@ class DependentObjectsTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void unharmedObjectsSurvive(EachDatabase kind) {
-    DataSource database = OlderShop.empty(kind, 4);
+  void unharmedObjectsSurvive(DatabaseKind kind) {
+    DataSource database = OlderSchemaFixture.empty(kind, 4);
     create(kind, database, UNHARMED);
     Schema.in(database).migrate();
     Schema.in(database).validate();
-    assertThat(StoredShop.run(database))
+    assertThat(SampleShopData.run(database))
         .hasSameSizeAs(query(database, "SELECT money_version FROM fine_nested"));
     for (String view : List.of("fine_star", "fine_join", "fine_scope")) {
       assertThat(query(database, "SELECT COUNT(*) FROM " + view)).hasSize(1);
@@ -128,8 +128,8 @@ class DependentObjectsTest {
 
   /** The dropped columns are added by later scripts, so the view cannot have them. */
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void viewOfAllColumnsOfVersionOneSurvives(EachDatabase kind) {
-    DataSource database = OlderShop.empty(kind, 1);
+  void viewOfAllColumnsOfVersionOneSurvives(DatabaseKind kind) {
+    DataSource database = OlderSchemaFixture.empty(kind, 1);
     execute(database, "CREATE VIEW report AS SELECT * FROM ordering_order");
     Schema.in(database).migrate();
     assertThat(query(database, "SELECT * FROM report")).isEmpty();
@@ -137,7 +137,7 @@ class DependentObjectsTest {
 
   @Test
   void checkOfAnotherTableStopsH2() {
-    DataSource database = OlderShop.empty(H2, 4);
+    DataSource database = OlderSchemaFixture.empty(H2, 4);
     execute(
         database,
         "CREATE TABLE notes (id BIGINT, CONSTRAINT known CHECK (id IN (SELECT id FROM ordering_order)))");
@@ -148,7 +148,7 @@ class DependentObjectsTest {
 
   @Test
   void noEarlierScriptRunsIfALaterOneWouldFail() {
-    DataSource database = OlderShop.empty(H2, 2);
+    DataSource database = OlderSchemaFixture.empty(H2, 2);
     execute(database, "CREATE VIEW report AS SELECT * FROM ordering_product_details");
     assertThatThrownBy(Schema.in(database)::migrate).hasMessageContaining("view PUBLIC.REPORT");
     assertThat(SchemaTestSupport.versions(database)).isEqualTo(SchemaTestSupport.upTo(2));
@@ -168,13 +168,13 @@ class DependentObjectsTest {
     DataSource database =
         H2Databases.dataSource("mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1" + settings);
     Schema schema = Schema.in(database);
-    OlderShop.create(schema, 4);
+    OlderSchemaFixture.create(schema, 4);
     execute(database, "CREATE VIEW report AS SELECT * FROM ordering_order");
     assertThatThrownBy(schema::migrate).isInstanceOf(SchemaException.class);
     execute(database, "DROP VIEW report");
     schema.migrate();
     schema.validate();
-    try (MugShop shop = new MugShop(JdbiStore.of(database).build())) {
+    try (MugShopFixture shop = new MugShopFixture(JdbiStore.of(database).build())) {
       shop.assertSells();
     }
   }

@@ -6,7 +6,7 @@ import static io.orderingengine.jdbi.fixture.TestSql.execute;
 import static io.orderingengine.jdbi.fixture.TestSql.query;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
@@ -51,8 +51,8 @@ abstract class InnoDbSchemaSuite extends SchemaSuite {
   }
 
   private DataSource inNewDatabase(String name) {
-    execute(EachDatabase.at(url("")), "CREATE DATABASE " + name);
-    return EachDatabase.at(url(name));
+    execute(DatabaseKind.at(url("")), "CREATE DATABASE " + name);
+    return DatabaseKind.at(url(name));
   }
 
   private static String database(DataSource dataSource) {
@@ -84,7 +84,7 @@ abstract class InnoDbSchemaSuite extends SchemaSuite {
   }
 
   DataSource with(String setting) {
-    return EachDatabase.at(url(database(dataSource)) + "&" + setting);
+    return DatabaseKind.at(url(database(dataSource)) + "&" + setting);
   }
 
   void assertUsable(String setting) {
@@ -116,7 +116,7 @@ abstract class InnoDbSchemaSuite extends SchemaSuite {
   @Test
   void aConnectionWithoutADatabaseFindsNoTables() {
     schema.createIfMissing();
-    DataSource nowhere = EachDatabase.at(url(""));
+    DataSource nowhere = DatabaseKind.at(url(""));
     assertThatThrownBy(() -> store(nowhere, "ordering_"))
         .isInstanceOf(SchemaException.class)
         .hasMessageContaining("no tables");

@@ -7,7 +7,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.MySqlServer;
-import io.orderingengine.jdbi.fixture.OnMySql;
+import io.orderingengine.jdbi.fixture.RequiresMySql;
 import java.sql.DatabaseMetaData;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tables on MySQL. */
-@OnMySql
+@RequiresMySql
 @Tag("soak")
 class MySqlSchemaTest extends InnoDbSchemaSuite {
   MySqlSchemaTest() {

@@ -231,9 +231,9 @@ abstract class SchemaSuite {
     String insert =
         "INSERT INTO ordering_commit_marker (id, transaction_number, used_at, version)"
             + " VALUES (%s, 0, CURRENT_TIMESTAMP, 5)";
-    OlderShop.create(schema, 5);
+    OlderSchemaFixture.create(schema, 5);
     execute(dataSource, insert.formatted(1));
-    OlderShop.create(schema, Math.min(NEWEST, 7));
+    OlderSchemaFixture.create(schema, Math.min(NEWEST, 7));
     execute(dataSource, insert.formatted(2));
     assertThat(query(dataSource, "SELECT id FROM ordering_commit_marker")).hasSize(2);
   }

@@ -3,7 +3,7 @@ package io.orderingengine.jdbi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.jdbi.database.Database;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,12 +21,12 @@ class TableCatalogTest {
       Path.of("src", "main", "resources", "META-INF", "ordering-engine");
 
   @OnEachDatabase({
-    EachDatabase.H2,
-    EachDatabase.POSTGRESQL,
-    EachDatabase.MARIADB,
-    EachDatabase.MYSQL
+    DatabaseKind.H2,
+    DatabaseKind.POSTGRESQL,
+    DatabaseKind.MARIADB,
+    DatabaseKind.MYSQL
   })
-  void isAsTheScriptsCreateIt(EachDatabase kind) throws IOException, SQLException {
+  void isAsTheScriptsCreateIt(DatabaseKind kind) throws IOException, SQLException {
     DataSource dataSource = kind.newDatabase();
     Schema.in(dataSource).createIfMissing();
     try (Connection connection = dataSource.getConnection()) {

@@ -1,10 +1,10 @@
 package io.orderingengine.jdbi;
 
 import static io.orderingengine.jdbi.SchemaTestSupport.NEWEST;
-import static io.orderingengine.jdbi.fixture.EachDatabase.H2;
-import static io.orderingengine.jdbi.fixture.EachDatabase.MARIADB;
-import static io.orderingengine.jdbi.fixture.EachDatabase.MYSQL;
-import static io.orderingengine.jdbi.fixture.EachDatabase.POSTGRESQL;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.H2;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
 import static io.orderingengine.jdbi.fixture.TestSql.execute;
 import static io.orderingengine.jdbi.fixture.TestSql.query;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,9 +14,9 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.jdbi.database.Database;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.StoredShop;
+import io.orderingengine.jdbi.fixture.SampleShopData;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.spi.Table;
@@ -37,7 +37,7 @@ class TruncatedTablesTest {
   private static final String FORGET = "DELETE FROM ordering_schema_version";
 
   /** Truncates all tables and restarts their counters, as the usual cleaners do. */
-  private static void truncate(EachDatabase kind, DataSource database) {
+  private static void truncate(DatabaseKind kind, DataSource database) {
     List<String> tables =
         Stream.concat(
                 Table.ALL.stream().map(Table::name),
@@ -72,7 +72,7 @@ class TruncatedTablesTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void nextContextStartsAndSellsBesideARunningEngine(EachDatabase kind) {
+  void nextContextStartsAndSellsBesideARunningEngine(DatabaseKind kind) {
     try (var pool = TestDatabase.pool(kind.newDatabase())) {
       Schema schema = Schema.in(pool);
       schema.createIfMissing();
@@ -98,10 +98,10 @@ class TruncatedTablesTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void eachVersionIsRecognizedByItsColumns(EachDatabase kind) {
+  void eachVersionIsRecognizedByItsColumns(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     for (int version = 1; version <= NEWEST; version++) {
-      OlderShop.create(Schema.in(database), version);
+      OlderSchemaFixture.create(Schema.in(database), version);
       List<String> versions = query(database, VERSIONS);
       execute(
           database,
@@ -122,31 +122,31 @@ class TruncatedTablesTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void storedPaymentsAreNotConvertedAgain(EachDatabase kind) throws SQLException {
+  void storedPaymentsAreNotConvertedAgain(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
-    StoredShop.run(database);
-    String rows = Dump.of(database);
+    SampleShopData.run(database);
+    String rows = SqlDump.of(database);
     for (String loss : List.of(FORGET, "DROP TABLE ordering_schema_version")) {
       execute(database, loss);
       Schema.in(database).createIfMissing();
-      assertThat(Dump.of(database)).isEqualTo(rows);
+      assertThat(SqlDump.of(database)).isEqualTo(rows);
       assertThat(SchemaTestSupport.versions(database)).isEqualTo(SchemaTestSupport.upTo(NEWEST));
     }
   }
 
   @OnEachDatabase({H2, POSTGRESQL})
-  void olderPaymentsAreConverted(EachDatabase kind) {
-    DataSource database = OlderShop.empty(kind, 4);
-    OlderShop.fill(database, 100);
+  void olderPaymentsAreConverted(DatabaseKind kind) {
+    DataSource database = OlderSchemaFixture.empty(kind, 4);
+    OlderSchemaFixture.fill(database, 100);
     execute(database, FORGET);
     Schema.in(database).migrate();
     assertThat(query(database, "SELECT id FROM ordering_outside_payment")).hasSize(100);
   }
 
   @OnEachDatabase({H2, POSTGRESQL})
-  void dataOfAnUnknownVersionIsRefused(EachDatabase kind) {
-    DataSource database = OlderShop.empty(kind, NEWEST);
+  void dataOfAnUnknownVersionIsRefused(DatabaseKind kind) {
+    DataSource database = OlderSchemaFixture.empty(kind, NEWEST);
     SchemaTestSupport.useTables(database, "ordering_");
     execute(database, FORGET, "ALTER TABLE ordering_order DROP COLUMN kept_amount");
     TableCatalog before = SchemaTestSupport.catalog(database);

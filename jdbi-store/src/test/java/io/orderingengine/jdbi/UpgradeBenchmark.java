@@ -2,7 +2,7 @@ package io.orderingengine.jdbi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
 import java.time.Duration;
@@ -16,16 +16,16 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @EnabledIfSystemProperty(named = "upgrade.orders", matches = ".+")
 class UpgradeBenchmark {
   @OnEachDatabase({
-    EachDatabase.H2,
-    EachDatabase.POSTGRESQL,
-    EachDatabase.MARIADB,
-    EachDatabase.MYSQL
+    DatabaseKind.H2,
+    DatabaseKind.POSTGRESQL,
+    DatabaseKind.MARIADB,
+    DatabaseKind.MYSQL
   })
-  void upgrade(EachDatabase kind) {
+  void upgrade(DatabaseKind kind) {
     for (String size : System.getProperty("upgrade.orders").split(",", -1)) {
       long start = System.nanoTime();
-      DataSource database = OlderShop.empty(kind, 4);
-      OlderShop.fill(database, Integer.parseInt(size));
+      DataSource database = OlderSchemaFixture.empty(kind, 4);
+      OlderSchemaFixture.fill(database, Integer.parseInt(size));
       long filled = System.nanoTime();
       Schema.in(database).migrate();
       System.out.printf(

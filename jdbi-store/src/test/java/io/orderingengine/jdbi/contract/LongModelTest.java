@@ -2,9 +2,9 @@ package io.orderingengine.jdbi.contract;
 
 import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.contract.model.ModelContract;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.H2Databases;
-import io.orderingengine.jdbi.fixture.OnMySql;
+import io.orderingengine.jdbi.fixture.RequiresMySql;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -55,7 +55,7 @@ class LongModelTest {
   @Execution(ExecutionMode.CONCURRENT)
   class PostgreSql extends On {
     PostgreSql() {
-      super(EachDatabase.POSTGRESQL::take);
+      super(DatabaseKind.POSTGRESQL::take);
     }
   }
 
@@ -63,16 +63,16 @@ class LongModelTest {
   @Execution(ExecutionMode.CONCURRENT)
   class MariaDb extends On {
     MariaDb() {
-      super(EachDatabase.MARIADB::take);
+      super(DatabaseKind.MARIADB::take);
     }
   }
 
   @Nested
   @Execution(ExecutionMode.CONCURRENT)
-  @OnMySql
+  @RequiresMySql
   class MySql extends On {
     MySql() {
-      super(EachDatabase.MYSQL::take);
+      super(DatabaseKind.MYSQL::take);
     }
   }
 }

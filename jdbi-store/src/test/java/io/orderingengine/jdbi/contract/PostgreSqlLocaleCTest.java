@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.contract;
 
 import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.contract.UsersContract;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 class PostgreSqlLocaleCTest extends UsersContract {
   private static final TestDatabase.Supply DATABASES =
       new TestDatabase.Supply(
-          EachDatabase.at(
+          DatabaseKind.at(
               PostgreSqlServer.NEWEST.newUrl("ENCODING 'UTF8' LOCALE 'C' TEMPLATE template0")));
 
   @Override

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.contract.Conservation;
 import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.fixture.ChildJvm;
 import io.orderingengine.jdbi.fixture.H2Databases;
-import io.orderingengine.jdbi.fixture.Jvm;
-import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderingStore;
 import java.io.BufferedReader;
@@ -42,7 +42,7 @@ class H2CrashTest {
       acknowledged.addAll(sellUntilKilled(url));
       DataSource database = H2Databases.dataSource(url);
       try (OrderingStore books = JdbiStore.of(database).build()) {
-        assertThat(MugShop.orders(books))
+        assertThat(MugShopFixture.orders(books))
             .extracting(OrderRow::id)
             .as("orders in the rows, and those acknowledged")
             .containsAll(acknowledged);
@@ -57,7 +57,7 @@ class H2CrashTest {
 
   private static List<Long> sellUntilKilled(String url) throws Exception {
     Process shop =
-        Jvm.of(CrashingShopMain.class, url).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        ChildJvm.of(H2CrashMain.class, url).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     try (BufferedReader told =
         new BufferedReader(new InputStreamReader(shop.getInputStream(), StandardCharsets.UTF_8))) {
       List<Long> sold = new ArrayList<>();

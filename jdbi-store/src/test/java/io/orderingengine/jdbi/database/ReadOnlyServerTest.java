@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.MySqlServer;
-import io.orderingengine.jdbi.fixture.OnMySql;
+import io.orderingengine.jdbi.fixture.RequiresMySql;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.spi.OrderingStore;
 import java.time.Duration;
@@ -23,11 +23,12 @@ import org.junit.jupiter.api.parallel.Isolated;
 class ReadOnlyServerTest {
   /** The store does not have to check whether such a server has committed. */
   @Test
-  @OnMySql
+  @RequiresMySql
   void failsCommandsAtOnceAndAnswersQueries() {
     DataSource database = MySqlServer.newDatabase();
     Schema.in(database).createIfMissing();
-    try (MugShop shop = new MugShop(JdbiStore.of(database).build(), Duration.ofSeconds(5));
+    try (MugShopFixture shop =
+            new MugShopFixture(JdbiStore.of(database).build(), Duration.ofSeconds(5));
         OrderingStore books = JdbiStore.of(database).build()) {
       TestSql.execute(database, "SET GLOBAL super_read_only = ON");
       try {

@@ -8,12 +8,12 @@ import io.agroal.api.AgroalDataSource;
 import io.agroal.api.transaction.TransactionIntegration;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.AgroalJtaPools;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.H2Databases;
-import io.orderingengine.jdbi.fixture.JtaPool;
 import io.orderingengine.jdbi.fixture.MariaDbServer;
-import io.orderingengine.jdbi.fixture.OnMySql;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
+import io.orderingengine.jdbi.fixture.RequiresMySql;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -81,8 +81,9 @@ class ServerSettingsTest {
 
   @Test
   void aPoolWithJtaTransactionsThatNobodyJoinsIsWarnedOf() throws SQLException {
-    try (AgroalDataSource managed = JtaPool.on(EachDatabase.H2);
-        AgroalDataSource plain = JtaPool.on(EachDatabase.H2, TransactionIntegration.none())) {
+    try (AgroalDataSource managed = AgroalJtaPools.on(DatabaseKind.H2);
+        AgroalDataSource plain =
+            AgroalJtaPools.on(DatabaseKind.H2, TransactionIntegration.none())) {
       assertThat(warnings(managed, "ordering_"))
           .hasSize(1)
           .allMatch(warning -> warning.contains(".joiningJta(registry::getTransactionStatus,"));
@@ -91,9 +92,9 @@ class ServerSettingsTest {
   }
 
   @Test
-  @OnMySql
+  @RequiresMySql
   void aUrlThatAllowsOneStatementAtATimeIsWarnedOf() {
-    assertThat(warnings(EachDatabase.MYSQL_ONE_BY_ONE.newDatabase(), "ordering_"))
+    assertThat(warnings(DatabaseKind.MYSQL_ONE_BY_ONE.newDatabase(), "ordering_"))
         .anyMatch(warning -> warning.contains("allowMultiQueries=true"));
   }
 

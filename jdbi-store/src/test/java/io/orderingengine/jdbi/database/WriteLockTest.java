@@ -6,7 +6,7 @@ import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
-import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Order;
 import io.orderingengine.value.Outcome;
@@ -41,8 +41,8 @@ class WriteLockTest {
 
   @TempDir Path folder;
 
-  private static MugShop shop(DataSource database) {
-    return new MugShop(JdbiStore.of(database).build(), Duration.ofSeconds(10));
+  private static MugShopFixture shop(DataSource database) {
+    return new MugShopFixture(JdbiStore.of(database).build(), Duration.ofSeconds(10));
   }
 
   /**
@@ -52,8 +52,8 @@ class WriteLockTest {
   private boolean writesSideBySide(DataSource database, int millis) throws Exception {
     mostMillis = millis;
     Schema.in(database).createIfMissing();
-    try (MugShop one = shop(JdbcProxy.statements(database, this::execute));
-        MugShop other = shop(database)) {
+    try (MugShopFixture one = shop(JdbcProxy.statements(database, this::execute));
+        MugShopFixture other = shop(database)) {
       armed.set(true);
       CompletableFuture<Outcome<Order>> first = CompletableFuture.supplyAsync(one::buy);
       assertThat(comes(written, PATIENCE_SECONDS * 1_000)).as("the first's writes").isTrue();

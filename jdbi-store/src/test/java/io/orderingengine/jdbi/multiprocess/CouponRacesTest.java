@@ -12,8 +12,8 @@ import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.EachDatabase;
-import io.orderingengine.jdbi.fixture.Jvm;
+import io.orderingengine.jdbi.fixture.ChildJvm;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
@@ -56,15 +56,15 @@ class CouponRacesTest {
   /** Whether each process's command had an effect. */
   private record Result(boolean isApplied, boolean hasRivalWon) {}
 
-  @OnEachDatabase(EachDatabase.POSTGRESQL)
+  @OnEachDatabase(DatabaseKind.POSTGRESQL)
   @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void eachRaceEndsLikeOneCommandAfterTheOther(EachDatabase kind) throws IOException {
+  void eachRaceEndsLikeOneCommandAfterTheOther(DatabaseKind kind) throws IOException {
     String prefix = kind.newPrefix();
-    try (HikariDataSource pool = TestDatabase.pool(EachDatabase.at(kind.url()))) {
+    try (HikariDataSource pool = TestDatabase.pool(DatabaseKind.at(kind.url()))) {
       Schema.in(pool).tablePrefix(prefix).createIfMissing();
       OrderingStore store = JdbiStore.of(pool).tablePrefix(prefix).build();
       rival =
-          Jvm.of(CouponRivalMain.class, kind.url(), prefix)
+          ChildJvm.of(CouponRaceMain.class, kind.url(), prefix)
               .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start();
       try (OrderingEngine first = OrderingEngine.builder().store(store).build()) {
@@ -92,7 +92,7 @@ class CouponRacesTest {
             .options()
             .get(0)
             .id();
-    assertThat(readLine()).isEqualTo(CouponRivalMain.READY);
+    assertThat(readLine()).isEqualTo(CouponRaceMain.READY);
     for (int round = 0; round < ROUNDS; round++) {
       raceWithPayment();
       raceWithExpiry();

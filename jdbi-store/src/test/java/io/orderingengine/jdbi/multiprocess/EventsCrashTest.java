@@ -6,8 +6,8 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.ChildJvm;
 import io.orderingengine.jdbi.fixture.H2Databases;
-import io.orderingengine.jdbi.fixture.Jvm;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.NewUser;
 import java.io.BufferedReader;
@@ -65,10 +65,12 @@ class EventsCrashTest {
 
   private static List<Long> takenUntilKilled(String url) throws Exception {
     Process relay =
-        Jvm.of(CrashingRelayMain.class, url).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        ChildJvm.of(EventsCrashMain.class, url)
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
     try (BufferedReader told = relay.inputReader(StandardCharsets.UTF_8)) {
       return told.lines()
-          .takeWhile(line -> !line.equals(CrashingRelayMain.BEFORE_DELETION))
+          .takeWhile(line -> !line.equals(EventsCrashMain.BEFORE_DELETION))
           .map(Long::valueOf)
           .toList();
     } finally {

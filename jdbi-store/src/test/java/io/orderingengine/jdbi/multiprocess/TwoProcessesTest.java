@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.EachDatabase;
-import io.orderingengine.jdbi.fixture.Jvm;
+import io.orderingengine.jdbi.fixture.ChildJvm;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.multiprocess.CallResult.Answer;
@@ -42,19 +42,19 @@ class TwoProcessesTest {
     processes.forEach(Process::destroyForcibly);
   }
 
-  @OnEachDatabase({EachDatabase.POSTGRESQL, EachDatabase.MARIADB, EachDatabase.MYSQL})
-  void sellTheSame(EachDatabase kind) throws Exception {
-    DataSource database = EachDatabase.at(kind.url());
+  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void sellTheSame(DatabaseKind kind) throws Exception {
+    DataSource database = DatabaseKind.at(kind.url());
     String prefix = kind.newPrefix();
     try (HikariDataSource pool = TestDatabase.pool(database)) {
       Schema.in(pool).tablePrefix(prefix).createIfMissing();
-      TillShop.open(store(pool, prefix));
+      TwoProcessesFixture.open(store(pool, prefix));
       start(kind.url(), prefix);
       long begin = System.nanoTime();
       List<List<CallResult>> told = sell();
       double seconds = (System.nanoTime() - begin) / 1e9;
       try (OrderingStore books = store(pool, prefix)) {
-        var check = new TwoProcessesCheck(told, books);
+        var check = new TwoProcessesVerifier(told, books);
         print(kind.name(), told, check, seconds);
         check.assertHolds();
         assertLiesAreFound(told, books);
@@ -69,13 +69,13 @@ class TwoProcessesTest {
   private void start(String url, String prefix) throws Exception {
     for (int i = 0; i < PROCESSES; i++) {
       processes.add(
-          Jvm.of(TillMain.class, url, prefix, String.valueOf(i))
+          ChildJvm.of(SellerProcessMain.class, url, prefix, String.valueOf(i))
               .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start());
     }
     for (Process process : processes) {
       assertThat(within(() -> process.inputReader(StandardCharsets.UTF_8).readLine()))
-          .isEqualTo(TillMain.READY);
+          .isEqualTo(SellerProcessMain.READY);
     }
   }
 
@@ -112,14 +112,14 @@ class TwoProcessesTest {
   }
 
   private static void print(
-      String name, List<List<CallResult>> told, TwoProcessesCheck check, double seconds) {
+      String name, List<List<CallResult>> told, TwoProcessesVerifier check, double seconds) {
     int calls = told.stream().mapToInt(List::size).sum();
     System.out.printf(
         "%s: %d processes, %d callers each, %d calls, %d orders, refused %s, %.1f s, %.0f"
             + " calls/s%n",
         name,
         PROCESSES,
-        TillMain.CALLERS,
+        SellerProcessMain.CALLERS,
         calls,
         check.orders(),
         check.refusals(),
@@ -130,22 +130,22 @@ class TwoProcessesTest {
   /** The check must fail on results that a broken engine would give. */
   private static void assertLiesAreFound(List<List<CallResult>> told, OrderingStore books) {
     assertFound(
-        told, books, "sure-7", TwoProcessesCheck.NO_FAILURE, one -> lie(one, Answer.FAILED, ""));
+        told, books, "sure-7", TwoProcessesVerifier.NO_FAILURE, one -> lie(one, Answer.FAILED, ""));
     assertFound(
         told,
         books,
         "sure-7",
-        TwoProcessesCheck.IN_THE_ROWS,
+        TwoProcessesVerifier.IN_THE_ROWS,
         one -> lie(one, Answer.ACCEPTED, "5"));
     String another = told.get(0).stream().filter(one -> one.is("sure")).toList().get(0).detail();
     assertFound(
         told,
         books,
         "sure-7",
-        TwoProcessesCheck.ONE_CALL,
+        TwoProcessesVerifier.ONE_CALL,
         one -> lie(one, Answer.ACCEPTED, another));
     assertFound(
-        told, books, "sure-7", TwoProcessesCheck.BOTH_TOLD, one -> lie(one, Answer.REFUSED, ""));
+        told, books, "sure-7", TwoProcessesVerifier.BOTH_TOLD, one -> lie(one, Answer.REFUSED, ""));
   }
 
   private static CallResult lie(CallResult told, Answer answer, String detail) {
@@ -160,7 +160,8 @@ class TwoProcessesTest {
       UnaryOperator<CallResult> lie) {
     List<CallResult> bent =
         told.get(1).stream().map(one -> one.call().equals(call) ? lie.apply(one) : one).toList();
-    assertThatThrownBy(() -> new TwoProcessesCheck(List.of(told.get(0), bent), books).assertHolds())
+    assertThatThrownBy(
+            () -> new TwoProcessesVerifier(List.of(told.get(0), bent), books).assertHolds())
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(assertion);
   }

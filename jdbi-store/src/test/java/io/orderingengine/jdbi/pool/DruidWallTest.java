@@ -1,9 +1,9 @@
 package io.orderingengine.jdbi.pool;
 
-import static io.orderingengine.jdbi.fixture.EachDatabase.H2;
-import static io.orderingengine.jdbi.fixture.EachDatabase.MARIADB;
-import static io.orderingengine.jdbi.fixture.EachDatabase.MYSQL;
-import static io.orderingengine.jdbi.fixture.EachDatabase.POSTGRESQL;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.H2;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -13,14 +13,14 @@ import com.alibaba.druid.wall.WallConfig;
 import com.alibaba.druid.wall.WallFilter;
 import io.orderingengine.jdbi.Dialect;
 import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.OlderShop;
+import io.orderingengine.jdbi.OlderSchemaFixture;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.SchemaTestSupport;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DataFidelityScenario;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.H2Databases;
-import io.orderingengine.jdbi.fixture.HostedStore;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.ShopDay;
+import io.orderingengine.jdbi.fixture.SpringTransactionalStore;
 import io.orderingengine.spi.OrderingStore;
 import java.sql.SQLException;
 import java.util.List;
@@ -52,7 +52,7 @@ class DruidWallTest {
   @Test
   void everyWayToStartNamesTheFilter() throws SQLException {
     String url = newH2();
-    Schema.in(EachDatabase.at(url)).createIfMissing();
+    Schema.in(DatabaseKind.at(url)).createIfMissing();
     try (DruidDataSource pool = pool(url)) {
       DataSource proxy = new LazyConnectionDataSourceProxy(pool);
       for (Runnable start :
@@ -80,7 +80,7 @@ class DruidWallTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void advisedSettingsLetAllStatementsPass(EachDatabase kind) throws SQLException {
+  void advisedSettingsLetAllStatementsPass(DatabaseKind kind) throws SQLException {
     String prefix = kind.newPrefix();
     String url = kind == H2 ? newH2() : kind.url();
     Throwable refusal;
@@ -92,16 +92,16 @@ class DruidWallTest {
       pool.init();
       follow(refusal.getMessage(), wall(pool).getConfig());
       Schema schema = Schema.in(pool).tablePrefix(prefix);
-      OlderShop.create(schema, 4);
+      OlderSchemaFixture.create(schema, 4);
       schema.migrate();
       schema.validate();
       List<String> seen;
       try (OrderingStore store = JdbiStore.of(pool).tablePrefix(prefix).build()) {
-        seen = ShopDay.in(store);
+        seen = DataFidelityScenario.in(store);
       }
       schema.deleteAllRows();
-      try (OrderingStore joined = new HostedStore(pool, prefix)) {
-        assertThat(ShopDay.in(joined)).hasSameSizeAs(seen);
+      try (OrderingStore joined = new SpringTransactionalStore(pool, prefix)) {
+        assertThat(DataFidelityScenario.in(joined)).hasSameSizeAs(seen);
       }
       assertThat(wall(pool).getViolationCount()).isZero();
     }

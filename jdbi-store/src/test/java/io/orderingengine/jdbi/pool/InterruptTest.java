@@ -6,9 +6,9 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.H2Databases;
-import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.spi.OrderingStore;
@@ -43,9 +43,9 @@ class InterruptTest {
     return new HikariDataSource(config);
   }
 
-  private static MugShop shop(DataSource database) {
+  private static MugShopFixture shop(DataSource database) {
     Schema.in(database).createIfMissing();
-    return new MugShop(JdbiStore.of(database).build(), Duration.ofSeconds(30));
+    return new MugShopFixture(JdbiStore.of(database).build(), Duration.ofSeconds(30));
   }
 
   @Test
@@ -53,15 +53,15 @@ class InterruptTest {
     atAnyMoment(H2Databases.dataSource("async:" + folder.resolve("shop") + ";WRITE_DELAY=0"));
   }
 
-  @OnEachDatabase({EachDatabase.MARIADB, EachDatabase.MYSQL})
-  void atAnyMoment(EachDatabase kind) throws Exception {
+  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void atAnyMoment(DatabaseKind kind) throws Exception {
     atAnyMoment(kind.newDatabase());
   }
 
   /** Fewer connections than callers, so that some are interrupted while they wait for one. */
   private static void atAnyMoment(DataSource database) throws Exception {
     try (var pool = pool(database, CALLERS);
-        MugShop shop = shop(pool)) {
+        MugShopFixture shop = shop(pool)) {
       crowd(shop);
       try (OrderingStore books = JdbiStore.of(pool).build()) {
         shop.assertSold(books, 2 * CALLERS * ORDERS);
@@ -70,7 +70,7 @@ class InterruptTest {
   }
 
   /** Half of the callers interrupt the others. */
-  private static void crowd(MugShop shop) throws Exception {
+  private static void crowd(MugShopFixture shop) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
     try {
       List<Thread> disturbed = new ArrayList<>();
@@ -94,7 +94,7 @@ class InterruptTest {
     }
   }
 
-  private static boolean buyAndDisturb(MugShop shop, List<Thread> disturbed, Random random) {
+  private static boolean buyAndDisturb(MugShopFixture shop, List<Thread> disturbed, Random random) {
     for (int i = 0; i < ORDERS; i++) {
       disturbed.get(random.nextInt(disturbed.size())).interrupt();
       shop.buy().orElseThrow();
@@ -103,7 +103,7 @@ class InterruptTest {
   }
 
   /** H2 loses interrupts that arrive while it works, so only earlier ones are checked. */
-  private static boolean buyDisturbed(MugShop shop, Random random) {
+  private static boolean buyDisturbed(MugShopFixture shop, Random random) {
     boolean kept = true;
     for (int i = 0; i < ORDERS; i++) {
       boolean before = random.nextBoolean();
@@ -117,9 +117,9 @@ class InterruptTest {
   }
 
   @OnEachDatabase
-  void whileAConnectionIsWaitedFor(EachDatabase kind) throws Exception {
+  void whileAConnectionIsWaitedFor(DatabaseKind kind) throws Exception {
     try (var pool = pool(kind.newDatabase(), 1);
-        MugShop shop = shop(pool)) {
+        MugShopFixture shop = shop(pool)) {
       assertFlagKept(pool, () -> shop.buy().orElseThrow());
       assertFlagKept(
           pool, () -> assertThat(shop.engine.catalog().findOption(shop.mug)).isPresent());

@@ -11,10 +11,10 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.AgroalJtaPools;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.H2Databases;
-import io.orderingengine.jdbi.fixture.JtaPool;
-import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -99,8 +99,8 @@ class PoolLifecycleTest {
     return pool;
   }
 
-  private static MugShop shop(DataSource pool) {
-    return new MugShop(JdbiStore.of(pool).build());
+  private static MugShopFixture shop(DataSource pool) {
+    return new MugShopFixture(JdbiStore.of(pool).build());
   }
 
   private static void awaitBorrowed(int count, HikariDataSource pool) throws Exception {
@@ -120,7 +120,7 @@ class PoolLifecycleTest {
   }
 
   /** Asserts that a command fails when its timeout is over. */
-  private static void assertUnavailable(MugShop shop) {
+  private static void assertUnavailable(MugShopFixture shop) {
     try (OrderingEngine hurried =
         OrderingEngine.builder().store(shop.store).commandTimeout(SHORT_TIMEOUT).build()) {
       Checkout cart = Checkout.by(shop.user).item(shop.mug, 1);
@@ -146,14 +146,14 @@ class PoolLifecycleTest {
   @ValueSource(booleans = {true, false})
   void nothingIsCommittedThroughASuspendedPool(boolean reserved) {
     try (HikariDataSource pool = hikari(10);
-        MugShop shop =
-            new MugShop(
+        MugShopFixture shop =
+            new MugShopFixture(
                 JdbiStore.of(new ProxyDataSource(pool)).reserveConnections(reserved).build())) {
       pool.getHikariPoolMXBean().suspendPool();
       assertUnavailable(shop);
       CompletableFuture<Outcome<Order>> waiting = inBackground(shop::buy);
       pool.getHikariPoolMXBean().resumePool();
-      MugShop.assertSold(waiting);
+      MugShopFixture.assertSold(waiting);
       shop.assertSold(shop.store, 1);
     }
   }
@@ -161,7 +161,7 @@ class PoolLifecycleTest {
   @Test
   void anIdleStoreLetsASuspendedPoolDrainAndRefillsAfterwards() throws Exception {
     try (HikariDataSource pool = hikari(10);
-        MugShop shop = shop(pool)) {
+        MugShopFixture shop = shop(pool)) {
       awaitBorrowed(2, pool);
       pool.getHikariPoolMXBean().suspendPool();
       pool.getHikariPoolMXBean().softEvictConnections();
@@ -177,7 +177,7 @@ class PoolLifecycleTest {
   void callersWhoQueueUpDuringASuspensionAreServed() throws Exception {
     Set<Thread> borrowers = ConcurrentHashMap.newKeySet();
     try (HikariDataSource pool = watchedHikari(borrowers);
-        MugShop shop = shop(pool)) {
+        MugShopFixture shop = shop(pool)) {
       pool.getHikariPoolMXBean().suspendPool();
       Polling.until("the reserve has queued up", () -> countSuspended(borrowers) == 2);
       Jdbi requests = Jdbi.create(pool);
@@ -187,7 +187,7 @@ class PoolLifecycleTest {
               .toList();
       Polling.until("the callers have queued up", () -> countSuspended(borrowers) == 2 + CALLERS);
       pool.getHikariPoolMXBean().resumePool();
-      orders.forEach(MugShop::assertSold);
+      orders.forEach(MugShopFixture::assertSold);
       shop.assertSold(shop.store, CALLERS);
     }
   }
@@ -199,7 +199,7 @@ class PoolLifecycleTest {
   @Test
   void aDisabledDruidPoolCountsAsSuspended() throws Exception {
     try (DruidDataSource pool = druid();
-        MugShop shop = shop(pool)) {
+        MugShopFixture shop = shop(pool)) {
       awaitBorrowed(2, pool::getActiveCount);
       pool.setEnable(false);
       awaitBorrowed(0, pool::getActiveCount);
@@ -214,7 +214,8 @@ class PoolLifecycleTest {
   @ValueSource(booleans = {true, false})
   void onlyTheApplicationReopensAClosedTomcatPool(boolean reserved) throws Exception {
     org.apache.tomcat.jdbc.pool.DataSource pool = tomcat();
-    try (MugShop shop = new MugShop(JdbiStore.of(pool).reserveConnections(reserved).build())) {
+    try (MugShopFixture shop =
+        new MugShopFixture(JdbiStore.of(pool).reserveConnections(reserved).build())) {
       ConnectionPool first = pool.getPool();
       awaitBorrowed(reserved ? 2 : 0, first::getActive);
       pool.close();
@@ -232,7 +233,7 @@ class PoolLifecycleTest {
   @Test
   void theApplicationGetsAConnectionOfAShrunkPool() throws Exception {
     try (HikariDataSource pool = hikari(10);
-        MugShop shop = shop(pool)) {
+        MugShopFixture shop = shop(pool)) {
       awaitBorrowed(2, pool);
       pool.setMinimumIdle(2);
       pool.setMaximumPoolSize(2);
@@ -252,7 +253,7 @@ class PoolLifecycleTest {
   @Test
   void theReserveGrowsWithThePool() throws Exception {
     try (HikariDataSource pool = hikari(1);
-        MugShop shop = shop(pool)) {
+        MugShopFixture shop = shop(pool)) {
       pool.setMaximumPoolSize(2);
       awaitBorrowed(1, pool);
       pool.setMaximumPoolSize(4);
@@ -264,7 +265,7 @@ class PoolLifecycleTest {
   @Test
   void theReserveFollowsMinimumIdle() throws Exception {
     try (HikariDataSource pool = hikari(10);
-        MugShop shop = shop(pool)) {
+        MugShopFixture shop = shop(pool)) {
       pool.setMinimumIdle(0);
       shop.assertSells();
       awaitBorrowed(0, pool);
@@ -276,7 +277,7 @@ class PoolLifecycleTest {
   @Test
   void theReserveShrinksWithTomcatsPool() throws Exception {
     org.apache.tomcat.jdbc.pool.DataSource pool = tomcat();
-    try (MugShop shop = shop(pool)) {
+    try (MugShopFixture shop = shop(pool)) {
       pool.setMaxActive(2);
       awaitBorrowed(1, pool::getActive);
       shop.assertSells();
@@ -288,7 +289,7 @@ class PoolLifecycleTest {
   @Test
   void theReserveShrinksWithDruid() throws Exception {
     try (DruidDataSource pool = druid();
-        MugShop shop = shop(pool)) {
+        MugShopFixture shop = shop(pool)) {
       awaitBorrowed(2, pool::getActiveCount);
       pool.setMaxActive(2);
       awaitBorrowed(1, pool::getActiveCount);
@@ -298,9 +299,10 @@ class PoolLifecycleTest {
 
   @Test
   void theReserveShrinksWithAgroal() throws Exception {
-    try (AgroalDataSource pool = JtaPool.on(EachDatabase.H2, TransactionIntegration.none())) {
+    try (AgroalDataSource pool =
+        AgroalJtaPools.on(DatabaseKind.H2, TransactionIntegration.none())) {
       Schema.in(pool).createIfMissing();
-      try (MugShop shop = shop(pool)) {
+      try (MugShopFixture shop = shop(pool)) {
         pool.getConfiguration().connectionPoolConfiguration().setMaxSize(2);
         awaitBorrowed(1, () -> (int) pool.getMetrics().activeCount());
         shop.assertSells();
@@ -311,7 +313,7 @@ class PoolLifecycleTest {
   @Test
   void evictedConnectionsAreReplacedWhileTheEngineIsBusy() throws Exception {
     try (HikariDataSource pool = hikari(4);
-        MugShop shop = shop(pool)) {
+        MugShopFixture shop = shop(pool)) {
       Polling.until(
           "the pool is full", () -> pool.getHikariPoolMXBean().getTotalConnections() == 4);
       List<Integer> evicted = sessions();

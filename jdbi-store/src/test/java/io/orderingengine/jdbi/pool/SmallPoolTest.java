@@ -4,11 +4,11 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.contract.Crowd;
 import io.orderingengine.jdbi.JdbiStoreBuilder;
-import io.orderingengine.jdbi.fixture.EachDatabase;
-import io.orderingengine.jdbi.fixture.Host;
-import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.jdbi.fixture.TransactionFramework;
 import io.orderingengine.spi.OrderingStore;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -29,15 +29,16 @@ class SmallPoolTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   @OnEachDatabase
-  void nobodyFails(EachDatabase kind) throws SQLException {
+  void nobodyFails(DatabaseKind kind) throws SQLException {
     try (TestDatabase database = kind.take();
         OrderingStore books = database.open();
-        MugShop shop = new MugShop(books, Duration.ofSeconds(10));
+        MugShopFixture shop = new MugShopFixture(books, Duration.ofSeconds(10));
         HikariDataSource pool = pool(database)) {
-      Host.Transactions host = Host.PLAIN_JDBC.over(pool);
+      TransactionFramework.Transactions host = TransactionFramework.PLAIN_JDBC.over(pool);
       var left = new AtomicInteger(ORDERS);
       JdbiStoreBuilder patient = host.joining().lockTimeout(PATIENCE);
-      try (MugShop joined = shop.startedAnew(patient.tablePrefix(database.prefix()).build())) {
+      try (MugShopFixture joined =
+          shop.startedAnew(patient.tablePrefix(database.prefix()).build())) {
         Crowd.of(
             THREADS,
             i -> {
@@ -51,7 +52,7 @@ class SmallPoolTest {
     }
   }
 
-  private static void buy(Host.Transactions host, MugShop joined) {
+  private static void buy(TransactionFramework.Transactions host, MugShopFixture joined) {
     try {
       host.run(connection -> joined.buy().orElseThrow());
     } catch (SQLException e) {

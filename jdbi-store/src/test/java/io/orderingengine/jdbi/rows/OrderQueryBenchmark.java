@@ -6,11 +6,11 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
-import io.orderingengine.jdbi.Dump;
 import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.OlderShop;
+import io.orderingengine.jdbi.OlderSchemaFixture;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.SqlDump;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.OrderQuery;
@@ -76,9 +76,9 @@ class OrderQueryBenchmark {
 
   private static final QueryTimer TIMER = new QueryTimer(12, 9);
 
-  @OnEachDatabase({EachDatabase.POSTGRESQL, EachDatabase.MARIADB, EachDatabase.MYSQL})
+  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
-  void query(EachDatabase kind) throws IOException {
+  void query(DatabaseKind kind) throws IOException {
     try (var pool = new HikariDataSource()) {
       pool.setDataSource(filled(kind));
       try (var engine =
@@ -100,24 +100,24 @@ class OrderQueryBenchmark {
     }
   }
 
-  private static DataSource filled(EachDatabase kind) {
+  private static DataSource filled(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
-    boolean isPostgreSql = kind == EachDatabase.POSTGRESQL;
+    boolean isPostgreSql = kind == DatabaseKind.POSTGRESQL;
     String time =
         isPostgreSql
             ? "TIMESTAMPTZ '2026-03-01 00:00:00+00' + n * INTERVAL '1 second'"
             : "TIMESTAMP '2026-03-01 00:00:00' + INTERVAL n SECOND";
     Schema.in(database).migrate();
-    OlderShop.createNumbers(database, 1_000_000);
-    Dump.load(database, ROWS.replace("$time", time));
+    OlderSchemaFixture.createNumbers(database, 1_000_000);
+    SqlDump.load(database, ROWS.replace("$time", time));
     analyze(kind, database);
     return database;
   }
 
-  private static void analyze(EachDatabase kind, DataSource database) {
+  private static void analyze(DatabaseKind kind, DataSource database) {
     TestSql.execute(
         database,
-        (kind == EachDatabase.POSTGRESQL ? "VACUUM ANALYZE" : "ANALYZE TABLE")
+        (kind == DatabaseKind.POSTGRESQL ? "VACUUM ANALYZE" : "ANALYZE TABLE")
             + " ordering_order, ordering_order_item, ordering_payment, ordering_issued_coupon");
   }
 

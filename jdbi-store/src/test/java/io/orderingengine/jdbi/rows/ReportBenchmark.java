@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.jdbi.Dump;
 import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.OlderShop;
+import io.orderingengine.jdbi.OlderSchemaFixture;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.SqlDump;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.OrderId;
@@ -85,9 +85,9 @@ class ReportBenchmark {
   private static final QueryTimer PAGES = new QueryTimer(30, 9);
   private static final QueryTimer TOTALS = new QueryTimer(2, 5);
 
-  @OnEachDatabase({EachDatabase.POSTGRESQL, EachDatabase.MARIADB, EachDatabase.MYSQL})
+  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
-  void query(EachDatabase kind) {
+  void query(DatabaseKind kind) {
     try (var pool = new HikariDataSource()) {
       pool.setDataSource(filled(kind));
       Clock clock = Clock.fixed(FIRST.plusYears(1).atStartOfDay(ZONE).toInstant(), ZoneOffset.UTC);
@@ -100,16 +100,16 @@ class ReportBenchmark {
     }
   }
 
-  private static DataSource filled(EachDatabase kind) {
+  private static DataSource filled(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
-    boolean isPostgreSql = kind == EachDatabase.POSTGRESQL;
+    boolean isPostgreSql = kind == DatabaseKind.POSTGRESQL;
     String time =
         isPostgreSql
             ? "TIMESTAMPTZ '%s 00:00:00+00' + 31 * n * INTERVAL '1 second'"
             : "TIMESTAMP '%s 00:00:00' + INTERVAL 31 * n SECOND";
     Schema.in(database).migrate();
-    OlderShop.createNumbers(database, 1_000_000);
-    Dump.load(
+    OlderSchemaFixture.createNumbers(database, 1_000_000);
+    SqlDump.load(
         database,
         ROWS.replace("$placed", time.formatted(FIRST))
             .replace("$later", time.formatted(FIRST.plusDays(3))));

@@ -11,7 +11,7 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Checkout;
@@ -44,12 +44,12 @@ class SentStatementsTest {
   private final Queue<String> sent = new ConcurrentLinkedQueue<>();
 
   @OnEachDatabase({
-    EachDatabase.H2,
-    EachDatabase.POSTGRESQL,
-    EachDatabase.MARIADB,
-    EachDatabase.MYSQL
+    DatabaseKind.H2,
+    DatabaseKind.POSTGRESQL,
+    DatabaseKind.MARIADB,
+    DatabaseKind.MYSQL
   })
-  void areAsReviewed(EachDatabase kind) throws IOException {
+  void areAsReviewed(DatabaseKind kind) throws IOException {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
     DataSource heard =

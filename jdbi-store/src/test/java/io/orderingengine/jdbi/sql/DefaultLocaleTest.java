@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DataFidelityScenario;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.ShopDay;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import java.util.List;
 import java.util.Locale;
@@ -21,17 +21,17 @@ class DefaultLocaleTest {
   private static final Locale EGYPT = Locale.forLanguageTag("ar-EG");
 
   @OnEachDatabase
-  void changesNothing(EachDatabase kind) {
+  void changesNothing(DatabaseKind kind) {
     assertThat(String.format(EGYPT, "%d", 1)).isNotEqualTo("1");
     assertThat(day(kind, EGYPT)).isEqualTo(day(kind, Locale.US));
   }
 
-  private static List<String> day(EachDatabase kind, Locale locale) {
+  private static List<String> day(DatabaseKind kind, Locale locale) {
     Locale before = Locale.getDefault();
     try (HikariDataSource pool = TestDatabase.pool(kind.newDatabase())) {
       Locale.setDefault(locale);
       Schema.in(pool).createIfMissing();
-      return ShopDay.in(JdbiStore.of(pool).build());
+      return DataFidelityScenario.in(JdbiStore.of(pool).build());
     } finally {
       Locale.setDefault(before);
     }

@@ -7,7 +7,7 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -23,7 +23,7 @@ class LongNamesTest {
   private static final String LONGEST = "김".repeat(255);
 
   @OnEachDatabase
-  void areSoldTogether(EachDatabase kind) {
+  void areSoldTogether(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
     try (OrderingEngine engine =

@@ -10,7 +10,7 @@ import io.orderingengine.contract.Conservation;
 import io.orderingengine.contract.SettableClock;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
@@ -51,8 +51,8 @@ class PacketSizeTest {
     }
   }
 
-  @OnEachDatabase({EachDatabase.MARIADB, EachDatabase.MYSQL})
-  void manyLargeOrdersExpire(EachDatabase kind) throws SQLException {
+  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void manyLargeOrdersExpire(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
     long before = setPacket(database, PACKET);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.contract.Conservation;
 import io.orderingengine.exception.HostTransactionLostException;
-import io.orderingengine.jdbi.fixture.EachDatabase;
-import io.orderingengine.jdbi.fixture.HostShop;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.MultiOptionShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.Polling;
 import io.orderingengine.order.Checkout;
@@ -29,8 +29,8 @@ class DeadlockTest {
 
   /** Bob has ordered b; Ada orders a, b and c; Bob orders a. */
   @OnEachDatabase
-  void leavesNoHalfOrder(EachDatabase kind) throws Exception {
-    try (HostShop shop = new HostShop(kind, STOCK);
+  void leavesNoHalfOrder(DatabaseKind kind) throws Exception {
+    try (MultiOptionShopFixture shop = new MultiOptionShopFixture(kind, STOCK);
         OrderingStore books = shop.store();
         OrderingEngine engine =
             OrderingEngine.builder().store(shop.joining(TRANSACTION::get)).build();
@@ -57,7 +57,7 @@ class DeadlockTest {
     }
   }
 
-  private static Checkout cart(HostShop shop, int user, int... skus) {
+  private static Checkout cart(MultiOptionShopFixture shop, int user, int... skus) {
     Checkout cart = Checkout.by(shop.users.get(user));
     for (int sku : skus) {
       cart = cart.item(shop.skus.get(sku), 1);

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.jdbi.JdbiStoreBuilder;
-import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.Polling;
-import io.orderingengine.jdbi.fixture.WiredShop;
+import io.orderingengine.jdbi.fixture.ProxiedShopFixture;
 import io.orderingengine.order.Order;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
@@ -28,13 +28,13 @@ import org.junit.jupiter.api.Test;
 class HangingCommitTest {
   private static final Duration SOON = Duration.ofMillis(300);
 
-  private static AbsentStandby standby;
+  private static HangingCommitServer standby;
 
-  private WiredShop wired;
+  private ProxiedShopFixture wired;
 
   @BeforeAll
   static void start() throws Exception {
-    standby = new AbsentStandby();
+    standby = new HangingCommitServer();
   }
 
   @AfterAll
@@ -43,7 +43,7 @@ class HangingCommitTest {
   }
 
   private void open(UnaryOperator<JdbiStoreBuilder> settings) {
-    wired = new WiredShop(standby.server, Duration.ofSeconds(10), settings);
+    wired = new ProxiedShopFixture(standby.server, Duration.ofSeconds(10), settings);
   }
 
   @AfterEach
@@ -67,7 +67,7 @@ class HangingCommitTest {
     assertThat(outcome).as("the answer while the commit hangs").isNotDone();
     assertThat(standby.hangingCommits()).as("commits that hang").isEqualTo(1);
     standby.letCommitsGo();
-    MugShop.assertSold(outcome);
+    MugShopFixture.assertSold(outcome);
     wired.assertSold(1);
   }
 

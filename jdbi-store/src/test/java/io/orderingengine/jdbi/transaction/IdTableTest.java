@@ -3,7 +3,7 @@ package io.orderingengine.jdbi.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
@@ -15,8 +15,8 @@ import javax.sql.DataSource;
 /** What it costs to reserve ids. */
 class IdTableTest {
   /** The store would keep each text for H2, and PostgreSQL would plan each. */
-  @OnEachDatabase({EachDatabase.H2, EachDatabase.POSTGRESQL})
-  void allBlocksAreCheckedWithTheSameStatement(EachDatabase kind) {
+  @OnEachDatabase({DatabaseKind.H2, DatabaseKind.POSTGRESQL})
+  void allBlocksAreCheckedWithTheSameStatement(DatabaseKind kind) {
     Set<String> texts = ConcurrentHashMap.newKeySet();
     try (TestDatabase database = kind.take();
         OrderingStore store = watched(database, texts)) {

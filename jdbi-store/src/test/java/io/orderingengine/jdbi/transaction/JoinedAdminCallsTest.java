@@ -13,7 +13,7 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.Events;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 
 /** Calls that change many rows work in the host's transaction, and miss no newer row. */
 class JoinedAdminCallsTest {
-  private TransactionalShop shop;
+  private TransactionalShopFixture shop;
 
   @AfterEach
   void close() {
@@ -51,8 +51,8 @@ class JoinedAdminCallsTest {
 
   /** The other process has the coupon in its row cache, and would not read it again. */
   @OnEachDatabase
-  void stopExpiresCouponsThatAreNewerThanTheSnapshot(EachDatabase kind) {
-    shop = new TransactionalShop(kind);
+  void stopExpiresCouponsThatAreNewerThanTheSnapshot(DatabaseKind kind) {
+    shop = new TransactionalShopFixture(kind);
     CouponId coupon = shop.coupon(5);
     List<Checkout> carts = new ArrayList<>(List.of(cartWithCoupon(coupon)));
     shop.after(
@@ -69,8 +69,8 @@ class JoinedAdminCallsTest {
   }
 
   @OnEachDatabase
-  void orderThatWaitsForAStopIsRejected(EachDatabase kind) {
-    shop = new TransactionalShop(kind);
+  void orderThatWaitsForAStopIsRejected(DatabaseKind kind) {
+    shop = new TransactionalShopFixture(kind);
     CouponId coupon = shop.coupon(5);
     Checkout cached = cartWithCoupon(coupon);
     Checkout joined = cartWithCoupon(coupon);
@@ -92,8 +92,8 @@ class JoinedAdminCallsTest {
   }
 
   @OnEachDatabase
-  void rollbackUndoesAStopAndARename(EachDatabase kind) {
-    shop = new TransactionalShop(kind);
+  void rollbackUndoesAStopAndARename(DatabaseKind kind) {
+    shop = new TransactionalShopFixture(kind);
     CouponId coupon = shop.coupon(5);
     Checkout cart = cartWithCoupon(coupon);
     ProductOption mug = shop.option(1);
@@ -113,8 +113,8 @@ class JoinedAdminCallsTest {
   }
 
   @OnEachDatabase
-  void failedDeliveriesCanBeRetried(EachDatabase kind) {
-    shop = new TransactionalShop(kind);
+  void failedDeliveriesCanBeRetried(DatabaseKind kind) {
+    shop = new TransactionalShopFixture(kind);
     shop.engine.balances().topUp(shop.user(0), Money.of(1)).orElseThrow();
     Events events = shop.engine.events();
     events.deliver(
@@ -129,8 +129,8 @@ class JoinedAdminCallsTest {
   }
 
   @OnEachDatabase
-  void laterEndLengthensIssuedCoupons(EachDatabase kind) {
-    shop = new TransactionalShop(kind);
+  void laterEndLengthensIssuedCoupons(DatabaseKind kind) {
+    shop = new TransactionalShopFixture(kind);
     Instant end = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(1));
     NewCoupon campaign = NewCoupon.of(Money.of(10), 5).usableUntil(end);
     CouponId coupon = shop.otherProcess.coupons().create(campaign).orElseThrow().id();
@@ -145,8 +145,8 @@ class JoinedAdminCallsTest {
   }
 
   @OnEachDatabase
-  void renameAndBrandReachOptionsThatAreNewerThanTheSnapshot(EachDatabase kind) {
-    shop = new TransactionalShop(kind);
+  void renameAndBrandReachOptionsThatAreNewerThanTheSnapshot(DatabaseKind kind) {
+    shop = new TransactionalShopFixture(kind);
     ProductOption red = shop.option(1);
     NewProductOption blue = NewProductOption.of("blue", Money.of(100), 1);
     Product renamed =

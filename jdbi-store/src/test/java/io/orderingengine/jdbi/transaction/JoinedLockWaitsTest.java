@@ -1,6 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
-import static io.orderingengine.jdbi.fixture.EachDatabase.POSTGRESQL;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,10 +9,10 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.contract.Crowd;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.exception.StoreTimeoutException;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.Polling;
-import io.orderingengine.jdbi.fixture.Warnings;
+import io.orderingengine.jdbi.fixture.StoreWarningCollector;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.user.UserId;
@@ -33,7 +33,7 @@ class JoinedLockWaitsTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final Duration SOON = Duration.ofSeconds(30);
 
-  private TransactionalShop shop;
+  private TransactionalShopFixture shop;
 
   @AfterEach
   void close() {
@@ -54,8 +54,8 @@ class JoinedLockWaitsTest {
   }
 
   @OnEachDatabase
-  void commandWaitsUntilTheRowIsFree(EachDatabase kind) {
-    shop = new TransactionalShop(kind);
+  void commandWaitsUntilTheRowIsFree(DatabaseKind kind) {
+    shop = new TransactionalShopFixture(kind);
     ProductOption mug = shop.option(5);
     UserId ada = shop.user(100);
     UserId bob = shop.user(100);
@@ -71,14 +71,15 @@ class JoinedLockWaitsTest {
   }
 
   @OnEachDatabase
-  void commandTimeoutEndsTheWait(EachDatabase kind) {
-    shop = new TransactionalShop(kind, Duration.ofSeconds(2), UnaryOperator.identity());
+  void commandTimeoutEndsTheWait(DatabaseKind kind) {
+    shop = new TransactionalShopFixture(kind, Duration.ofSeconds(2), UnaryOperator.identity());
     assertTimesOutAfter(Duration.ofSeconds(2));
   }
 
   @OnEachDatabase
-  void explicitLockTimeoutEndsTheWait(EachDatabase kind) {
-    shop = new TransactionalShop(kind, LONG, store -> store.lockTimeout(Duration.ofSeconds(1)));
+  void explicitLockTimeoutEndsTheWait(DatabaseKind kind) {
+    shop =
+        new TransactionalShopFixture(kind, LONG, store -> store.lockTimeout(Duration.ofSeconds(1)));
     assertTimesOutAfter(Duration.ofSeconds(1));
   }
 
@@ -103,8 +104,8 @@ class JoinedLockWaitsTest {
   }
 
   @OnEachDatabase
-  void deadlockEndsLongBeforeTheCommandTimeout(EachDatabase kind) {
-    shop = new TransactionalShop(kind);
+  void deadlockEndsLongBeforeTheCommandTimeout(DatabaseKind kind) {
+    shop = new TransactionalShopFixture(kind);
     List<ProductOption> options = List.of(shop.option(5), shop.option(5));
     List<CompletableFuture<Void>> haveOne =
         List.of(new CompletableFuture<>(), new CompletableFuture<>());
@@ -132,8 +133,8 @@ class JoinedLockWaitsTest {
 
   /** The second transaction has locked the mug only for the command that waits for the cup. */
   @OnEachDatabase(POSTGRESQL)
-  void cycleThroughAWaitingCommandDissolves(EachDatabase kind) {
-    shop = new TransactionalShop(kind);
+  void cycleThroughAWaitingCommandDissolves(DatabaseKind kind) {
+    shop = new TransactionalShopFixture(kind);
     ProductOption mug = shop.option(5);
     ProductOption cup = shop.option(5);
     UserId ada = shop.user(200);
@@ -151,12 +152,12 @@ class JoinedLockWaitsTest {
   }
 
   @OnEachDatabase(POSTGRESQL)
-  void hotRowIsNamedInOneWarning(EachDatabase kind) {
-    shop = new TransactionalShop(kind);
+  void hotRowIsNamedInOneWarning(DatabaseKind kind) {
+    shop = new TransactionalShopFixture(kind);
     ProductOption mug = shop.option(100);
     List<UserId> users = Crowd.of(40, i -> shop.user(200));
     String table = shop.tables.prefix() + "product_details";
-    try (var warnings = new Warnings()) {
+    try (var warnings = new StoreWarningCollector()) {
       users.forEach(user -> shop.inTransaction(() -> buy(user, mug).orElseThrow()));
       assertThat(warnings.containing(table)).as("buyers who never wait").isEmpty();
       List<CompletableFuture<Outcome<Order>>> buyers = new ArrayList<>();

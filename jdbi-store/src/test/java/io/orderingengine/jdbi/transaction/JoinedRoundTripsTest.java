@@ -7,12 +7,12 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MariaDbServer;
 import io.orderingengine.jdbi.fixture.MySqlServer;
-import io.orderingengine.jdbi.fixture.OnMySql;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
-import io.orderingengine.jdbi.fixture.RoundTrips;
+import io.orderingengine.jdbi.fixture.RequiresMySql;
+import io.orderingengine.jdbi.fixture.RoundTripCounter;
 import io.orderingengine.jdbi.fixture.TcpProxy;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
@@ -50,7 +50,7 @@ class JoinedRoundTripsTest {
 
   /** Connector/J asks the server for the isolation level, unless it may use its local state. */
   @Test
-  @OnMySql
+  @RequiresMySql
   void checkoutOnMySqlAlsoQueriesTheIsolationLevel() throws SQLException {
     String url = MySqlServer.newUrl();
     assertThat(roundTrips(url)).isEqualTo(4);
@@ -59,14 +59,14 @@ class JoinedRoundTripsTest {
 
   /** Returns the minimum of several checkouts, because some also reserve ids. */
   private static int roundTrips(String url) throws SQLException {
-    DataSource database = EachDatabase.at(url);
+    DataSource database = DatabaseKind.at(url);
     String prefix = TestDatabase.newPrefix();
     Schema.in(database).tablePrefix(prefix).migrate();
     int port = URI.create(url.substring("jdbc:".length())).getPort();
-    var roundTrips = new RoundTrips();
+    var roundTrips = new RoundTripCounter();
     try (var proxy = new TcpProxy(port, () -> roundTrips);
         Connection host =
-            EachDatabase.at(url.replace(":" + port, ":" + proxy.port())).getConnection();
+            DatabaseKind.at(url.replace(":" + port, ":" + proxy.port())).getConnection();
         OrderingEngine engine =
             OrderingEngine.builder()
                 .store(JdbiStore.of(database).tablePrefix(prefix).joining(() -> host).build())

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
-import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Order;
 import io.orderingengine.spi.OrderingStore;
@@ -24,12 +24,12 @@ class KilledConnectionTest {
       Set.of("setAutoCommit", "prepareStatement", "createStatement");
 
   private final AtomicInteger toGo = new AtomicInteger();
-  private EachDatabase kind;
+  private DatabaseKind kind;
   private DataSource tables;
-  private MugShop shop;
+  private MugShopFixture shop;
   private OrderingStore books;
 
-  private void open(EachDatabase database) {
+  private void open(DatabaseKind database) {
     kind = database;
     tables = kind.newDatabase();
     Schema.in(tables).createIfMissing();
@@ -41,7 +41,7 @@ class KilledConnectionTest {
                 method.equals("getConnection")
                     ? mortal((Connection) proceed.call())
                     : proceed.call());
-    shop = new MugShop(JdbiStore.of(host).build(), Duration.ofSeconds(10));
+    shop = new MugShopFixture(JdbiStore.of(host).build(), Duration.ofSeconds(10));
     books = JdbiStore.of(tables).build();
   }
 
@@ -66,27 +66,27 @@ class KilledConnectionTest {
     return proceed.call();
   }
 
-  private void assertSellsWithout(int sending, MugShop selling) {
+  private void assertSellsWithout(int sending, MugShopFixture selling) {
     toGo.set(sending);
     selling.assertSells();
     assertThat(toGo).as("killed").hasNonPositiveValue();
     shop.assertSold(books, 1);
   }
 
-  @OnEachDatabase({EachDatabase.MARIADB, EachDatabase.MYSQL, EachDatabase.MYSQL_ONE_BY_ONE})
-  void inTheRoundThatReads(EachDatabase database) {
+  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_ONE_BY_ONE})
+  void inTheRoundThatReads(DatabaseKind database) {
     open(database);
     assertSellsWithout(1, shop.forgetful());
   }
 
-  @OnEachDatabase({EachDatabase.MARIADB, EachDatabase.MYSQL, EachDatabase.MYSQL_ONE_BY_ONE})
-  void inTheRoundThatWrites(EachDatabase database) {
+  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_ONE_BY_ONE})
+  void inTheRoundThatWrites(DatabaseKind database) {
     open(database);
     assertSellsWithout(1, shop);
   }
 
-  @OnEachDatabase({EachDatabase.MARIADB, EachDatabase.MYSQL, EachDatabase.MYSQL_ONE_BY_ONE})
-  void inAQuery(EachDatabase database) {
+  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_ONE_BY_ONE})
+  void inAQuery(DatabaseKind database) {
     open(database);
     Order order = shop.buy().orElseThrow();
     toGo.set(1);

@@ -7,8 +7,8 @@ import io.orderingengine.catalog.ProductId;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.fixture.EachDatabase;
-import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.spi.OrderingStore;
@@ -35,9 +35,9 @@ class LockedTableTest {
   private static final int QUERIES = 4;
 
   private static void whileLocked(
-      TestDatabase database, EachDatabase kind, String name, Runnable work) throws SQLException {
+      TestDatabase database, DatabaseKind kind, String name, Runnable work) throws SQLException {
     String table = database.prefix() + name;
-    boolean postgreSql = kind == EachDatabase.POSTGRESQL;
+    boolean postgreSql = kind == DatabaseKind.POSTGRESQL;
     try (Connection connection = database.unpooled().getConnection();
         Statement statement = connection.createStatement()) {
       connection.setAutoCommit(false);
@@ -47,12 +47,12 @@ class LockedTableTest {
     }
   }
 
-  @OnEachDatabase({EachDatabase.POSTGRESQL, EachDatabase.MARIADB, EachDatabase.MYSQL})
-  void delaysOnlyWhoWantsIt(EachDatabase kind) throws SQLException {
+  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void delaysOnlyWhoWantsIt(DatabaseKind kind) throws SQLException {
     try (TestDatabase database = kind.take();
         OrderingStore store =
             JdbiStore.of(database.dataSource()).tablePrefix(database.prefix()).build();
-        MugShop shop = new MugShop(store, PATIENCE)) {
+        MugShopFixture shop = new MugShopFixture(store, PATIENCE)) {
       whileLocked(
           database,
           kind,
@@ -70,15 +70,15 @@ class LockedTableTest {
     }
   }
 
-  @OnEachDatabase({EachDatabase.POSTGRESQL, EachDatabase.MARIADB, EachDatabase.MYSQL})
-  void leavesNoQueriesBehind(EachDatabase kind) throws SQLException {
+  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void leavesNoQueriesBehind(DatabaseKind kind) throws SQLException {
     try (TestDatabase database = kind.take();
         OrderingStore store =
             JdbiStore.of(database.dataSource())
                 .tablePrefix(database.prefix())
                 .answerTimeout(Duration.ofSeconds(1))
                 .build();
-        MugShop shop = new MugShop(store, Duration.ofSeconds(3))) {
+        MugShopFixture shop = new MugShopFixture(store, Duration.ofSeconds(3))) {
       whileLocked(
           database,
           kind,
@@ -94,15 +94,15 @@ class LockedTableTest {
   }
 
   /** Else one command would keep all others from asking, for as long as a lock may take. */
-  @OnEachDatabase({EachDatabase.POSTGRESQL, EachDatabase.MARIADB, EachDatabase.MYSQL})
-  void isNotWaitedForToFindLockedRows(EachDatabase kind) throws SQLException {
+  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void isNotWaitedForToFindLockedRows(DatabaseKind kind) throws SQLException {
     try (TestDatabase database = kind.take();
         OrderingStore store =
             JdbiStore.of(database.dataSource())
                 .tablePrefix(database.prefix())
                 .lockTimeout(BOUND)
                 .build();
-        MugShop shop = new MugShop(store)) {
+        MugShopFixture shop = new MugShopFixture(store)) {
       RowKeys mug = RowKeys.builder().row(Table.PRODUCT_OPTIONS, shop.mug.value()).build();
       whileLocked(
           database,
@@ -118,9 +118,9 @@ class LockedTableTest {
     }
   }
 
-  private static int running(TestDatabase database, EachDatabase kind) {
+  private static int running(TestDatabase database, DatabaseKind kind) {
     String sql =
-        kind == EachDatabase.POSTGRESQL
+        kind == DatabaseKind.POSTGRESQL
             ? "SELECT COUNT(*) FROM pg_stat_activity WHERE state = 'active' AND query LIKE 'SELECT %1$s'"
             : "SELECT COUNT(*) FROM information_schema.processlist WHERE info LIKE '%1$s'";
     String ours = "%" + database.prefix() + "product AS%";
@@ -131,7 +131,7 @@ class LockedTableTest {
                     .createQuery(
                         sql.formatted(ours)
                             + " AND NOT "
-                            + (kind == EachDatabase.POSTGRESQL
+                            + (kind == DatabaseKind.POSTGRESQL
                                 ? "pid = pg_backend_pid()"
                                 : "id = CONNECTION_ID()"))
                     .mapTo(int.class)

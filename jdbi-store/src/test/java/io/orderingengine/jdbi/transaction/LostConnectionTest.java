@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.exception.StoreException;
-import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
+import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy;
+import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Fate;
+import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Message;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
-import io.orderingengine.jdbi.fixture.PostgreSqlWire;
-import io.orderingengine.jdbi.fixture.PostgreSqlWire.Fate;
-import io.orderingengine.jdbi.fixture.PostgreSqlWire.Message;
-import io.orderingengine.jdbi.fixture.WiredShop;
+import io.orderingengine.jdbi.fixture.ProxiedShopFixture;
 import io.orderingengine.order.Order;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 class LostConnectionTest {
   private static final Duration BOUND = Duration.ofSeconds(20);
 
-  private final WiredShop wired =
-      new WiredShop(PostgreSqlServer.NEWEST, Duration.ofSeconds(5), settings -> settings);
+  private final ProxiedShopFixture wired =
+      new ProxiedShopFixture(PostgreSqlServer.NEWEST, Duration.ofSeconds(5), settings -> settings);
 
   @AfterEach
   void close() {
@@ -37,7 +37,7 @@ class LostConnectionTest {
     assertSoldOneDespiteCutAt(message, wired.shop);
   }
 
-  private void assertSoldOneDespiteCutAt(Predicate<Message> message, MugShop shop) {
+  private void assertSoldOneDespiteCutAt(Predicate<Message> message, MugShopFixture shop) {
     CountDownLatch fault = wired.wire.next(message, Fate.CUT);
     shop.assertSells();
     assertThat(fault.getCount()).as("faults that are yet to come").isZero();
@@ -47,13 +47,14 @@ class LostConnectionTest {
   @Test
   void amidTheRead() {
     assertSoldOneDespiteCutAt(
-        PostgreSqlWire.statement(wired.prefix + "product_details AS t WHERE"),
+        PostgreSqlFaultProxy.statement(wired.prefix + "product_details AS t WHERE"),
         wired.shop.forgetful());
   }
 
   @Test
   void amidTheWrites() {
-    assertSoldOneDespiteCutAt(PostgreSqlWire.statement("INSERT INTO " + wired.prefix + "payment"));
+    assertSoldOneDespiteCutAt(
+        PostgreSqlFaultProxy.statement("INSERT INTO " + wired.prefix + "payment"));
   }
 
   @Test
@@ -79,7 +80,7 @@ class LostConnectionTest {
 
   @Test
   void beforeTheFirstIdsAreReserved() throws SQLException {
-    try (MugShop anew = wired.shop.startedAnew(wired.newStore())) {
+    try (MugShopFixture anew = wired.shop.startedAnew(wired.newStore())) {
       terminateAll();
       anew.assertSells();
     }
@@ -102,7 +103,7 @@ class LostConnectionTest {
   /** Takes seconds: each call waits for a connection as long as the pool does. */
   @Test
   void forGood() throws Exception {
-    try (MugShop anew = wired.shop.startedAnew(wired.newStore())) {
+    try (MugShopFixture anew = wired.shop.startedAnew(wired.newStore())) {
       wired.wire.close();
       assertFailsInTime(wired.shop.forgetful()::buy);
       assertFailsInTime(anew::buy);

@@ -1,9 +1,9 @@
 package io.orderingengine.jdbi.transaction;
 
-import static io.orderingengine.jdbi.fixture.EachDatabase.H2;
-import static io.orderingengine.jdbi.fixture.EachDatabase.POSTGRESQL;
-import static io.orderingengine.jdbi.fixture.JtaPool.REGISTRY;
-import static io.orderingengine.jdbi.fixture.JtaPool.TRANSACTIONS;
+import static io.orderingengine.jdbi.fixture.AgroalJtaPools.REGISTRY;
+import static io.orderingengine.jdbi.fixture.AgroalJtaPools.TRANSACTIONS;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.H2;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
 import static java.sql.Connection.TRANSACTION_REPEATABLE_READ;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,13 +17,13 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.JdbiStoreBuilder;
-import io.orderingengine.jdbi.fixture.EachDatabase;
-import io.orderingengine.jdbi.fixture.Host;
-import io.orderingengine.jdbi.fixture.HostNotes;
-import io.orderingengine.jdbi.fixture.JtaPool;
-import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.AgroalJtaPools;
+import io.orderingengine.jdbi.fixture.ApplicationNotesTable;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.jdbi.fixture.TransactionFramework;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.ForwardingStore;
@@ -52,15 +52,17 @@ import org.junit.jupiter.api.Tag;
  */
 @Tag("everything")
 class LostTransactionTest {
-  private EachDatabase kind;
+  private DatabaseKind kind;
   private TestDatabase database;
-  private MugShop other;
+  private MugShopFixture other;
 
-  private void open(EachDatabase kind) throws SQLException {
+  private void open(DatabaseKind kind) throws SQLException {
     this.kind = kind;
     database = kind.take();
-    HostNotes.create(database);
-    other = new MugShop(JdbiStore.of(database.dataSource()).tablePrefix(database.prefix()).build());
+    ApplicationNotesTable.create(database);
+    other =
+        new MugShopFixture(
+            JdbiStore.of(database.dataSource()).tablePrefix(database.prefix()).build());
   }
 
   @AfterEach
@@ -69,7 +71,7 @@ class LostTransactionTest {
       TRANSACTIONS.rollback();
     }
     other.close();
-    HostNotes.drop(database);
+    ApplicationNotesTable.drop(database);
     database.close();
   }
 
@@ -87,14 +89,14 @@ class LostTransactionTest {
   }
 
   @OnEachDatabase
-  void staleOrderAbortsTheTransaction(EachDatabase kind) throws SQLException {
+  void staleOrderAbortsTheTransaction(DatabaseKind kind) throws SQLException {
     open(kind);
     assertEachHostKeepsNothing(staleOrder());
   }
 
   /** PostgreSQL fails the key's guard. H2 shows the key, but not its order. */
   @OnEachDatabase({H2, POSTGRESQL})
-  void keyUsedSinceTheSnapshotAbortsTheTransaction(EachDatabase kind) throws SQLException {
+  void keyUsedSinceTheSnapshotAbortsTheTransaction(DatabaseKind kind) throws SQLException {
     open(kind);
     assertEachHostKeepsNothing(this::retryHiddenCheckout);
   }
@@ -107,9 +109,10 @@ class LostTransactionTest {
   }
 
   @OnEachDatabase(POSTGRESQL)
-  void rejectedRetryAbortsTheTransaction(EachDatabase kind) throws SQLException {
+  void rejectedRetryAbortsTheTransaction(DatabaseKind kind) throws SQLException {
     open(kind);
-    List<UserId> poor = Stream.generate(this::register).limit(Host.values().length).toList();
+    List<UserId> poor =
+        Stream.generate(this::register).limit(TransactionFramework.values().length).toList();
     Iterator<UserId> users = poor.iterator();
     assertEachHostKeepsNothing(
         joined -> {
@@ -122,11 +125,12 @@ class LostTransactionTest {
   }
 
   @OnEachDatabase(H2)
-  void issuedCouponWithoutItsCouponAbortsTheTransaction(EachDatabase kind) throws SQLException {
+  void issuedCouponWithoutItsCouponAbortsTheTransaction(DatabaseKind kind) throws SQLException {
     open(kind);
     CouponId id = other.engine.coupons().create(NewCoupon.of(Money.of(1), 1)).orElseThrow().id();
     IssuedCouponId issued = other.engine.coupons().issue(id, other.user).orElseThrow().id();
-    Host.Transactions transactions = Host.PLAIN_JDBC.over(database.dataSource());
+    TransactionFramework.Transactions transactions =
+        TransactionFramework.PLAIN_JDBC.over(database.dataSource());
     var store = new WithoutCoupons(transactions.joining().tablePrefix(database.prefix()).build());
     try (OrderingEngine joined = OrderingEngine.builder().store(store).build()) {
       transactions.run(
@@ -136,7 +140,7 @@ class LostTransactionTest {
             return issued;
           });
     }
-    assertThat(HostNotes.in(database)).isEmpty();
+    assertThat(ApplicationNotesTable.in(database)).isEmpty();
   }
 
   /** Simulates a snapshot of the coupons that is older than the snapshot of the issued coupons. */
@@ -166,9 +170,9 @@ class LostTransactionTest {
 
   /** With this setting, pgjdbc rolls back a failed statement, and the transaction continues. */
   @OnEachDatabase(POSTGRESQL)
-  void autosaveDoesNotRescueTheTransaction(EachDatabase kind) throws SQLException {
+  void autosaveDoesNotRescueTheTransaction(DatabaseKind kind) throws SQLException {
     open(kind);
-    DataSource autosaving = EachDatabase.at(kind.url() + "&autosave=always");
+    DataSource autosaving = DatabaseKind.at(kind.url() + "&autosave=always");
     assertEachHostKeepsNothing(autosaving, this::retryHiddenCheckout);
   }
 
@@ -182,8 +186,8 @@ class LostTransactionTest {
 
   private void assertEachHostKeepsNothing(DataSource pool, Consumer<OrderingEngine> calls)
       throws SQLException {
-    for (Host host : Host.values()) {
-      Host.Transactions transactions = host.over(pool);
+    for (TransactionFramework host : TransactionFramework.values()) {
+      TransactionFramework.Transactions transactions = host.over(pool);
       try (OrderingEngine joined = engine(transactions.joining())) {
         transactions.run(
             connection -> {
@@ -192,7 +196,7 @@ class LostTransactionTest {
               return host;
             });
       }
-      assertThat(HostNotes.in(database)).as("committed by %s", host).isEmpty();
+      assertThat(ApplicationNotesTable.in(database)).as("committed by %s", host).isEmpty();
     }
   }
 
@@ -202,23 +206,23 @@ class LostTransactionTest {
 
   /** H2 cannot refuse the writes that follow a rollback. */
   private void loseAndContinue(Connection connection, Runnable calls) throws SQLException {
-    HostNotes.write(connection, database, 1);
+    ApplicationNotesTable.write(connection, database, 1);
     assertThatThrownBy(calls::run).isInstanceOf(HostTransactionLostException.class);
     if (kind != H2) {
-      var unused = catchThrowable(() -> HostNotes.write(connection, database, 2));
+      var unused = catchThrowable(() -> ApplicationNotesTable.write(connection, database, 2));
     }
   }
 
   @OnEachDatabase
-  void jtaTransactionKeepsNothing(EachDatabase kind) throws Exception {
+  void jtaTransactionKeepsNothing(DatabaseKind kind) throws Exception {
     open(kind);
     for (boolean xa : List.of(false, true)) {
-      try (AgroalDataSource pool = JtaPool.atRepeatableRead(kind, url(), xa);
+      try (AgroalDataSource pool = AgroalJtaPools.atRepeatableRead(kind, url(), xa);
           OrderingEngine joined =
               engine(JdbiStore.of(pool).joiningJta(REGISTRY::getTransactionStatus))) {
         loseJtaTransaction(pool, joined);
         var unused = catchThrowable(TRANSACTIONS::commit);
-        assertThat(HostNotes.in(database)).as("committed, XA: %s", xa).isEmpty();
+        assertThat(ApplicationNotesTable.in(database)).as("committed, XA: %s", xa).isEmpty();
 
         loseJtaTransaction(pool, joined);
         TRANSACTIONS.rollback();
@@ -228,17 +232,17 @@ class LostTransactionTest {
   }
 
   @OnEachDatabase
-  void jtaTransactionIsMarkedForRollback(EachDatabase kind) throws Exception {
+  void jtaTransactionIsMarkedForRollback(DatabaseKind kind) throws Exception {
     open(kind);
     for (boolean xa : List.of(false, true)) {
-      try (AgroalDataSource pool = JtaPool.atRepeatableRead(kind, url(), xa);
+      try (AgroalDataSource pool = AgroalJtaPools.atRepeatableRead(kind, url(), xa);
           OrderingEngine joined =
               engine(
                   JdbiStore.of(pool)
                       .joiningJta(REGISTRY::getTransactionStatus, REGISTRY::setRollbackOnly))) {
         loseJtaTransaction(pool, joined);
         assertThatThrownBy(TRANSACTIONS::commit).isInstanceOf(RollbackException.class);
-        assertThat(HostNotes.in(database)).isEmpty();
+        assertThat(ApplicationNotesTable.in(database)).isEmpty();
         assertNextTransactionCommits(joined);
       }
     }

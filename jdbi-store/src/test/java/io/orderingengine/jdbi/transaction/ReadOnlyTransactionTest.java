@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.fixture.EachDatabase;
-import io.orderingengine.jdbi.fixture.Host;
-import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.jdbi.fixture.TransactionFramework;
 import io.orderingengine.spi.OrderingStore;
 import java.time.Duration;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -20,24 +20,24 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 class ReadOnlyTransactionTest {
   @OnEachDatabase
-  void readsWorkAndACommandSaysWhatToDo(EachDatabase kind) {
+  void readsWorkAndACommandSaysWhatToDo(DatabaseKind kind) {
     try (TestDatabase database = kind.take();
         OrderingStore books = database.open();
-        MugShop shop = new MugShop(books, Duration.ofSeconds(5))) {
+        MugShopFixture shop = new MugShopFixture(books, Duration.ofSeconds(5))) {
       var readOnly =
           new TransactionTemplate(new DataSourceTransactionManager(database.dataSource()));
       readOnly.setReadOnly(true);
-      MugShop joined =
+      MugShopFixture joined =
           shop.startedAnew(
               JdbiStore.of(database.dataSource())
-                  .joining(() -> Host.inSpring(database.dataSource()))
+                  .joining(() -> TransactionFramework.inSpring(database.dataSource()))
                   .tablePrefix(database.prefix())
                   .build());
 
       readOnly.executeWithoutResult(
           status -> {
             assertThat(joined.engine.catalog().findOption(joined.mug)).isPresent();
-            if (kind == EachDatabase.H2) {
+            if (kind == DatabaseKind.H2) {
               joined.buy().orElseThrow();
             } else {
               assertThatThrownBy(joined::buy)
@@ -46,7 +46,7 @@ class ReadOnlyTransactionTest {
             }
             assertThat(joined.engine.catalog().findOption(joined.mug)).isPresent();
           });
-      shop.assertSold(books, kind == EachDatabase.H2 ? 1 : 0);
+      shop.assertSold(books, kind == DatabaseKind.H2 ? 1 : 0);
       joined.close();
     }
   }

@@ -1,8 +1,8 @@
 package io.orderingengine.jdbi.transaction;
 
-import static io.orderingengine.jdbi.fixture.EachDatabase.MARIADB;
-import static io.orderingengine.jdbi.fixture.EachDatabase.MYSQL;
-import static io.orderingengine.jdbi.fixture.EachDatabase.MYSQL_ONE_BY_ONE;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL_ONE_BY_ONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,7 +20,7 @@ import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.exception.HostTransactionLostException;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NotShippable;
@@ -45,15 +45,15 @@ import org.junit.jupiter.api.Tag;
  */
 @Tag("everything")
 class StaleSnapshotTest {
-  private TransactionalShop shop;
+  private TransactionalShopFixture shop;
   private OrderingEngine engine;
   private OrderingEngine other;
   private UserId ada;
   private ProductOptionId mug;
   private Checkout cart;
 
-  private void open(EachDatabase kind, long balance, long stock) {
-    shop = new TransactionalShop(kind);
+  private void open(DatabaseKind kind, long balance, long stock) {
+    shop = new TransactionalShopFixture(kind);
     engine = shop.engine;
     other = shop.otherProcess;
     ada = shop.user(balance);
@@ -71,21 +71,21 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void lastUnitTakenIsOutOfStock(EachDatabase kind) {
+  void lastUnitTakenIsOutOfStock(DatabaseKind kind) {
     open(kind, 1_000, 1);
     Outcome<Order> late = shop.after(() -> otherBuys(cart), () -> engine.orders().place(cart, "k"));
     assertThat(late.rejection()).contains(new OutOfStock(mug, 1, 0));
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void spentBalanceIsInsufficient(EachDatabase kind) {
+  void spentBalanceIsInsufficient(DatabaseKind kind) {
     open(kind, 100, 5);
     assertThat(shop.after(() -> otherBuys(cart), () -> engine.orders().checkout(cart)).rejection())
         .containsInstanceOf(InsufficientBalance.class);
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void lastCouponTakenIsSoldOut(EachDatabase kind) {
+  void lastCouponTakenIsSoldOut(DatabaseKind kind) {
     open(kind, 0, 1);
     CouponId coupon = shop.coupon(1);
     UserId bob = shop.user(0);
@@ -97,7 +97,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void secondIssueToOneUserIsAlreadyIssued(EachDatabase kind) {
+  void secondIssueToOneUserIsAlreadyIssued(DatabaseKind kind) {
     open(kind, 0, 1);
     for (long quantity : List.of(1L, 5L)) {
       CouponId coupon = shop.coupon(quantity);
@@ -110,7 +110,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void usedCouponIsRejected(EachDatabase kind) {
+  void usedCouponIsRejected(DatabaseKind kind) {
     open(kind, 1_000, 5);
     Checkout both = cart.coupon(other.coupons().issue(shop.coupon(1), ada).orElseThrow().id());
     assertThat(shop.after(() -> otherBuys(both), () -> engine.orders().checkout(both)).rejection())
@@ -118,7 +118,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void customerLimitCountsNewerOrders(EachDatabase kind) {
+  void customerLimitCountsNewerOrders(DatabaseKind kind) {
     open(kind, 1_000, 9);
     other.catalog().limitPerCustomer(List.of(mug), 3).orElseThrow();
     assertThat(shop.after(() -> otherBuys(cart), () -> engine.orders().place(cart)).rejection())
@@ -129,7 +129,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void newPriceIsCharged(EachDatabase kind) {
+  void newPriceIsCharged(DatabaseKind kind) {
     open(kind, 1_000, 5);
     Outcome<Order> order =
         shop.after(
@@ -140,7 +140,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void topUpAndRestockCount(EachDatabase kind) {
+  void topUpAndRestockCount(DatabaseKind kind) {
     open(kind, 0, 0);
     Outcome<Order> order =
         shop.after(
@@ -153,7 +153,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void newerUserProductAndCouponAreFound(EachDatabase kind) {
+  void newerUserProductAndCouponAreFound(DatabaseKind kind) {
     open(kind, 0, 0);
     Outcome<Order> order =
         shop.inTransaction(
@@ -167,14 +167,14 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void setStockSetsTheLatestStock(EachDatabase kind) {
+  void setStockSetsTheLatestStock(DatabaseKind kind) {
     open(kind, 1_000, 10);
     shop.after(() -> otherBuys(cart), () -> engine.catalog().setStock(mug, 5).orElseThrow());
     assertThat(other.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(5);
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void retryUnderAKeyReturnsTheFirstOrder(EachDatabase kind) {
+  void retryUnderAKeyReturnsTheFirstOrder(DatabaseKind kind) {
     open(kind, 1_000, 2);
     for (String key : List.of("with stock left", "the last unit")) {
       var first = new AtomicReference<Order>();
@@ -188,7 +188,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void secondRegistrationReturnsTheFirstUser(EachDatabase kind) {
+  void secondRegistrationReturnsTheFirstUser(DatabaseKind kind) {
     open(kind, 0, 0);
     NewUser bob = NewUser.named("Bob").externalId("bob");
     UserId second =
@@ -199,7 +199,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void repeatedPaymentAndCancellationChangeNothing(EachDatabase kind) {
+  void repeatedPaymentAndCancellationChangeNothing(DatabaseKind kind) {
     open(kind, 0, 5);
     OrderId id = other.orders().place(cart).orElseThrow().id();
     Outcome<Order> paid =
@@ -214,7 +214,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void cancelledOrderIsNotShippable(EachDatabase kind) {
+  void cancelledOrderIsNotShippable(DatabaseKind kind) {
     open(kind, 100, 5);
     OrderId id = other.orders().checkout(cart).orElseThrow().id();
     Outcome<Order> late =
@@ -223,7 +223,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void cancellationRestocksAnOptionWithANewPrice(EachDatabase kind) {
+  void cancellationRestocksAnOptionWithANewPrice(DatabaseKind kind) {
     open(kind, 100, 5);
     OrderId id = other.orders().checkout(cart).orElseThrow().id();
     shop.after(
@@ -234,7 +234,7 @@ class StaleSnapshotTest {
 
   /** The transaction's next command would see the order's new version without the first refund. */
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void secondChangeOfAnOrderLosesTheTransaction(EachDatabase kind) {
+  void secondChangeOfAnOrderLosesTheTransaction(DatabaseKind kind) {
     open(kind, 100, 5);
     OrderId id = other.orders().checkout(cart).orElseThrow().id();
     assertThatThrownBy(
@@ -248,7 +248,7 @@ class StaleSnapshotTest {
 
   /** MySQL would keep a gap lock for each insert that was rolled back. */
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void rejectedBuyerDoesNotBlockOtherProducts(EachDatabase kind) {
+  void rejectedBuyerDoesNotBlockOtherProducts(DatabaseKind kind) {
     open(kind, 1_000, 1);
     Checkout unrelated = Checkout.by(shop.user(100)).item(shop.option(1).id(), 1);
     shop.after(
@@ -262,7 +262,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void keyedRejectionDoesNotBlockOtherKeys(EachDatabase kind) {
+  void keyedRejectionDoesNotBlockOtherKeys(DatabaseKind kind) {
     open(kind, 1_000, 0);
     Checkout unrelated = Checkout.by(shop.user(100)).item(shop.option(1).id(), 1);
     shop.inTransaction(
@@ -275,7 +275,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void sameKeyInsideAndOutsideATransactionGivesOneOrder(EachDatabase kind) {
+  void sameKeyInsideAndOutsideATransactionGivesOneOrder(DatabaseKind kind) {
     open(kind, 0, 100);
     for (int i = 0; i < 50; i++) {
       String key = "request " + i;
@@ -292,7 +292,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void extendedCouponCanBeUsed(EachDatabase kind) {
+  void extendedCouponCanBeUsed(DatabaseKind kind) {
     open(kind, 1_000, 5);
     CouponId coupon = shop.coupon(1);
     Checkout both = cart.coupon(other.coupons().issue(coupon, ada).orElseThrow().id());
@@ -306,7 +306,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void unchangedPriceReturnsTheLatestStock(EachDatabase kind) {
+  void unchangedPriceReturnsTheLatestStock(DatabaseKind kind) {
     open(kind, 1_000, 5);
     Outcome<ProductOption> same =
         shop.after(() -> otherBuys(cart), () -> engine.catalog().changePrice(mug, Money.of(100)));
@@ -314,7 +314,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void newerOrderIsNeverReportedAsMissing(EachDatabase kind) {
+  void newerOrderIsNeverReportedAsMissing(DatabaseKind kind) {
     open(kind, 1_000, 5);
     Outcome<Order> unpaid =
         shop.inTransaction(
@@ -332,7 +332,7 @@ class StaleSnapshotTest {
 
   /** MariaDB has this setting on by default from 11.6.2. */
   @OnEachDatabase(MARIADB)
-  void snapshotIsolationOfMariaDbDoesNotAbortTheTransaction(EachDatabase kind) {
+  void snapshotIsolationOfMariaDbDoesNotAbortTheTransaction(DatabaseKind kind) {
     open(kind, 1_000, 2);
     shop.inTransaction(
         () -> {

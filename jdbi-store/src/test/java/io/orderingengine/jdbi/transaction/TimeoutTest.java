@@ -8,13 +8,13 @@ import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.JdbiStoreBuilder;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.H2Databases;
-import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Fate;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
-import io.orderingengine.jdbi.fixture.PostgreSqlWire.Fate;
-import io.orderingengine.jdbi.fixture.WiredShop;
+import io.orderingengine.jdbi.fixture.ProxiedShopFixture;
 import io.orderingengine.spi.OrderingStore;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -40,8 +40,8 @@ class TimeoutTest {
 
   private static final Duration BOUND = Duration.ofSeconds(45);
 
-  private static WiredShop wired(UnaryOperator<JdbiStoreBuilder> settings) {
-    return new WiredShop(PostgreSqlServer.NEWEST, PATIENCE, settings);
+  private static ProxiedShopFixture wired(UnaryOperator<JdbiStoreBuilder> settings) {
+    return new ProxiedShopFixture(PostgreSqlServer.NEWEST, PATIENCE, settings);
   }
 
   private static void assertEndsAfterShort(
@@ -70,7 +70,8 @@ class TimeoutTest {
     }
   }
 
-  private static void assertTimesOutAfter(WiredShop wired, String sql) throws SQLException {
+  private static void assertTimesOutAfter(ProxiedShopFixture wired, String sql)
+      throws SQLException {
     afterwards(
         wired.server.dataSource(),
         sql.formatted(wired.prefix + "product_details"),
@@ -81,7 +82,8 @@ class TimeoutTest {
 
   @Test
   void aHeldRowOnPostgreSql() throws SQLException {
-    try (WiredShop wired = wired(settings -> settings.lockTimeout(SHORT).answerTimeout(LONG))) {
+    try (ProxiedShopFixture wired =
+        wired(settings -> settings.lockTimeout(SHORT).answerTimeout(LONG))) {
       assertTimesOutAfter(wired, "SELECT * FROM %s FOR UPDATE");
     }
   }
@@ -91,7 +93,7 @@ class TimeoutTest {
       throws SQLException {
     Schema.in(database).createIfMissing();
     OrderingStore store = settings.apply(JdbiStore.of(database)).build();
-    try (MugShop shop = new MugShop(store, PATIENCE)) {
+    try (MugShopFixture shop = new MugShopFixture(store, PATIENCE)) {
       afterwards(
           database,
           sql.formatted("ordering_product_details"),
@@ -111,16 +113,16 @@ class TimeoutTest {
   }
 
   /** It waits for a whole second. */
-  @OnEachDatabase({EachDatabase.MARIADB, EachDatabase.MYSQL})
-  void aHeldRow(EachDatabase kind) throws SQLException {
+  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void aHeldRow(DatabaseKind kind) throws SQLException {
     assertTimesOutAfter(
         kind.newDatabase(),
         "SELECT * FROM %s FOR UPDATE",
         settings -> settings.lockTimeout(SHORT).answerTimeout(LONG));
   }
 
-  @OnEachDatabase({EachDatabase.MARIADB, EachDatabase.MYSQL})
-  void aLongRead(EachDatabase kind) throws SQLException {
+  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void aLongRead(DatabaseKind kind) throws SQLException {
     assertTimesOutAfter(
         kind.newDatabase(),
         "LOCK TABLES %s WRITE",
@@ -128,13 +130,13 @@ class TimeoutTest {
   }
 
   /** A new process looks at all tables before it gives out ids. */
-  @OnEachDatabase({EachDatabase.MARIADB, EachDatabase.MYSQL})
-  void aLongReadBeforeTheFirstIds(EachDatabase kind) throws SQLException {
+  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void aLongReadBeforeTheFirstIds(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
     JdbiStoreBuilder settings = JdbiStore.of(database).answerTimeout(Duration.ofSeconds(1));
-    try (MugShop shop = new MugShop(settings.build(), PATIENCE);
-        MugShop anew = shop.startedAnew(settings.build())) {
+    try (MugShopFixture shop = new MugShopFixture(settings.build(), PATIENCE);
+        MugShopFixture anew = shop.startedAnew(settings.build())) {
       afterwards(
           database,
           "LOCK TABLES ordering_coupon WRITE",
@@ -145,7 +147,8 @@ class TimeoutTest {
 
   @Test
   void aLongRead() throws SQLException {
-    try (WiredShop wired = wired(settings -> settings.lockTimeout(PATIENCE).answerTimeout(SHORT))) {
+    try (ProxiedShopFixture wired =
+        wired(settings -> settings.lockTimeout(PATIENCE).answerTimeout(SHORT))) {
       assertTimesOutAfter(wired, "LOCK TABLE %s");
     }
   }
@@ -153,7 +156,8 @@ class TimeoutTest {
   /** Its locks go with it: the command is run again on another connection. */
   @Test
   void aSilentConnection() {
-    try (WiredShop wired = wired(settings -> settings.lockTimeout(SHORT).answerTimeout(SHORT))) {
+    try (ProxiedShopFixture wired =
+        wired(settings -> settings.lockTimeout(SHORT).answerTimeout(SHORT))) {
       wired.wire.next(
           message -> message.fromServer() && message.body().startsWith("SELECT"), Fate.HOLD);
       wired.shop.assertSells();
@@ -164,7 +168,8 @@ class TimeoutTest {
   /** Takes some seconds: the pool's new connections get no answer either. */
   @Test
   void aSilentServer() {
-    try (WiredShop wired = wired(settings -> settings.lockTimeout(SHORT).answerTimeout(SHORT))) {
+    try (ProxiedShopFixture wired =
+        wired(settings -> settings.lockTimeout(SHORT).answerTimeout(SHORT))) {
       wired.wire.obey(message -> message.fromServer() ? Fate.HOLD : Fate.PASS);
       assertEndsAfterShort(StoreException.class, wired.shop.forgetful()::buy);
       wired.assertSold(0);

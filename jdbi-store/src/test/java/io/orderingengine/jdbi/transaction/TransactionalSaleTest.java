@@ -8,7 +8,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.Crowd;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.spi.Table;
@@ -32,11 +32,11 @@ class TransactionalSaleTest {
   private static final int BUYERS = 100;
   private static final String ACCEPTED = "accepted";
 
-  private TransactionalShop shop;
+  private TransactionalShopFixture shop;
   private List<UserId> users;
 
-  private void open(EachDatabase kind) {
-    shop = new TransactionalShop(kind);
+  private void open(DatabaseKind kind) {
+    shop = new TransactionalShopFixture(kind);
     users = Crowd.of(BUYERS, i -> shop.user(100));
   }
 
@@ -53,7 +53,7 @@ class TransactionalSaleTest {
   }
 
   @OnEachDatabase
-  void twentyUnitsAreSold(EachDatabase kind) {
+  void twentyUnitsAreSold(DatabaseKind kind) {
     open(kind);
     ProductOptionId mug = shop.option(20).id();
     assertThat(race(i -> shop.engine.orders().place(Checkout.by(users.get(i)).item(mug, 1))))
@@ -62,7 +62,7 @@ class TransactionalSaleTest {
   }
 
   @OnEachDatabase
-  void twentyCouponsAreIssued(EachDatabase kind) {
+  void twentyCouponsAreIssued(DatabaseKind kind) {
     open(kind);
     CouponId coupon = shop.coupon(20);
     assertThat(race(i -> shop.engine.coupons().issue(coupon, users.get(i), "key")))
@@ -72,7 +72,7 @@ class TransactionalSaleTest {
 
   /** Two requests of each of 50 customers, with keys and coupons, for four limited products. */
   @OnEachDatabase
-  void balancesLimitsAndDuplicatesHold(EachDatabase kind) {
+  void balancesLimitsAndDuplicatesHold(DatabaseKind kind) {
     open(kind);
     NewProductOption limited = NewProductOption.of("red", Money.of(50), 100).perCustomer(1);
     List<ProductOption> options = Stream.generate(() -> shop.option(limited)).limit(4).toList();
@@ -97,7 +97,7 @@ class TransactionalSaleTest {
 
   /** All snapshots show an empty balance, so all decide again, and then insert a key. */
   @OnEachDatabase
-  void buyersWhoHaveJustToppedUpDoNotDeadlock(EachDatabase kind) {
+  void buyersWhoHaveJustToppedUpDoNotDeadlock(DatabaseKind kind) {
     open(kind);
     List<ProductOption> options = Stream.generate(() -> shop.option(100)).limit(10).toList();
     Map<String, Long> outcomes =

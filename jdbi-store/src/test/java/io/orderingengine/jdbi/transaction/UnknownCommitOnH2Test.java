@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.transaction;
 
 import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
-import io.orderingengine.jdbi.fixture.OneConnection;
+import io.orderingengine.jdbi.fixture.SingleConnectionPool;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +22,7 @@ class UnknownCommitOnH2Test extends UnknownCommitSuite {
   void onTheOnlyConnection(Fault fault) throws SQLException {
     try (Connection connection = database.getConnection()) {
       Connection failing = JdbcProxy.executing(connection, this::execute);
-      assertSoldOne(OneConnection.lending(failing), fault);
+      assertSoldOne(SingleConnectionPool.lending(failing), fault);
     }
   }
 }

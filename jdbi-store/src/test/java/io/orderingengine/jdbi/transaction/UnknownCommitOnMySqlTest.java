@@ -1,11 +1,11 @@
 package io.orderingengine.jdbi.transaction;
 
 import io.orderingengine.jdbi.fixture.MySqlServer;
-import io.orderingengine.jdbi.fixture.OnMySql;
+import io.orderingengine.jdbi.fixture.RequiresMySql;
 import org.junit.jupiter.api.Tag;
 
 /** Commits on MySQL with an unknown outcome. */
-@OnMySql
+@RequiresMySql
 @Tag("everything")
 class UnknownCommitOnMySqlTest extends UnknownCommitSuite {
   UnknownCommitOnMySqlTest() {

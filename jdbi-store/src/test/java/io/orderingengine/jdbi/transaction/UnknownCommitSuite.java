@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
-import io.orderingengine.jdbi.fixture.MugShop;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.spi.OrderingStore;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -59,7 +59,7 @@ abstract class UnknownCommitSuite {
   /** One more commit checks whether the first took effect, and prevents it from doing so later. */
   void assertSoldOne(DataSource dataSource, Fault fault) {
     OrderingStore store = JdbiStore.of(dataSource).build();
-    try (var shop = new MugShop(store, Duration.ofSeconds(10));
+    try (var shop = new MugShopFixture(store, Duration.ofSeconds(10));
         OrderingStore books = JdbiStore.of(database).build()) {
       int before = commits.get();
       next.set(fault);

@@ -10,9 +10,9 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.contract.SettableClock;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
-import io.orderingengine.jdbi.fixture.StoredShop;
+import io.orderingengine.jdbi.fixture.SampleShopData;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
@@ -35,7 +35,7 @@ class LedgerAuditTest {
   private static final List<String> LEDGER_TABLES =
       List.of("ordering_repayment", "ordering_outside_payment");
 
-  private final DataSource database = EachDatabase.H2.newDatabase();
+  private final DataSource database = DatabaseKind.H2.newDatabase();
 
   @Test
   void queryCountDoesNotGrowWithCardOrders() {
@@ -47,13 +47,14 @@ class LedgerAuditTest {
               statements.addAndGet(LEDGER_TABLES.stream().anyMatch(sql::contains) ? 1 : 0);
               return proceed.call();
             });
-    var provider = new CardProvider();
-    try (var shop = new PaymentsShop(counted, new SettableClock(StoredShop.OPENED), true)) {
+    var provider = new FakeCardProvider();
+    try (var shop =
+        new PaymentsApiShopDriver(counted, new SettableClock(SampleShopData.OPENED), true)) {
       List<Integer> counts = new ArrayList<>();
       for (int orders : List.of(2, 30)) {
         for (int i = 0; i < orders; i++) {
           long order = shop.place();
-          shop.report(provider.charge(order, CardShop.PRICE));
+          shop.report(provider.charge(order, CardShopDriver.PRICE));
           shop.refund(order, 300);
           shop.report(provider.chargeBack(order, 900));
         }
@@ -68,14 +69,15 @@ class LedgerAuditTest {
   @Test
   void ledgersOfVersionSixAreCleanBeforeAndAfterTheirNextChange() throws Exception {
     List<String> orders =
-        OlderClasses.run(Release.VERSION_6.commit, OutdatedLedgers.class, database, () -> {});
+        ReleasedJarsClassLoader.run(
+            CompatibleRelease.VERSION_6.commit, OutdatedLedgers.class, database, () -> {});
     assertThat(TestSql.query(database, "SELECT MIN(outside_amount) FROM ordering_order"))
         .containsExactly("-400");
     assertThat(TestSql.query(database, "SELECT reference FROM ordering_repayment"))
         .contains("Invoice");
     Schema.in(database).migrate();
     try (OrderingEngine engine =
-        StoredShop.engine(database, new SettableClock(StoredShop.OPENED))) {
+        SampleShopData.engine(database, new SettableClock(SampleShopData.OPENED))) {
       assertThat(engine.audit().drifts()).isEmpty();
       for (String id : orders) {
         OrderId order = OrderId.of(Long.parseLong(id));

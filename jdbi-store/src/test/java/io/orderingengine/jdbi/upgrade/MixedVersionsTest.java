@@ -1,12 +1,12 @@
 package io.orderingengine.jdbi.upgrade;
 
-import static io.orderingengine.jdbi.upgrade.CardShop.PRICE;
+import static io.orderingengine.jdbi.upgrade.CardShopDriver.PRICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.contract.SettableClock;
-import io.orderingengine.jdbi.fixture.EachDatabase;
-import io.orderingengine.jdbi.fixture.StoredShop;
-import io.orderingengine.jdbi.upgrade.CardProvider.Webhook;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.SampleShopData;
+import io.orderingengine.jdbi.upgrade.FakeCardProvider.Webhook;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,16 +24,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 class MixedVersionsTest {
   private static final int STEPS = 8;
 
-  private final SettableClock clock = new SettableClock(StoredShop.OPENED);
-  private final CardProvider provider = new CardProvider();
+  private final SettableClock clock = new SettableClock(SampleShopData.OPENED);
+  private final FakeCardProvider provider = new FakeCardProvider();
 
   @ParameterizedTest
   @EnumSource
-  void amountsMatchTheProvidersBooks(Release release) throws Exception {
-    DataSource database = EachDatabase.H2.newDatabase();
-    try (var classes = new OlderClasses(release.commit);
-        CardShop older = classes.start(release.program, database, clock, true);
-        CardShop newer = new PaymentsShop(database, clock, true)) {
+  void amountsMatchTheProvidersBooks(CompatibleRelease release) throws Exception {
+    DataSource database = DatabaseKind.H2.newDatabase();
+    try (var classes = new ReleasedJarsClassLoader(release.commit);
+        CardShopDriver older = classes.start(release.program, database, clock, true);
+        CardShopDriver newer = new PaymentsApiShopDriver(database, clock, true)) {
       for (int seed = 0; seed < Integer.getInteger("mixed.orders", 30); seed++) {
         new History(older, newer, seed).run();
       }
@@ -43,8 +43,8 @@ class MixedVersionsTest {
   }
 
   private final class History {
-    private final CardShop older;
-    private final CardShop newer;
+    private final CardShopDriver older;
+    private final CardShopDriver newer;
     private final Random random;
     private final List<String> calls = new ArrayList<>();
     private final List<Webhook> failed = new ArrayList<>();
@@ -52,7 +52,7 @@ class MixedVersionsTest {
     private long entitled = PRICE;
     private Webhook chargeback;
 
-    History(CardShop older, CardShop newer, int seed) {
+    History(CardShopDriver older, CardShopDriver newer, int seed) {
       this.older = older;
       this.newer = newer;
       random = new Random(seed);
@@ -60,7 +60,7 @@ class MixedVersionsTest {
       order = either("place").place();
     }
 
-    private CardShop either(String call) {
+    private CardShopDriver either(String call) {
       boolean isOlder = random.nextBoolean();
       calls.add((isOlder ? "older " : "newer ") + call);
       return isOlder ? older : newer;
@@ -80,9 +80,9 @@ class MixedVersionsTest {
             .as("due after %s", calls)
             .isBetween(Math.min(shortfall, provider.reversed(order)), shortfall);
       }
-      for (CardShop shop : List.of(older, newer, older, newer)) {
+      for (CardShopDriver shop : List.of(older, newer, older, newer)) {
         runJob(shop);
-        provider.list(CardProvider.paymentOf(order)).forEach(shop::report);
+        provider.list(FakeCardProvider.paymentOf(order)).forEach(shop::report);
       }
       long shortfall = entitled - provider.held(order);
       assertThat(List.of(older.toPay(order), newer.toPay(order)))
@@ -123,14 +123,14 @@ class MixedVersionsTest {
       }
     }
 
-    private void runJob(CardShop shop) {
+    private void runJob(CardShopDriver shop) {
       clock.advance(Duration.ofHours(1));
       provider.forgetKeys();
       shop.sendRefunds(provider);
     }
 
     private void repeatWebhook() {
-      List<Webhook> all = provider.list(CardProvider.paymentOf(order));
+      List<Webhook> all = provider.list(FakeCardProvider.paymentOf(order));
       report(all.get(random.nextInt(all.size())));
     }
 

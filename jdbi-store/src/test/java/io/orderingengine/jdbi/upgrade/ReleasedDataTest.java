@@ -8,13 +8,13 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.Conservation;
 import io.orderingengine.contract.SettableClock;
 import io.orderingengine.contract.books.Histories;
-import io.orderingengine.jdbi.Dump;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.SchemaTestSupport;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.SqlDump;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.StoredShop;
+import io.orderingengine.jdbi.fixture.SampleShopData;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -60,25 +60,25 @@ class ReleasedDataTest {
 
   private static final int ORDERS = 6;
 
-  private static Path dump(Path version, EachDatabase kind) {
+  private static Path dump(Path version, DatabaseKind kind) {
     return version.resolve(kind.name().toLowerCase(Locale.ROOT) + ".sql");
   }
 
   private static void store(Path dump, DataSource database) throws IOException, SQLException {
     Schema.in(database).createIfMissing();
-    StoredShop.run(database);
-    StoredShop.failToDeliver(database);
+    SampleShopData.run(database);
+    SampleShopData.failToDeliver(database);
     Files.createDirectories(dump.getParent());
-    Files.writeString(dump, Dump.of(database));
+    Files.writeString(dump, SqlDump.of(database));
   }
 
   @OnEachDatabase({
-    EachDatabase.H2,
-    EachDatabase.POSTGRESQL,
-    EachDatabase.MARIADB,
-    EachDatabase.MYSQL
+    DatabaseKind.H2,
+    DatabaseKind.POSTGRESQL,
+    DatabaseKind.MARIADB,
+    DatabaseKind.MYSQL
   })
-  void shopsOpenAndSellOn(EachDatabase kind) throws IOException, SQLException {
+  void shopsOpenAndSellOn(DatabaseKind kind) throws IOException, SQLException {
     String toStore = System.getProperty("data.store");
     if (toStore != null) {
       store(dump(RELEASED.resolve(toStore), kind), kind.newDatabase());
@@ -91,14 +91,14 @@ class ReleasedDataTest {
   }
 
   private static void assertOpensAndSellsOn(DataSource database, String dump) {
-    Dump.load(database, dump);
+    SqlDump.load(database, dump);
     if (SchemaTestSupport.versions(database).size() < 5) {
       TestSql.execute(database, KILLED_IN_ANOTHER_TRY);
     }
     Schema.in(database).migrate();
     Schema.in(database).validate();
 
-    assertThat(StoredShop.run(database))
+    assertThat(SampleShopData.run(database))
         .as("what the keys of then return")
         .extracting(Order::status, order -> order.payment().status(), Order::paymentAmount)
         .containsExactly(
@@ -124,19 +124,19 @@ class ReleasedDataTest {
                   delay.subjectId()
                       == EventSubject.of(rows.queries().find(Table.EVENTS, delay.eventId())))
           .extracting(EventDelayRow::reason)
-          .containsOnly("java.lang.IllegalStateException: " + StoredShop.NAME);
+          .containsOnly("java.lang.IllegalStateException: " + SampleShopData.NAME);
       Conservation.assertHolds(rows);
     }
   }
 
   private static void assertReportsAddUp(DataSource database) {
     try (OrderingEngine engine =
-        StoredShop.engine(database, new SettableClock(StoredShop.OPENED))) {
+        SampleShopData.engine(database, new SettableClock(SampleShopData.OPENED))) {
       for (Order order :
           engine.orders().page(OrderQuery.all(), PageRequest.oldestFirst(ORDERS)).items()) {
         Histories.assertPlausible(order, engine.orders().history(order.id()));
       }
-      var day = LocalDate.ofInstant(StoredShop.OPENED, ZoneOffset.UTC);
+      var day = LocalDate.ofInstant(SampleShopData.OPENED, ZoneOffset.UTC);
       var sales = new Amounts(Money.of(3_767 + 2_000 + 80), Money.of(2_200 + 950));
       var refunds = new Amounts(Money.of(919 + 2_000), Money.of(70));
       assertThat(engine.reports().totals(day, day, ZoneOffset.UTC).total())
@@ -146,10 +146,10 @@ class ReleasedDataTest {
   }
 
   private static void goOn(DataSource database) {
-    var clock = new SettableClock(StoredShop.OPENED.plus(Duration.ofHours(1)));
-    try (OrderingEngine engine = StoredShop.engine(database, clock)) {
+    var clock = new SettableClock(SampleShopData.OPENED.plus(Duration.ofHours(1)));
+    try (OrderingEngine engine = SampleShopData.engine(database, clock)) {
       User kim = engine.users().findByExternalId("kim").orElseThrow();
-      assertThat(kim.name()).isEqualTo(StoredShop.NAME);
+      assertThat(kim.name()).isEqualTo(SampleShopData.NAME);
       ProductOptionId red = engine.catalog().findOptionByExternalId("red").orElseThrow().id();
       assertThat(engine.orders().expireUnpaid(10)).as("orders that expire now").isEqualTo(2);
       Order order = engine.orders().checkout(Checkout.by(kim.id()).item(red, 2)).orElseThrow();

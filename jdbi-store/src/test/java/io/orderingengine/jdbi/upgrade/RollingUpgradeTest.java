@@ -1,10 +1,10 @@
 package io.orderingengine.jdbi.upgrade;
 
-import static io.orderingengine.jdbi.fixture.EachDatabase.H2;
-import static io.orderingengine.jdbi.fixture.EachDatabase.MARIADB;
-import static io.orderingengine.jdbi.fixture.EachDatabase.MYSQL;
-import static io.orderingengine.jdbi.fixture.EachDatabase.POSTGRESQL;
-import static io.orderingengine.jdbi.upgrade.CardShop.PRICE;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.H2;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
+import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
+import static io.orderingengine.jdbi.upgrade.CardShopDriver.PRICE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,10 +18,10 @@ import io.orderingengine.contract.SettableClock;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.SchemaTestSupport;
-import io.orderingengine.jdbi.fixture.EachDatabase;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.StoredShop;
-import io.orderingengine.jdbi.upgrade.CardProvider.Webhook;
+import io.orderingengine.jdbi.fixture.SampleShopData;
+import io.orderingengine.jdbi.upgrade.FakeCardProvider.Webhook;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
@@ -49,44 +49,44 @@ import org.junit.jupiter.api.Tag;
  */
 @Tag("everything")
 class RollingUpgradeTest {
-  private static final Release PREVIOUS = Release.VERSION_6;
+  private static final CompatibleRelease PREVIOUS = CompatibleRelease.VERSION_6;
 
-  private final SettableClock clock = new SettableClock(StoredShop.OPENED);
-  private final CardProvider provider = new CardProvider();
-  private final List<CardShop> running = new ArrayList<>();
+  private final SettableClock clock = new SettableClock(SampleShopData.OPENED);
+  private final FakeCardProvider provider = new FakeCardProvider();
+  private final List<CardShopDriver> running = new ArrayList<>();
 
   /** Keeps its connections, and so their prepared statements, across the upgrade. */
   private final HikariDataSource database = new HikariDataSource();
 
-  private OlderClasses previous;
-  private CardShop older;
-  private CardShop newer;
+  private ReleasedJarsClassLoader previous;
+  private CardShopDriver older;
+  private CardShopDriver newer;
 
   @AfterEach
   void stop() throws IOException {
-    running.forEach(CardShop::close);
+    running.forEach(CardShopDriver::close);
     database.close();
     if (previous != null) {
       previous.close();
     }
   }
 
-  private void startOlder(Release release, EachDatabase kind) throws Exception {
+  private void startOlder(CompatibleRelease release, DatabaseKind kind) throws Exception {
     database.setDataSource(kind.newDatabase());
     database.setMinimumIdle(1);
-    previous = new OlderClasses(release.commit);
+    previous = new ReleasedJarsClassLoader(release.commit);
     older = started(previous.start(release.program, database, clock, true));
     assertThat(SchemaTestSupport.versions(database))
         .isEqualTo(SchemaTestSupport.upTo(release.schemaVersion));
   }
 
-  private CardShop started(CardShop shop) {
+  private CardShopDriver started(CardShopDriver shop) {
     running.add(shop);
     return shop;
   }
 
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
-  void olderProcessSellsDuringTheUpgradeAndAfterItsRestart(EachDatabase kind) throws Exception {
+  void olderProcessSellsDuringTheUpgradeAndAfterItsRestart(DatabaseKind kind) throws Exception {
     startOlder(PREVIOUS, kind);
     for (int i = 0; i < 6; i++) { // PostgreSQL's driver prepares a statement at its fifth use
       sellAndRefund(older);
@@ -101,8 +101,8 @@ class RollingUpgradeTest {
     assertThat(SchemaTestSupport.versions(database))
         .isEqualTo(SchemaTestSupport.upTo(SchemaTestSupport.NEWEST));
 
-    CardShop withDefaults = started(new PaymentsShop(database, clock, false));
-    newer = started(new PaymentsShop(database, clock, true));
+    CardShopDriver withDefaults = started(new PaymentsApiShopDriver(database, clock, false));
+    newer = started(new PaymentsApiShopDriver(database, clock, true));
     sellAndRefund(older);
     sellAndRefund(newer);
     sellAndRefund(withDefaults);
@@ -113,7 +113,7 @@ class RollingUpgradeTest {
     assertAuditsAreClean();
   }
 
-  private void sellAndRefund(CardShop shop) {
+  private void sellAndRefund(CardShopDriver shop) {
     shop.checkout();
     long order = paidOrder(shop);
     shop.refund(order, 300);
@@ -123,9 +123,9 @@ class RollingUpgradeTest {
 
   /** The cases share one database, because creating it takes longer than all of them. */
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
-  void eachVersionUnderstandsTheOthersRefunds(EachDatabase kind) throws Exception {
+  void eachVersionUnderstandsTheOthersRefunds(DatabaseKind kind) throws Exception {
     startOlder(PREVIOUS, kind);
-    newer = started(new PaymentsShop(database, clock, true));
+    newer = started(new PaymentsApiShopDriver(database, clock, true));
     runCasesOfAnyRelease();
     inBothDirections(this::leaseExcludesTheOtherSender);
     inBothDirections(this::reversalBeforeItsPaymentCountsOnce);
@@ -133,15 +133,15 @@ class RollingUpgradeTest {
   }
 
   @OnEachDatabase(POSTGRESQL)
-  void versionFiveStillUnderstandsTheRefunds(EachDatabase kind) throws Exception {
-    startOlder(Release.VERSION_5, kind);
+  void versionFiveStillUnderstandsTheRefunds(DatabaseKind kind) throws Exception {
+    startOlder(CompatibleRelease.VERSION_5, kind);
     paidOrder(older);
-    CardShop withDefaults = started(new PaymentsShop(database, clock, false));
+    CardShopDriver withDefaults = started(new PaymentsApiShopDriver(database, clock, false));
     assertThatIllegalStateException()
         .as("version 5 has not stored that it tracks refunds")
         .isThrownBy(() -> withDefaults.sendRefunds(provider))
         .withMessageContaining("repayments(true)");
-    newer = started(new PaymentsShop(database, clock, true));
+    newer = started(new PaymentsApiShopDriver(database, clock, true));
     runCasesOfAnyRelease();
     newerCorrectsThePartialReinstatementOfTheOlder();
     jobWithoutClaimsIgnoresTheLeaseButSendsTheSameKey();
@@ -150,10 +150,10 @@ class RollingUpgradeTest {
   }
 
   @OnEachDatabase(H2)
-  void olderProcessIgnoresOpenPaymentsAndCannotReadCouponChanges(EachDatabase kind)
+  void olderProcessIgnoresOpenPaymentsAndCannotReadCouponChanges(DatabaseKind kind)
       throws Exception {
     startOlder(PREVIOUS, kind);
-    var shop = new PaymentsShop(database, clock, true);
+    var shop = new PaymentsApiShopDriver(database, clock, true);
     newer = started(shop);
     olderExpiresAnOrderWhosePaymentIsOpen(shop.engine);
     olderFollowsANewDeadlineButCannotDeliverItsEvent(shop.engine);
@@ -206,11 +206,11 @@ class RollingUpgradeTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL})
-  void newerProcessUnderstandsOlderShipmentsButNotTheReverse(EachDatabase kind) throws Exception {
+  void newerProcessUnderstandsOlderShipmentsButNotTheReverse(DatabaseKind kind) throws Exception {
     startOlder(PREVIOUS, kind);
     long shippedBefore = paidOrder(older);
     older.ship(shippedBefore);
-    var shop = new PaymentsShop(database, clock, true);
+    var shop = new PaymentsApiShopDriver(database, clock, true);
     newer = started(shop);
     lateCountSeesOnlyTheShipmentsOfTheOlder(shop.engine);
     older.deliverEvents();
@@ -252,7 +252,7 @@ class RollingUpgradeTest {
 
   private void shipmentOfTheOlderCanBeVoided(OrderingEngine engine, OrderId order) {
     List<Shipment> shipments = engine.orders().shipments(order);
-    assertThat(shipments).extracting(Shipment::createdAt).containsExactly(StoredShop.OPENED);
+    assertThat(shipments).extracting(Shipment::createdAt).containsExactly(SampleShopData.OPENED);
     Order voided =
         engine
             .orders()
@@ -292,12 +292,12 @@ class RollingUpgradeTest {
     claimAndLeaseExcludeEachOther();
   }
 
-  private void inBothDirections(BiConsumer<CardShop, CardShop> steps) {
+  private void inBothDirections(BiConsumer<CardShopDriver, CardShopDriver> steps) {
     steps.accept(older, newer);
     steps.accept(newer, older);
   }
 
-  private void refundIsSentOnceByTheOther(CardShop first, CardShop second) {
+  private void refundIsSentOnceByTheOther(CardShopDriver first, CardShopDriver second) {
     long order = paidOrder(first);
     first.refund(order, 300);
     first.refund(order, 300);
@@ -309,7 +309,7 @@ class RollingUpgradeTest {
     assertSettled(order, 0, 300, 300, 400);
   }
 
-  private void lostResponseIsResolvedByTheOther(CardShop first, CardShop second) {
+  private void lostResponseIsResolvedByTheOther(CardShopDriver first, CardShopDriver second) {
     long order = paidOrder(first);
     first.refund(order, 300);
     provider.loseNextResponse();
@@ -321,7 +321,7 @@ class RollingUpgradeTest {
     assertSettled(order, PRICE - 600, 300, 300);
   }
 
-  private void dashboardRefundCountsOnce(CardShop first, CardShop second) {
+  private void dashboardRefundCountsOnce(CardShopDriver first, CardShopDriver second) {
     long order = paidOrder(first);
     Webhook refund = provider.refundManually(order, 250);
     first.report(refund);
@@ -332,7 +332,7 @@ class RollingUpgradeTest {
     assertSettled(order, 0, 750);
   }
 
-  private void failedRefundIsSentAgainOnce(CardShop first, CardShop second) {
+  private void failedRefundIsSentAgainOnce(CardShopDriver first, CardShopDriver second) {
     long order = paidOrder(first);
     first.refund(order, 300);
     first.sendRefunds(provider);
@@ -344,7 +344,7 @@ class RollingUpgradeTest {
     assertSettled(order, PRICE - 300, 300, 300);
   }
 
-  private void chargebackAndReinstatementCountOnce(CardShop first, CardShop second) {
+  private void chargebackAndReinstatementCountOnce(CardShopDriver first, CardShopDriver second) {
     long order = paidOrder(first);
     Webhook chargeback = provider.chargeBack(order, PRICE);
     first.report(chargeback);
@@ -360,7 +360,7 @@ class RollingUpgradeTest {
   }
 
   private void partialReinstatementLeavesTheSameAmountDue() {
-    for (CardShop first : List.of(older, newer)) {
+    for (CardShopDriver first : List.of(older, newer)) {
       long order = paidOrder(first);
       Webhook chargeback = provider.chargeBack(order, PRICE);
       first.report(chargeback);
@@ -375,7 +375,7 @@ class RollingUpgradeTest {
 
   /** Version 5 counts any reinstatement as the whole chargeback. */
   private void newerCorrectsThePartialReinstatementOfTheOlder() {
-    for (CardShop first : List.of(older, newer)) {
+    for (CardShopDriver first : List.of(older, newer)) {
       long order = paidOrder(first);
       Webhook chargeback = provider.chargeBack(order, PRICE);
       first.report(chargeback);
@@ -388,7 +388,7 @@ class RollingUpgradeTest {
     }
   }
 
-  private void leaseExcludesTheOtherSender(CardShop first, CardShop second) {
+  private void leaseExcludesTheOtherSender(CardShopDriver first, CardShopDriver second) {
     long order = paidOrder(first);
     first.refund(order, 300);
     provider.duringNextRefund(
@@ -401,7 +401,7 @@ class RollingUpgradeTest {
   }
 
   /** Version 6 counts the reversal at once, and stores a negative amount with the order. */
-  private void reversalBeforeItsPaymentCountsOnce(CardShop first, CardShop second) {
+  private void reversalBeforeItsPaymentCountsOnce(CardShopDriver first, CardShopDriver second) {
     long order = first.place();
     Webhook payment = provider.charge(order, PRICE);
     first.report(provider.chargeBack(order, 400));
@@ -441,7 +441,7 @@ class RollingUpgradeTest {
 
   private void olderProcessIgnoresTheStoredTracking() throws ReflectiveOperationException {
     long order = paidOrder(newer);
-    try (CardShop withDefaults = previous.start(database, clock, false)) {
+    try (CardShopDriver withDefaults = previous.start(database, clock, false)) {
       withDefaults.refund(order, 300);
     }
     assertAmounts(order, 0, 0);
@@ -449,14 +449,14 @@ class RollingUpgradeTest {
     assertSettled(order, PRICE - 300);
   }
 
-  private long paidOrder(CardShop shop) {
+  private long paidOrder(CardShopDriver shop) {
     long order = shop.place();
     shop.report(provider.charge(order, PRICE));
     return order;
   }
 
   /** Runs a job after all leases, pauses and idempotency keys have expired. */
-  private void runJob(CardShop shop) {
+  private void runJob(CardShopDriver shop) {
     clock.advance(Duration.ofMinutes(10));
     provider.forgetKeys();
     shop.sendRefunds(provider);
@@ -474,9 +474,9 @@ class RollingUpgradeTest {
    * @param sent all refunds that the jobs must have made
    */
   private void assertSettled(long order, long entitled, long... sent) {
-    for (CardShop shop : List.of(newer, older, newer, older)) {
+    for (CardShopDriver shop : List.of(newer, older, newer, older)) {
       runJob(shop);
-      provider.list(CardProvider.paymentOf(order)).forEach(shop::report);
+      provider.list(FakeCardProvider.paymentOf(order)).forEach(shop::report);
     }
     assertThat(provider.sent(order).stream().mapToLong(Webhook::amount).toArray())
         .containsExactlyInAnyOrder(sent);

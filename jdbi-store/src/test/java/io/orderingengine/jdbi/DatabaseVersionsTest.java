@@ -1,0 +1,91 @@
+package io.orderingengine.jdbi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.MariaDbServer;
+import io.orderingengine.jdbi.fixture.MySqlServer;
+import io.orderingengine.jdbi.fixture.OlderH2Driver;
+import io.orderingengine.jdbi.fixture.PostgreSqlServer;
+import io.orderingengine.jdbi.fixture.RequiresMySql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Each tested database has the expected version, and its scripts create the tables described in its
+ * catalog file.
+ */
+@Tag("everything")
+class DatabaseVersionsTest {
+  private static final String IN_MEMORY = "mem:every-version;DB_CLOSE_DELAY=-1";
+
+  @ParameterizedTest
+  @CsvSource({"2.3.232", "2.4.240", "2.5.252"})
+  void h2(String version) throws SQLException {
+    DataSource dataSource =
+        switch (version.substring(0, 3)) {
+          case "2.3" -> OlderH2Driver.V2_3.dataSource(IN_MEMORY);
+          case "2.4" -> OlderH2Driver.V2_4.dataSource(IN_MEMORY);
+          default -> H2Databases.dataSource(IN_MEMORY);
+        };
+    assertMade(dataSource, version);
+  }
+
+  @Test
+  @Tag("soak")
+  void postgreSql15() throws SQLException {
+    assertMade(PostgreSqlServer.V15.newDatabase(), "15.");
+  }
+
+  @Test
+  @Tag("soak")
+  void postgreSql16() throws SQLException {
+    assertMade(PostgreSqlServer.V16.newDatabase(), "16.");
+  }
+
+  @Test
+  @Tag("soak")
+  void postgreSql17() throws SQLException {
+    assertMade(PostgreSqlServer.V17.newDatabase(), "17.");
+  }
+
+  @Test
+  void postgreSql18() throws SQLException {
+    assertMade(PostgreSqlServer.NEWEST.newDatabase(), "18.");
+  }
+
+  @Test
+  @Tag("soak")
+  void mariaDb1011() throws SQLException {
+    assertMade(MariaDbServer.V10_11.newDatabase(), "10.11.");
+  }
+
+  @Test
+  void mariaDb114() throws SQLException {
+    assertMade(MariaDbServer.NEWEST.newDatabase(), "11.4.");
+  }
+
+  /** Whichever is given. */
+  @Test
+  @RequiresMySql
+  void mySql() throws SQLException {
+    assertMade(MySqlServer.newDatabase(), "");
+  }
+
+  private static void assertMade(DataSource dataSource, String version) throws SQLException {
+    Schema.in(dataSource).createIfMissing();
+    Schema.in(dataSource).validate();
+    try (Connection connection = dataSource.getConnection()) {
+      assertThat(connection.getMetaData().getDatabaseProductVersion()).startsWith(version);
+      Database database = Dialect.of(connection).database();
+      assertThat(SchemaTestSupport.catalog(dataSource).toString())
+          .isEqualTo(TableCatalog.expected(database, true).toString());
+    }
+  }
+}

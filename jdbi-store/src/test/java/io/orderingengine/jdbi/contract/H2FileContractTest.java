@@ -1,0 +1,25 @@
+package io.orderingengine.jdbi.contract;
+
+import io.orderingengine.contract.StoreContractSuite;
+import io.orderingengine.contract.StoreFixture;
+import io.orderingengine.jdbi.fixture.H2Databases;
+import org.junit.jupiter.api.Tag;
+
+/** The store contract on H2 in a file. */
+@Tag("soak")
+class H2FileContractTest extends StoreContractSuite {
+  @Override
+  protected StoreFixture newFixture() {
+    return H2Databases.IN_A_FILE.take();
+  }
+
+  @Override
+  protected int people() {
+    return 500;
+  }
+
+  @Override
+  protected int sequences() {
+    return 30;
+  }
+}

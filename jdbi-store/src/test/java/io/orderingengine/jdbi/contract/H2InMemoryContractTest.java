@@ -1,0 +1,26 @@
+package io.orderingengine.jdbi.contract;
+
+import io.orderingengine.contract.StoreContractSuite;
+import io.orderingengine.contract.StoreFixture;
+import io.orderingengine.jdbi.fixture.H2Databases;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** The store contract on H2 in memory, with the lock timeout that the documents recommend. */
+@Execution(ExecutionMode.CONCURRENT)
+class H2InMemoryContractTest extends StoreContractSuite {
+  @Override
+  protected StoreFixture newFixture() {
+    return H2Databases.TUNED.take();
+  }
+
+  @Override
+  protected int people() {
+    return 500;
+  }
+
+  @Override
+  protected int sequences() {
+    return 30;
+  }
+}

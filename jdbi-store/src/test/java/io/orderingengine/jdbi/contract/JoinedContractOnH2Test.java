@@ -1,0 +1,15 @@
+package io.orderingengine.jdbi.contract;
+
+import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import org.junit.jupiter.api.Tag;
+
+/** The store contract in a host's transactions on H2 in memory. */
+@Tag("soak")
+class JoinedContractOnH2Test extends JoinedContractSuite {
+  private static final TestDatabase.Supply DATABASES = H2Databases.IN_MEMORY;
+
+  JoinedContractOnH2Test() {
+    super(DATABASES);
+  }
+}

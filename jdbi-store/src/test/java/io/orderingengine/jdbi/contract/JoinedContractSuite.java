@@ -1,0 +1,34 @@
+package io.orderingengine.jdbi.contract;
+
+import io.orderingengine.contract.CommandContractSuite;
+import io.orderingengine.contract.StoreFixture;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * The store contract with commands that join transactions of the host. They run alone, never in
+ * groups.
+ */
+@Tag("everything")
+abstract class JoinedContractSuite extends CommandContractSuite {
+  private final TestDatabase.Supply databases;
+
+  JoinedContractSuite(TestDatabase.Supply databases) {
+    this.databases = databases;
+  }
+
+  @Override
+  protected StoreFixture newFixture() {
+    return databases.take().hosted();
+  }
+
+  @Override
+  protected int people() {
+    return 200;
+  }
+
+  @Override
+  protected int sequences() {
+    return 20;
+  }
+}

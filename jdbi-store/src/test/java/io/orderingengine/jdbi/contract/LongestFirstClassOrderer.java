@@ -1,0 +1,21 @@
+package io.orderingengine.jdbi.contract;
+
+import io.orderingengine.contract.CommandContractSuite;
+import java.util.Comparator;
+import org.junit.jupiter.api.ClassDescriptor;
+import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.ClassOrdererContext;
+
+/** Starts the longest test classes first, so that none is left to run alone at the end. */
+public final class LongestFirstClassOrderer implements ClassOrderer {
+  @Override
+  public void orderClasses(ClassOrdererContext context) {
+    context.getClassDescriptors().sort(Comparator.comparing(each -> !isLong(each)));
+  }
+
+  private static boolean isLong(ClassDescriptor test) {
+    return test.getTestClass() == LongModelTest.class
+        || JoinedCommitsSuite.class.isAssignableFrom(test.getTestClass())
+        || CommandContractSuite.class.isAssignableFrom(test.getTestClass());
+  }
+}

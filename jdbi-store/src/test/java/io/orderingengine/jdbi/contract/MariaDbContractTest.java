@@ -1,0 +1,28 @@
+package io.orderingengine.jdbi.contract;
+
+import io.orderingengine.contract.StoreContractSuite;
+import io.orderingengine.contract.StoreFixture;
+import io.orderingengine.jdbi.fixture.MariaDbServer;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import org.junit.jupiter.api.Tag;
+
+/** The store contract on MariaDB. */
+@Tag("everything")
+class MariaDbContractTest extends StoreContractSuite {
+  private static final TestDatabase.Supply DATABASES = MariaDbServer.NEWEST.supply();
+
+  @Override
+  protected StoreFixture newFixture() {
+    return DATABASES.take();
+  }
+
+  @Override
+  protected int people() {
+    return 500;
+  }
+
+  @Override
+  protected int sequences() {
+    return 30;
+  }
+}

@@ -1,0 +1,30 @@
+package io.orderingengine.jdbi.contract;
+
+import io.orderingengine.contract.StoreContractSuite;
+import io.orderingengine.contract.StoreFixture;
+import io.orderingengine.jdbi.fixture.MySqlServer;
+import io.orderingengine.jdbi.fixture.RequiresMySql;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import org.junit.jupiter.api.Tag;
+
+/** The store contract on MySQL. */
+@RequiresMySql
+@Tag("everything")
+class MySqlContractTest extends StoreContractSuite {
+  private static final TestDatabase.Supply DATABASES = MySqlServer.supply();
+
+  @Override
+  protected StoreFixture newFixture() {
+    return DATABASES.take();
+  }
+
+  @Override
+  protected int people() {
+    return 500;
+  }
+
+  @Override
+  protected int sequences() {
+    return 30;
+  }
+}

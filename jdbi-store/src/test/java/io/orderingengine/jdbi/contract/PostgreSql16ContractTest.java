@@ -1,0 +1,10 @@
+package io.orderingengine.jdbi.contract;
+
+import io.orderingengine.jdbi.fixture.PostgreSqlServer;
+
+/** The store contract on PostgreSQL 16. */
+class PostgreSql16ContractTest extends ReducedContractSuite {
+  PostgreSql16ContractTest() {
+    super(PostgreSqlServer.V16.supply());
+  }
+}

@@ -1,0 +1,29 @@
+package io.orderingengine.jdbi.contract;
+
+import io.orderingengine.contract.StoreContractSuite;
+import io.orderingengine.contract.StoreFixture;
+import io.orderingengine.jdbi.fixture.PostgreSqlServer;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** The store contract on PostgreSQL. */
+@Execution(ExecutionMode.CONCURRENT)
+class PostgreSqlContractTest extends StoreContractSuite {
+  private static final TestDatabase.Supply DATABASES = PostgreSqlServer.NEWEST.supply();
+
+  @Override
+  protected StoreFixture newFixture() {
+    return DATABASES.take();
+  }
+
+  @Override
+  protected int people() {
+    return 500;
+  }
+
+  @Override
+  protected int sequences() {
+    return 30;
+  }
+}

@@ -1,0 +1,32 @@
+package io.orderingengine.jdbi.database;
+
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.order.Order;
+import java.time.Duration;
+
+/** A shop on an H2 file that tells what it sells, line by line, until it is killed. */
+final class H2CrashMain {
+  private static final int CALLERS = 4;
+
+  private H2CrashMain() {}
+
+  public static void main(String[] arguments) {
+    var pool = TestDatabase.pool(H2Databases.dataSource(arguments[0]));
+    Schema.in(pool).createIfMissing();
+    var shop = new MugShopFixture(JdbiStore.of(pool).build(), Duration.ofSeconds(10));
+    for (int i = 0; i < CALLERS; i++) {
+      new Thread(() -> sell(shop)).start();
+    }
+  }
+
+  private static void sell(MugShopFixture shop) {
+    while (true) {
+      Order order = shop.buy().orElseThrow();
+      System.out.println("sold " + order.id().value() + ".");
+    }
+  }
+}

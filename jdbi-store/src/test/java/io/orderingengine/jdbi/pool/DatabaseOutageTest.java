@@ -1,0 +1,155 @@
+package io.orderingengine.jdbi.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.Conservation;
+import io.orderingengine.event.Delivery;
+import io.orderingengine.event.EventRelay;
+import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.MultiOptionShopFixture;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Orders;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.PageRequest;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+
+/** A database that is down, and rows of the engine that were deleted. */
+@Tag("everything")
+class DatabaseOutageTest {
+  private static final Duration PATIENCE = Duration.ofMillis(500);
+
+  /** A pool that provides no connections while its database is down. */
+  private static final class Pool extends DelegatingDataSource {
+    final Semaphore waiting = new Semaphore(0);
+    final Semaphore back = new Semaphore(0);
+    volatile boolean gone;
+
+    Pool(DataSource database) {
+      super(database);
+    }
+
+    @Override
+    public Connection getConnection() throws SQLException {
+      if (gone) {
+        waiting.release();
+        back.acquireUninterruptibly();
+      }
+      return super.getConnection();
+    }
+  }
+
+  @Test
+  void closeWaitsNoLongerThanACommandMayTake() throws Exception {
+    try (MultiOptionShopFixture shop = new MultiOptionShopFixture(DatabaseKind.POSTGRESQL, 10)) {
+      var pool = new Pool(shop.pool);
+      OrderingEngine engine =
+          OrderingEngine.builder().store(shop.store(pool)).commandTimeout(PATIENCE).build();
+      UserId ada = shop.users.get(0);
+      ProductOptionId red = shop.skus.get(0);
+      engine.orders().checkout(Checkout.by(ada).item(red, 1)).orElseThrow();
+      pool.gone = true;
+      CompletableFuture<?> async =
+          engine.orders().checkoutAsync(Checkout.by(ada).item(red, 1)).toCompletableFuture();
+      assertThat(pool.waiting.tryAcquire(2, TimeUnit.MINUTES)).isTrue();
+      long begin = System.nanoTime();
+      engine.close();
+      assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofMinutes(1));
+      pool.back.release(100);
+      assertThat(async.handle((told, failure) -> "ended").get(2, TimeUnit.MINUTES))
+          .isEqualTo("ended");
+    }
+  }
+
+  @Test
+  void aRelayThatHasNothingToDeliverIsClosedAtOnce() throws Exception {
+    try (MultiOptionShopFixture shop = new MultiOptionShopFixture(DatabaseKind.H2, 10)) {
+      var pool = new Pool(shop.pool);
+      OrderingEngine engine = OrderingEngine.builder().store(shop.store(pool)).events(true).build();
+      EventRelay relay =
+          engine.events().relay(Delivery.to(event -> {}).timeout(Duration.ofMinutes(2)));
+      pool.gone = true;
+      assertThat(pool.waiting.tryAcquire(2, 2, TimeUnit.MINUTES)).as("both read").isTrue();
+      long begin = System.nanoTime();
+      relay.close();
+      assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofMinutes(1));
+      pool.back.release(100);
+      engine.close();
+    }
+  }
+
+  /** As Hikari does when its database is down. */
+  private static final class EmptyPool extends DelegatingDataSource {
+    volatile boolean isEmpty;
+
+    EmptyPool(DataSource database) {
+      super(database);
+    }
+
+    @Override
+    public Connection getConnection() throws SQLException {
+      if (isEmpty) {
+        throw new SQLTransientConnectionException("the pool has no connection");
+      }
+      return super.getConnection();
+    }
+  }
+
+  @OnEachDatabase
+  void callersLearnThatTheDatabaseIsUnreachable(DatabaseKind database) {
+    try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, 10)) {
+      var pool = new EmptyPool(shop.pool);
+      try (OrderingEngine engine =
+          OrderingEngine.builder().store(shop.store(pool)).commandTimeout(PATIENCE).build()) {
+        Orders orders = engine.orders();
+        Checkout cart = Checkout.by(shop.users.get(0)).item(shop.skus.get(0), 1);
+        pool.isEmpty = true;
+        assertThatThrownBy(() -> orders.checkout(cart))
+            .isInstanceOf(StoreUnavailableException.class)
+            .hasMessageContaining("the pool has no connection");
+        assertThat(orders.checkoutAsync(cart))
+            .failsWithin(Duration.ofSeconds(30))
+            .withThrowableThat()
+            .withCauseInstanceOf(StoreUnavailableException.class);
+        assertThatThrownBy(() -> orders.forUser(shop.users.get(0)).page(PageRequest.newestFirst(1)))
+            .isInstanceOf(StoreUnavailableException.class);
+        pool.isEmpty = false;
+        orders.checkout(cart).orElseThrow();
+      }
+    }
+  }
+
+  /** As after days without use: the cleanup cannot know which engines are still running. */
+  @OnEachDatabase
+  void sweptCommitMarkersFailNoCall(DatabaseKind database) throws SQLException {
+    try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, 100);
+        OrderingEngine engine = OrderingEngine.builder().store(shop.store()).build()) {
+      Checkout cart = Checkout.by(shop.users.get(0)).item(shop.skus.get(0), 1);
+      engine.orders().checkout(cart).orElseThrow();
+      try (Connection connection = shop.pool.getConnection()) {
+        assertThat(shop.execute(connection, "DELETE FROM ${prefix}commit_marker")).isPositive();
+      }
+      for (int i = 0; i < 20; i++) {
+        engine.orders().checkout(cart).orElseThrow();
+      }
+      try (OrderingStore books = shop.store()) {
+        Conservation.assertHolds(books);
+      }
+    }
+  }
+}

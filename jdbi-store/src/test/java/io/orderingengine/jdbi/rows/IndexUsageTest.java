@@ -1,0 +1,542 @@
+package io.orderingengine.jdbi.rows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.NewProductOption;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.SettableClock;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.SchemaTestSupport;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.PostgreSqlServer;
+import io.orderingengine.jdbi.fixture.StatementRecorder;
+import io.orderingengine.jdbi.fixture.TestSql;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.OrderFilter;
+import io.orderingengine.spi.OrderFilter.Condition;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Position;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/**
+ * Every statement of the store uses indexes, however large its tables were when it was planned.
+ * Takes some seconds to fill the tables.
+ */
+@Tag("everything")
+class IndexUsageTest {
+  private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
+  private static final int ROWS = 20_000;
+  private static final long FIRST = 10_000_000;
+  private static final Pattern SMALL =
+      Pattern.compile("_(commit_marker|event_bucket\\b)", Pattern.CASE_INSENSITIVE);
+  private static final String DIGEST = "0".repeat(43);
+
+  /** Rows whose ids are all the same numbers. */
+  private static final List<String> FILLING =
+      List.of(
+          "user (id, name, external_id, created_at, modified_at) SELECT x, 'Eve', CONCAT('u', x),"
+              + " AT, AT",
+          "balance (id, user_id, balance, created_at, modified_at) SELECT x, x, 9, AT, AT",
+          "repayment (id, order_id, reason, cause, reference, amount, created_at, modified_at)"
+              + " SELECT x, x, 'REFUND', CONCAT('x-', x), CONCAT('x-', x), 9, AT, AT",
+          "balance_history (id, balance_id, amount, transaction_type, created_at)"
+              + " SELECT x, x, 9, 'TOP_UP', AT",
+          "coupon (id, discount_price, quantity, opening_quantity, validity_micros, external_id,"
+              + " created_at, modified_at) SELECT x, 1, 1, 2, 1000000, CONCAT('c', x), AT, AT",
+          "issued_coupon (id, user_id, coupon_id, status, expired_at, created_at)"
+              + " SELECT x, x, x, 'ISSUED', AT, AT",
+          "product (id, brand, name, external_id, created_at, modified_at)"
+              + " SELECT x, 'Acme', 'Mug', CONCAT('p', x), AT, AT",
+          "product_details (id, product_id, option_value, price, stock, on_sale, external_id,"
+              + " created_at, modified_at) SELECT x, x, 'red', 1, 1, TRUE, CONCAT('d', x), AT, AT",
+          "order (id, user_id, order_date, status, total_amount, discount_amount, payment_amount,"
+              + " external_id, expires_at, version, created_at, modified_at)"
+              + " SELECT x, x, AT, 'PLACED', 1, 0, 1, CONCAT('o', x), AT, 1, AT, AT",
+          "order_item (id, order_id, product_detail_id, unit_price, quantity, discount_share,"
+              + " created_at, modified_at) SELECT x, x, x, 1, 1, 0, AT, AT",
+          "payment (id, order_id, status, amount, created_at, modified_at)"
+              + " SELECT x, x, 'PENDING', 1, AT, AT",
+          "outside_payment (id, order_id, reference, received, is_refused, created_at, modified_at)"
+              + " SELECT x, x, CONCAT('x-', x), 9, FALSE, AT, AT",
+          "open_payment (id, order_id, reference, check_at, created_at, modified_at)"
+              + " SELECT x, x, CONCAT('x-', x), AT, AT, AT",
+          "shipment_item (id, shipment_id, order_id, order_item_id, product_detail_id, quantity,"
+              + " created_at) SELECT x, x, x, x, x, 1, AT",
+          "order_change (id, order_id, kind, amount, created_at) SELECT x, x, 'SHIPPED', 0, AT",
+          "setting (id, name, created_at) SELECT x, 'unused', AT",
+          "order_reason (id, order_id, version, kind, reason, created_at)"
+              + " SELECT x, x, 1, 'PLACED', 'by phone', AT",
+          "refund (id, order_id, amount, created_at) SELECT x, x, 1, AT",
+          "customer_limit (id, user_id, product_detail_id, most_units, units_left, created_at,"
+              + " modified_at) SELECT x, x, x, 5, 5, AT, AT",
+          "event (id, bucket, type, subject_id, user_id, amount, version, created_at)"
+              + " SELECT x, MOD(x, 13), 'ORDER_PLACED', x, x, 1, 1, AT",
+          "event_delay (id, subject_id, event_id, failures, reason, retry_at, created_at)"
+              + " SELECT x, x, x, 20, 'closed', AT, AT",
+          "stock_adjustment (id, product_detail_id, units, created_at) SELECT x, x, 1, AT",
+          "sales (id, units, created_at) SELECT x, CONCAT(x, ':1'),"
+              + " CASE MOD(x, 10) WHEN 0 THEN AT ELSE TIMESTAMP '2026-02-20 12:00:00' END",
+          "command_key (scope, command, idempotency_key, content, result_id, created_at)"
+              + " SELECT x, 'order', CONCAT('k', x), CONTENT, x, AT");
+
+  /** How a database writes what rows are filled with. */
+  private record Words(String moment, String content, String numbers) {
+    static Words standard(int rows) {
+      return new Words(
+          "TIMESTAMP WITH TIME ZONE '2026-03-01 12:00:00+00'",
+          "'" + DIGEST + "'",
+          " FROM GENERATE_SERIES(" + FIRST + ", " + (FIRST + rows - 1) + ") AS r(x)");
+    }
+  }
+
+  private static void fill(Connection connection, String prefix, Words words) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      for (String rows : FILLING) {
+        statement.execute(
+            ("INSERT INTO " + prefix + rows)
+                    .replaceAll("\\bAT\\b", words.moment)
+                    .replace("CONTENT", words.content)
+                + words.numbers);
+      }
+    }
+  }
+
+  /** Every kind of command once, each with all that it can look up. */
+  private static void runCommands(JdbiStore store, String run) {
+    var clock = new SettableClock(START);
+    OrderingEngine engine =
+        OrderingEngine.builder()
+            .store(store)
+            .clock(clock)
+            .unpaidOrdersExpireAfter(Duration.ofMinutes(30))
+            .events(true)
+            .bestSellers(true)
+            .build();
+    NewUser user = NewUser.named("Ada").openingBalance(Money.of(1_000)).externalId("u-" + run);
+    UserId ada = engine.users().register(user, "u-" + run).orElseThrow().id();
+    engine.balances().topUp(ada, Money.of(5), "top-up-" + run).orElseThrow();
+    NewProductOption red = NewProductOption.of("red", Money.of(4), 90);
+    Product mug =
+        engine
+            .catalog()
+            .add(
+                NewProduct.of("Acme", "Mug")
+                    .option(red.externalId("d-" + run))
+                    .externalId("p-" + run))
+            .orElseThrow();
+    ProductOptionId limited =
+        engine.catalog().addOption(mug.id(), red.perCustomer(2)).orElseThrow().id();
+    Order first = engine.orders().checkout(Checkout.by(ada).item(limited, 1)).orElseThrow();
+    engine.orders().cancel(first.id()).orElseThrow();
+    ProductOptionId option = mug.options().get(0).id();
+    engine.catalog().changePrice(option, Money.of(7)).orElseThrow();
+    engine.catalog().adjustStock(option, 5).orElseThrow();
+    engine.catalog().setForSale(option, true).orElseThrow();
+    NewCoupon terms = NewCoupon.of(Money.of(1), 9).externalId("c-" + run);
+    CouponId coupon = engine.coupons().create(terms).orElseThrow().id();
+    IssuedCouponId issued = engine.coupons().issue(coupon, ada).orElseThrow().id();
+    Checkout cart = Checkout.by(ada).item(option, 1);
+    Order paid =
+        engine
+            .orders()
+            .checkout(cart.coupon(issued).externalId("o-" + run), "k-" + run)
+            .orElseThrow();
+    Order placed = engine.orders().place(cart).orElseThrow();
+    engine.orders().forUser(ada).pay(placed.id()).orElseThrow();
+    engine.orders().cancel(paid.id()).orElseThrow();
+    Order byCard = engine.orders().place(cart).orElseThrow();
+    engine.orders().confirmPayment(byCard.id(), "card-" + run).orElseThrow();
+    var mugBack = ReturnedItem.toStock(option, 1);
+    engine.orders().refundItems(byCard.id(), List.of(mugBack), "back-" + run).orElseThrow();
+    engine.balances().withdraw(ada, Money.of(1), "out-" + run).orElseThrow();
+    engine.orders().place(cart).orElseThrow();
+    clock.advance(Duration.ofHours(1));
+    assertThat(engine.orders().expireUnpaid(1)).isPositive();
+    assertThat(engine.catalog().bestSellers(Duration.ofDays(3), 5)).isNotEmpty();
+    engine.close();
+  }
+
+  /** Every query once, and everything that a command may read. */
+  private static void runQueries(JdbiStore store) {
+    StoreQueries queries = store.queries();
+    long id = FIRST + 5;
+    Table.WITH_ID.forEach(table -> queries.find(table, id));
+    queries.product(id);
+    queries.order(id);
+    List<UniqueKey<?>> keys = new ArrayList<>();
+    for (Table<?> table : Table.ALL) {
+      if (table.keyColumns().size() == 1) {
+        boolean isText = table.keyColumns().get(0).type() == String.class;
+        keys.add(table.key(isText ? "x-" + id : (Object) id));
+      }
+    }
+    keys.add(Table.ISSUED_COUPONS.key(id, id));
+    keys.add(Table.CUSTOMER_LIMITS.key(id, id));
+    keys.add(Table.REPAYMENTS.key("REFUND", "x-" + id));
+    keys.add(Table.COMMAND_KEYS.key(id, "order", "k" + id));
+    keys.forEach(queries::find);
+    queries.orderReasons(id);
+    queries.openPayments(id);
+    queries.dueOpenPayments(START, 3);
+    queries.shipmentItems(id);
+    queries.refunds(RowIds.of(id));
+    queries.orderChanges(RowIds.of(id, id + 1));
+    queries.balanceHistory(id, id, START, START);
+    queries.repayments(id);
+    queries.repayments("x-" + id);
+    for (Boolean down : List.of(true, false)) {
+      for (Position after : new Position[] {null, new Position(START, 17)}) {
+        var keyset = new Keyset(down, after, 3);
+        queries.products(keyset);
+        queries.coupons(keyset);
+        queries.issuedCoupons(id, keyset);
+        queries.balanceHistory(id, keyset);
+        queries.orders(id, keyset);
+        queries.eventDelays(keyset);
+        queries.dueRepayments(keyset);
+        queries.statement(id, keyset);
+        queries.stuckRepayments(START.plusSeconds(99_999), 10, keyset);
+        queries.expiredOrders(START, START, keyset);
+        queries.shortages(keyset);
+        queries.deadLetters(keyset);
+        queries.reversedOrders(
+            new OrderFilter(null, Set.of(), null, null, null, null, null), keyset);
+        queries.orders(OrderStatus.PLACED, keyset);
+        queries.holders(id, keyset);
+        queries.orders(new OrderFilter(null, Set.of(), null, null, id, null, null), keyset);
+        var toShip = Set.of(Condition.NOT_SHIPPED, Condition.NOT_REFUNDED);
+        queries.orders(
+            new OrderFilter(OrderStatus.PAID, toShip, null, null, null, null, null), keyset);
+        queries.issuedCoupons(
+            id, IssuedCouponStatus.ISSUED, START, START.plusSeconds(99_999), keyset);
+      }
+    }
+    queries.events(7, 3);
+    queries.dueEventDelays(START, 3);
+    queries.orderChunk(id, 3);
+    queries.keys(START, START.plusSeconds(1), 3);
+    queries.sales(START, START.plusSeconds(1), 3);
+    queries.expiredOrders(START.plusSeconds(60), 3);
+    Table.WITH_ID.forEach(table -> queries.chunk(table, id, 3));
+    RowKeys.Builder named = RowKeys.builder();
+    Table.WITH_ID.forEach(table -> named.row(table, id));
+    keys.forEach(named::row);
+    store.read(named.build());
+  }
+
+  /**
+   * Returns whether a plan is for a table that grows. Commit markers and event buckets stay few.
+   */
+  private static boolean isOfALargeTable(String plan) {
+    return !SMALL.matcher(plan).find();
+  }
+
+  /** Asks for the plan of every statement, just before it is run. */
+  private abstract static class Explaining implements StatementRecorder.Listener {
+    private final Connection connection;
+    private final String prefix;
+
+    Explaining(Connection connection, String prefix) {
+      this.connection = connection;
+      this.prefix = prefix;
+    }
+
+    @Override
+    public void seen(String sql, List<StatementRecorder.Setting> arguments) throws SQLException {
+      if (!sql.contains(prefix)) {
+        return;
+      }
+      String bare = sql.replaceFirst("^SET STATEMENT .*? FOR ", "");
+      try (PreparedStatement explain = connection.prepareStatement("EXPLAIN " + bare)) {
+        arguments.forEach(argument -> argument.set(explain));
+        try (ResultSet plan = explain.executeQuery()) {
+          while (plan.next()) {
+            keep(bare, plan);
+          }
+        }
+      }
+    }
+
+    /** Keeps a row of the plan. */
+    abstract void keep(String sql, ResultSet plan) throws SQLException;
+  }
+
+  /** The plans of H2, one text each. */
+  private static final class H2Plans extends Explaining {
+    private final List<String> plans = new ArrayList<>();
+
+    H2Plans(Connection connection) {
+      super(connection, "ordering_");
+    }
+
+    @Override
+    void keep(String sql, ResultSet plan) throws SQLException {
+      plans.add(plan.getString(1));
+    }
+  }
+
+  /** How MariaDB and MySQL find the rows of one table for a statement. */
+  private record Access(
+      String sql, String table, String type, String key, String length, String extra) {
+    boolean locks() {
+      return sql.contains("FOR UPDATE") || sql.startsWith("UPDATE");
+    }
+
+    boolean isOfATable() {
+      return table != null && !table.startsWith("<") && !extra.contains("json_table");
+    }
+
+    boolean scans() {
+      return type.equals("ALL") || type.equals("index");
+    }
+
+    boolean isByPrimaryKey() {
+      return key.equals("PRIMARY") && List.of("const", "eq_ref", "range").contains(type);
+    }
+  }
+
+  /** The plans of MariaDB and MySQL, one row for each table of a statement. */
+  private static final class InnoDbPlans extends Explaining {
+    private final List<Access> plans = new ArrayList<>();
+
+    InnoDbPlans(Connection connection) {
+      super(connection, "indexes_");
+    }
+
+    @Override
+    void keep(String sql, ResultSet plan) throws SQLException {
+      if (plan.getString("select_type").equals("INSERT")) {
+        return; // where rows go, and nothing is looked for
+      }
+      plans.add(
+          new Access(
+              sql,
+              plan.getString("table"),
+              String.valueOf(plan.getString("type")),
+              String.valueOf(plan.getString("key")),
+              String.valueOf(plan.getString("key_len")),
+              String.valueOf(plan.getString("Extra"))));
+    }
+
+    private void assertLocksByPrimaryKey() {
+      assertThat(plans)
+          .filteredOn(access -> access.locks() && access.isOfATable())
+          .hasSizeGreaterThan(30)
+          .allMatch(Access::isByPrimaryKey);
+    }
+  }
+
+  @Test
+  void onH2() throws SQLException {
+    Connection connection = H2Databases.dataSource("mem:indexes").getConnection();
+    var plans = new H2Plans(connection);
+    try (var tap = new StatementRecorder(connection, plans)) {
+      var untapped = new StatementRecorder(connection);
+      Schema.in(untapped.dataSource()).createIfMissing();
+      TestSql.execute(untapped.dataSource(), "SET REFERENTIAL_INTEGRITY FALSE");
+      fill(connection, "ordering_", Words.standard(ROWS));
+      JdbiStore store = SchemaTestSupport.store(tap.dataSource(), "ordering_");
+      plans.plans.clear();
+      runCommands(store, "once");
+      runQueries(store);
+      assertThat(plans.plans).hasSizeGreaterThan(100);
+      assertThat(plans.plans)
+          .filteredOn(plan -> plan.contains("tableScan"))
+          .filteredOn(IndexUsageTest::isOfALargeTable)
+          .isEmpty();
+    }
+  }
+
+  /** Reads the plans that the server sends as notices, including those for foreign keys. */
+  private static final class PostgreSqlPlans implements StatementRecorder.Listener {
+    private final List<String> plans = new ArrayList<>();
+
+    @Override
+    public void after(PreparedStatement statement) throws SQLException {
+      for (SQLWarning told = statement.getWarnings(); told != null; told = told.getNextWarning()) {
+        plans.add(told.getMessage());
+      }
+    }
+
+    private List<String> scans() {
+      return plans.stream()
+          .filter(plan -> plan.contains("Seq Scan"))
+          .filter(IndexUsageTest::isOfALargeTable)
+          .toList();
+    }
+  }
+
+  /** The worst case: tables that the planner knows to be almost empty, and plans that are kept. */
+  @Test
+  void onPostgreSqlWithPlansMadeBeforeTheTablesGrew() throws SQLException {
+    PGSimpleDataSource dataSource = PostgreSqlServer.NEWEST.dataSource();
+    dataSource.setPrepareThreshold(1);
+    Connection connection = dataSource.getConnection();
+    var plans = new PostgreSqlPlans();
+    try (var tap = new StatementRecorder(connection, plans);
+        Statement statement = connection.createStatement()) {
+      statement.execute("LOAD 'auto_explain'");
+      statement.execute("SET auto_explain.log_level = notice");
+      statement.execute("SET auto_explain.log_nested_statements = on");
+      Schema.in(dataSource).tablePrefix("indexes_").createIfMissing();
+      JdbiStore store = SchemaTestSupport.store(tap.dataSource(), "indexes_");
+      runCommands(store, "first");
+      statement.execute("ANALYZE");
+      runCommands(store, "second");
+      runQueries(store);
+      // On another connection: this one would forget its plans.
+      try (Connection other = PostgreSqlServer.NEWEST.dataSource().getConnection()) {
+        other.createStatement().execute("SET session_replication_role = replica");
+        fill(other, "indexes_", Words.standard(ROWS));
+      }
+      statement.execute("SET auto_explain.log_min_duration = 0");
+      plans.plans.clear();
+      runCommands(store, "third");
+      runQueries(store);
+      assertThat(plans.plans).hasSizeGreaterThan(100);
+      assertThat(plans.scans()).filteredOn(IndexUsageTest::isOfACommand).isEmpty();
+      assertPlannedOnce(statement);
+      // Queries are planned anew when the server has looked at the tables, as it does by itself.
+      statement.execute("ANALYZE");
+      plans.plans.clear();
+      runCommands(store, "fourth");
+      runQueries(store);
+      assertThat(plans.plans).hasSizeGreaterThan(100);
+      assertThat(plans.scans()).isEmpty();
+    }
+  }
+
+  /**
+   * The planner believes a table to be empty that was analyzed after its rows had been deleted, and
+   * was then filled again. A full scan for each row of another table would seem cheap then.
+   */
+  @Test
+  void onPostgreSqlWithTablesBelievedToBeEmpty() throws SQLException {
+    PGSimpleDataSource dataSource = PostgreSqlServer.NEWEST.dataSource();
+    Connection connection = dataSource.getConnection();
+    var plans = new PostgreSqlPlans();
+    try (var tap = new StatementRecorder(connection, plans);
+        Statement statement = connection.createStatement()) {
+      Schema.in(dataSource).tablePrefix("emptied_").createIfMissing();
+      JdbiStore store = SchemaTestSupport.store(tap.dataSource(), "emptied_");
+      statement.execute("SET session_replication_role = replica");
+      fill(connection, "emptied_", Words.standard(300));
+      for (Table<?> table : Table.ALL) {
+        statement.execute("DELETE FROM emptied_" + table.name());
+        statement.execute("ANALYZE emptied_" + table.name());
+      }
+      fill(connection, "emptied_", Words.standard(300));
+      statement.execute("LOAD 'auto_explain'");
+      statement.execute("SET auto_explain.log_level = notice");
+      statement.execute("SET auto_explain.log_min_duration = 0");
+      runQueries(store);
+      store.atOneMoment(queries -> queries.orderChunk(FIRST, 3));
+      assertThat(plans.plans).hasSizeGreaterThan(50);
+      // A table that was just filled has neither reversals nor orders from before version 6.
+      assertThat(plans.plans)
+          .filteredOn(plan -> plan.contains("Join Filter") && !plan.contains("t.coupon_id IS NULL"))
+          .filteredOn(plan -> !plan.contains("'REVERSAL'"))
+          .isEmpty();
+    }
+  }
+
+  /** Whether a command's read or commit sends it: their items are arrays. */
+  private static boolean isOfACommand(String plan) {
+    return plan.contains("UNNEST(") || plan.contains("= ANY($");
+  }
+
+  private static void assertPlannedOnce(Statement statement) throws SQLException {
+    try (ResultSet plans =
+        statement.executeQuery(
+            "SELECT SUM(custom_plans), SUM(generic_plans) FROM pg_prepared_statements"
+                + " WHERE statement LIKE '%UNNEST(%' OR statement LIKE '%= ANY($%'")) {
+      plans.next();
+      assertThat(plans.getLong(1)).as("plans made for one use").isZero();
+      assertThat(plans.getLong(2)).as("uses of plans that are kept").isGreaterThan(100);
+    }
+  }
+
+  /** Scans would lock all rows that they read, and MariaDB scans small tables. */
+  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void on(DatabaseKind kind) throws SQLException {
+    DataSource database = kind.newDatabase();
+    Connection connection = database.getConnection();
+    var plans = new InnoDbPlans(connection);
+    try (var tap = new StatementRecorder(connection, plans);
+        Statement statement = connection.createStatement()) {
+      if (kind == DatabaseKind.MYSQL) {
+        statement.execute("SET explain_format = 'TRADITIONAL'");
+      }
+      Schema.in(database).tablePrefix("indexes_").createIfMissing();
+      JdbiStore store = SchemaTestSupport.store(tap.dataSource(), "indexes_");
+      plans.plans.clear();
+      runCommands(store, "few");
+      runQueries(store);
+      plans.assertLocksByPrimaryKey();
+      statement.execute("SET foreign_key_checks = 0");
+      statement.execute("CREATE TABLE numbers AS SELECT " + FIRST + " AS x");
+      for (int rows = 1; rows < ROWS; rows *= 2) {
+        statement.execute("INSERT INTO numbers SELECT x + " + rows + " FROM numbers");
+      }
+      fill(
+          connection,
+          "indexes_",
+          new Words("TIMESTAMP '2026-03-01 12:00:00'", "'" + DIGEST + "'", " FROM numbers AS r"));
+      for (Table<?> table : Table.ALL) {
+        statement.execute("ANALYZE TABLE indexes_" + table.name());
+      }
+      statement.execute("SET foreign_key_checks = 1");
+      plans.plans.clear();
+      runCommands(store, "many");
+      runQueries(store);
+      assertThat(plans.plans).hasSizeGreaterThan(100);
+      plans.assertLocksByPrimaryKey();
+      assertThat(plans.plans)
+          .filteredOn(access -> access.isOfATable() && isOfALargeTable(access.sql()))
+          .filteredOn(Access::scans)
+          .isEmpty();
+      // Of two columns: thousands of users may have the same coupon.
+      assertThat(plans.plans)
+          .filteredOn(access -> access.sql().contains("t.coupon_id = d.coupon_id"))
+          .filteredOn(Access::isOfATable)
+          .isNotEmpty()
+          .allMatch(access -> access.length().equals(String.valueOf(2 * Long.BYTES)));
+    }
+  }
+}

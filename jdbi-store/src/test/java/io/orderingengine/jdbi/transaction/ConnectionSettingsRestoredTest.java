@@ -1,0 +1,374 @@
+package io.orderingengine.jdbi.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.exception.StoreTimeoutException;
+import io.orderingengine.jdbi.DatabaseException;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.database.Prefix;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.Polling;
+import io.orderingengine.jdbi.fixture.PostgreSqlServer;
+import io.orderingengine.jdbi.fixture.RequiresMySql;
+import io.orderingengine.jdbi.fixture.SingleConnectionPool;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.jdbi.fixture.TestSql;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.StoreGuardException;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.PageRequest;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
+
+/**
+ * The store returns the host's connection with its original settings, whatever it was used for.
+ * This is a raw connection, so that no pool can have reset it. Each case waits two seconds for a
+ * locked row.
+ */
+@Execution(ExecutionMode.CONCURRENT)
+@Tag("everything")
+class ConnectionSettingsRestoredTest {
+  private static final List<String> POSTGRESQL =
+      List.of(
+          "lock_timeout",
+          "statement_timeout",
+          "idle_in_transaction_session_timeout",
+          "default_transaction_isolation",
+          "default_transaction_read_only",
+          "enable_seqscan",
+          "enable_hashjoin",
+          "enable_mergejoin",
+          "plan_cache_mode",
+          "search_path",
+          "timezone");
+
+  private static final List<String> MARIADB =
+      List.of("in_transaction", "max_statement_time", "check_constraint_checks");
+
+  private static final List<String> MARIADB_AND_MYSQL =
+      List.of(
+          "autocommit",
+          "innodb_lock_wait_timeout",
+          "sql_mode",
+          "time_zone",
+          "transaction_isolation",
+          "transaction_read_only",
+          "foreign_key_checks");
+
+  static Stream<Arguments> found() {
+    return Stream.of(true, false)
+        .flatMap(
+            autoCommit ->
+                Stream.of(
+                        Connection.TRANSACTION_READ_COMMITTED,
+                        Connection.TRANSACTION_REPEATABLE_READ,
+                        Connection.TRANSACTION_SERIALIZABLE)
+                    .map(isolation -> arguments(autoCommit, isolation)));
+  }
+
+  /** What a host may have set, and whether a transaction is open. */
+  private interface Looking {
+    Map<String, Object> look() throws SQLException;
+  }
+
+  @ParameterizedTest
+  @MethodSource("found")
+  void onPostgreSql(boolean autoCommit, int isolation) throws SQLException {
+    DataSource database = PostgreSqlServer.NEWEST.dataSource();
+    String prefix = TestDatabase.newPrefix();
+    try (Connection connection = database.getConnection();
+        Statement statement = connection.createStatement()) {
+      for (String setting :
+          List.of("lock_timeout = 7001", "statement_timeout = 7002", "enable_hashjoin = off")) {
+        statement.execute("SET " + setting);
+      }
+      statement.execute("SET default_transaction_read_only = on");
+      connection.setNetworkTimeout(Runnable::run, 700_001);
+      connection.setTransactionIsolation(isolation);
+      connection.setAutoCommit(autoCommit);
+      everythingLeavesTheSettings(database, connection, prefix, () -> settings(connection));
+      try (OrderingStore books = JdbiStore.of(database).tablePrefix(prefix).build()) {
+        assertThat(MugShopFixture.orders(books)).as("orders in the rows").hasSize(2);
+      }
+    }
+  }
+
+  private static Map<String, Object> settings(Connection connection) throws SQLException {
+    Map<String, Object> settings = new LinkedHashMap<>();
+    TransactionState state = connection.unwrap(BaseConnection.class).getTransactionState();
+    settings.put("transaction", state);
+    settings.put("autoCommit", connection.getAutoCommit());
+    settings.put("isolation", connection.getTransactionIsolation());
+    settings.put("networkTimeout", connection.getNetworkTimeout());
+    settings.put("readOnly", connection.isReadOnly());
+    try (Statement statement = connection.createStatement()) {
+      for (String name : POSTGRESQL) {
+        try (ResultSet results = statement.executeQuery("SHOW " + name)) {
+          results.next();
+          settings.put(name, results.getString(1));
+        }
+      }
+    }
+    if (!connection.getAutoCommit()) {
+      connection.rollback();
+    }
+    return settings;
+  }
+
+  @ParameterizedTest
+  @MethodSource("found")
+  void onH2(boolean autoCommit, int isolation) throws SQLException {
+    DataSource database = H2Databases.inMemory();
+    try (Connection connection = database.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute("SET LOCK_TIMEOUT 7001");
+      connection.setTransactionIsolation(isolation);
+      connection.setAutoCommit(autoCommit);
+      everythingLeavesTheSettings(
+          database, connection, Prefix.DEFAULT.value(), () -> settingsOnH2(connection, database));
+      try (OrderingStore books = JdbiStore.of(database).build()) {
+        assertThat(MugShopFixture.orders(books)).as("orders in the rows").hasSize(2);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("found")
+  void onMariaDb(boolean autoCommit, int isolation) throws SQLException {
+    on(DatabaseKind.MARIADB, "max_statement_time", MARIADB, autoCommit, isolation);
+  }
+
+  @ParameterizedTest
+  @MethodSource("found")
+  @RequiresMySql
+  void onMySql(boolean autoCommit, int isolation) throws SQLException {
+    String read = "max_execution_time";
+    on(DatabaseKind.MYSQL, read, List.of(read), autoCommit, isolation);
+  }
+
+  private static void on(
+      DatabaseKind kind, String ofReads, List<String> own, boolean autoCommit, int isolation)
+      throws SQLException {
+    DataSource database = kind.dataSource();
+    String prefix = kind.newPrefix();
+    String notes = prefix + "notes";
+    Schema.in(database).tablePrefix(prefix).createIfMissing();
+    TestSql.execute(
+        database, "CREATE TABLE " + notes + " (n INT)", "INSERT INTO " + notes + " VALUES (1)");
+    List<String> names = Stream.concat(MARIADB_AND_MYSQL.stream(), own.stream()).toList();
+    try (Connection connection = database.getConnection();
+        Connection other = database.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          "SET innodb_lock_wait_timeout = 71, time_zone = '-07:00',"
+              + " sql_mode = 'STRICT_ALL_TABLES,ANSI_QUOTES', transaction_read_only = 1, "
+              + ofReads
+              + " = 72000");
+      connection.setNetworkTimeout(Runnable::run, 700_001);
+      connection.setTransactionIsolation(isolation);
+      connection.setAutoCommit(autoCommit);
+      everythingLeavesTheSettings(
+          database, connection, prefix, () -> settings(connection, other, notes, names));
+      try (OrderingStore books = JdbiStore.of(database).tablePrefix(prefix).build()) {
+        assertThat(MugShopFixture.orders(books)).as("orders in the rows").hasSize(2);
+      }
+    }
+  }
+
+  /** A setting for the next transaction only cannot be queried, so that transaction is tested. */
+  private static Map<String, Object> settings(
+      Connection connection, Connection other, String notes, List<String> names)
+      throws SQLException {
+    Map<String, Object> settings = new LinkedHashMap<>();
+    boolean autoCommit = connection.getAutoCommit();
+    connection.setAutoCommit(false);
+    String before = text(connection, "SELECT n FROM " + notes);
+    settings.put(
+        "other writes",
+        done(other, "SELECT n FROM " + notes + " FOR UPDATE NOWAIT")
+            && done(other, "UPDATE " + notes + " SET n = n + 1"));
+    settings.put("sees it", !text(connection, "SELECT n FROM " + notes).equals(before));
+    settings.put("writes", done(connection, "UPDATE " + notes + " SET n = 0"));
+    connection.rollback();
+    connection.setAutoCommit(autoCommit);
+    settings.put("autoCommit", autoCommit);
+    settings.put("isolation", connection.getTransactionIsolation());
+    settings.put("networkTimeout", connection.getNetworkTimeout());
+    settings.put("readOnly", connection.isReadOnly());
+    for (String name : names) {
+      settings.put(name, text(connection, "SELECT @@SESSION." + name));
+    }
+    return settings;
+  }
+
+  private static boolean done(Connection connection, String sql) {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+      return true;
+    } catch (SQLException e) {
+      return false;
+    }
+  }
+
+  /** H2 shows an open transaction only by its locks. */
+  private static Map<String, Object> settingsOnH2(Connection connection, DataSource database)
+      throws SQLException {
+    Map<String, Object> settings = new LinkedHashMap<>();
+    settings.put("autoCommit", connection.getAutoCommit());
+    settings.put("isolation", connection.getTransactionIsolation());
+    settings.put("LOCK_TIMEOUT", text(connection, "CALL LOCK_TIMEOUT()"));
+    try (Connection other = database.getConnection()) {
+      String session = text(connection, "CALL SESSION_ID()");
+      settings.put("locks", text(other, "SELECT COUNT(*) FROM INFORMATION_SCHEMA.LOCKS"));
+      settings.put(
+          "uncommitted",
+          text(
+              other,
+              "SELECT CONTAINS_UNCOMMITTED FROM INFORMATION_SCHEMA.SESSIONS WHERE SESSION_ID = "
+                  + session));
+    }
+    if (!connection.getAutoCommit()) {
+      connection.rollback();
+    }
+    return settings;
+  }
+
+  private static String text(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet results = statement.executeQuery(sql)) {
+      results.next();
+      return results.getString(1);
+    }
+  }
+
+  private static void everythingLeavesTheSettings(
+      DataSource database, Connection connection, String prefix, Looking looking)
+      throws SQLException {
+    DataSource host = SingleConnectionPool.lending(connection);
+    var before = new LinkedHashMap<>(looking.look());
+    Runnable unchanged =
+        () -> {
+          // borrowed, because a lane may still ask for rows that were held
+          try (Connection borrowed = host.getConnection()) {
+            assertThat(borrowed.isClosed()).isFalse();
+            assertThat(looking.look()).isEqualTo(before);
+          } catch (SQLException e) {
+            throw new IllegalStateException(e);
+          }
+        };
+    Schema schema = Schema.in(host).tablePrefix(prefix);
+    schema.createIfMissing();
+    unchanged.run();
+    schema.validate();
+    unchanged.run();
+    schema.createIfMissing();
+    unchanged.run();
+    var store = JdbiStore.of(host).tablePrefix(prefix).lockTimeout(Duration.ofMillis(100)).build();
+    unchanged.run();
+    try (MugShopFixture shop = new MugShopFixture(store, Duration.ofSeconds(4))) {
+      unchanged.run();
+      everyCall(shop, unchanged);
+      assertThat(store.<Integer>atOneMoment(moment -> moment.chunk(Table.ORDERS, 0, 9).size()))
+          .as("orders at one moment")
+          .isEqualTo(2);
+      unchanged.run();
+      assertThatThrownBy(() -> store.atOneMoment(ConnectionSettingsRestoredTest::fail))
+          .isInstanceOf(ArithmeticException.class);
+      unchanged.run();
+      TimeoutTest.whileHeld(
+          database,
+          prefix + "product_details",
+          () -> assertThatThrownBy(shop::buy).isInstanceOf(StoreTimeoutException.class));
+      unchanged.run();
+      TestSql.execute(database, "DROP TABLE " + prefix + "stock_adjustment");
+      assertThatThrownBy(() -> store.queries().chunk(Table.STOCK_ADJUSTMENTS, 0, 1))
+          .isInstanceOf(DatabaseException.class);
+      unchanged.run();
+    }
+    unchanged.run();
+  }
+
+  private static Integer fail(StoreQueries moment) {
+    moment.chunk(Table.ORDERS, 0, 9);
+    throw new ArithmeticException("of the host's own");
+  }
+
+  private static void everyCall(MugShopFixture shop, Runnable unchanged) {
+    shop.buy("cart-17").orElseThrow();
+    unchanged.run();
+    shop.buy("cart-17").orElseThrow();
+    unchanged.run();
+    assertThat(shop.buyTooMany().isAccepted()).as("more mugs than there are").isFalse();
+    unchanged.run();
+    assertThat(shop.engine.orders().forUser(shop.user).page(PageRequest.newestFirst(5)).items())
+        .isNotEmpty();
+    unchanged.run();
+    shop.store.reserveIds(7);
+    unchanged.run();
+    shop.store.read(RowKeys.builder().row(Table.PRODUCT_OPTIONS, shop.mug.value()).build());
+    unchanged.run();
+    assertThatThrownBy(() -> shop.store.commit(refused(shop)))
+        .isInstanceOf(StoreGuardException.class);
+    unchanged.run();
+  }
+
+  /** An update of an option that had another price when it was read. */
+  private static Changes refused(MugShopFixture shop) {
+    ProductOptionRow mug = shop.store.queries().find(Table.PRODUCT_OPTIONS, shop.mug.value());
+    ProductOptionRow seen = mug.withPrice(mug.price() + 1, mug.modifiedAt());
+    return Changes.builder().update(Table.PRODUCT_OPTIONS, seen, seen).build();
+  }
+
+  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void aPoolWithAutoCommitOff(DatabaseKind kind) throws Exception {
+    DataSource database = kind.newDatabase();
+    var config = new HikariConfig();
+    config.setDataSource(database);
+    config.setAutoCommit(false);
+    config.setReadOnly(true);
+    config.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
+    config.setMaximumPoolSize(2);
+    try (var pool = new HikariDataSource(config)) {
+      // MariaDB and MySQL commit each statement that makes a table; the next is read-only again.
+      Schema.in(kind == DatabaseKind.POSTGRESQL ? pool : database).createIfMissing();
+      Schema.in(pool).createIfMissing();
+      OrderingStore store = JdbiStore.of(pool).build();
+      OrderingStore books = JdbiStore.of(database).build();
+      try (MugShopFixture shop = new MugShopFixture(store)) {
+        shop.buy().orElseThrow();
+        shop.assertSold(books, 1);
+      }
+      Polling.until(
+          "all connections are given back",
+          () -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
+    }
+  }
+}

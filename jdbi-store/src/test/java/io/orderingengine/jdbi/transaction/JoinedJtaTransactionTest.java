@@ -1,0 +1,274 @@
+package io.orderingengine.jdbi.transaction;
+
+import static io.orderingengine.jdbi.fixture.AgroalJtaPools.REGISTRY;
+import static io.orderingengine.jdbi.fixture.AgroalJtaPools.TRANSACTIONS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.agroal.api.AgroalDataSource;
+import io.agroal.api.AgroalDataSourceListener;
+import io.orderingengine.contract.Crowd;
+import io.orderingengine.exception.HostTransactionLostException;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.JdbiStoreBuilder;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.AgroalJtaPools;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.JdbcProxy;
+import io.orderingengine.jdbi.fixture.MugShopFixture;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
+import io.orderingengine.jdbi.fixture.Polling;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.order.Order;
+import io.orderingengine.value.Outcome;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.Transaction;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+
+/** Orders are parts of the JTA transactions of a host whose pool takes part in them. */
+@Tag("everything")
+class JoinedJtaTransactionTest {
+  private final List<String> warnings = new CopyOnWriteArrayList<>();
+  private AgroalDataSource pool;
+  private String prefix;
+  private MugShopFixture shop;
+
+  private void open(DatabaseKind kind) throws SQLException {
+    pool =
+        AgroalJtaPools.on(
+            kind,
+            new AgroalDataSourceListener() {
+              @Override
+              public void onWarning(String warning) {
+                warnings.add(warning);
+              }
+            });
+    prefix = kind.newPrefix();
+    Schema.in(pool).tablePrefix(prefix).createIfMissing();
+    shop = new MugShopFixture(joining(pool).build());
+  }
+
+  private JdbiStoreBuilder joining(DataSource pool) {
+    return JdbiStore.of(pool)
+        .tablePrefix(prefix)
+        .lockTimeout(TestDatabase.LOCK_TIMEOUT)
+        .joiningJta(REGISTRY::getTransactionStatus);
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    TRANSACTIONS.setTransactionTimeout(0);
+    if (TRANSACTIONS.getTransaction() != null) {
+      TRANSACTIONS.rollback();
+    }
+    shop.close();
+    long open = pool.getMetrics().activeCount();
+    pool.close();
+    assertThat(open).as("connections that nobody has closed").isZero();
+    assertThat(warnings).as("warnings of the pool").isEmpty();
+  }
+
+  private void assertSold(int mugs) {
+    shop.assertSold(shop.store, mugs);
+  }
+
+  @OnEachDatabase
+  void anOrderEndsWithItsTransaction(DatabaseKind kind) throws Exception {
+    open(kind);
+    TRANSACTIONS.begin();
+    shop.buy().orElseThrow();
+    TRANSACTIONS.rollback();
+    assertSold(0);
+
+    TRANSACTIONS.begin();
+    shop.buy().orElseThrow();
+    shop.buy().orElseThrow();
+    TRANSACTIONS.commit();
+    assertSold(2);
+  }
+
+  @OnEachDatabase
+  void aSuspendedTransactionIsLeftAlone(DatabaseKind kind) throws Exception {
+    open(kind);
+    TRANSACTIONS.begin();
+    Transaction outer = TRANSACTIONS.suspend();
+    TRANSACTIONS.begin();
+    shop.buy().orElseThrow();
+    TRANSACTIONS.commit();
+    TRANSACTIONS.resume(outer);
+    shop.buy().orElseThrow();
+    TRANSACTIONS.rollback();
+    assertSold(1);
+  }
+
+  @OnEachDatabase(DatabaseKind.H2)
+  void aTransactionThatIsMarkedForRollbackNeverCommits(DatabaseKind kind) throws Exception {
+    open(kind);
+    TRANSACTIONS.begin();
+    TRANSACTIONS.setRollbackOnly();
+    assertThatThrownBy(shop::buy).isInstanceOf(HostTransactionLostException.class);
+    TRANSACTIONS.rollback();
+
+    TRANSACTIONS.begin();
+    shop.buy().orElseThrow();
+    TRANSACTIONS.setRollbackOnly();
+    shop.buy().orElseThrow();
+    TRANSACTIONS.rollback();
+    assertSold(0);
+  }
+
+  @OnEachDatabase(DatabaseKind.H2)
+  void aTransactionThatHasTimedOutNeverCommits(DatabaseKind kind) throws Exception {
+    open(kind);
+    TRANSACTIONS.setTransactionTimeout(1);
+    TRANSACTIONS.begin();
+    shop.buy().orElseThrow();
+    Polling.until("timed out", () -> TRANSACTIONS.getStatus() == Status.STATUS_ROLLEDBACK);
+    assertThatThrownBy(shop::buy)
+        .isInstanceOf(HostTransactionLostException.class)
+        .hasMessageContaining("timed out");
+    TRANSACTIONS.rollback();
+    assertSold(0);
+  }
+
+  @OnEachDatabase(DatabaseKind.H2)
+  void afterTheCommitTheEngineCommitsOnItsOwn(DatabaseKind kind) throws Exception {
+    open(kind);
+    List<Outcome<Order>> orders = new ArrayList<>();
+    TRANSACTIONS.begin();
+    TRANSACTIONS
+        .getTransaction()
+        .registerSynchronization(
+            new Synchronization() {
+              @Override
+              public void beforeCompletion() {
+                orders.add(shop.buy());
+              }
+
+              @Override
+              public void afterCompletion(int status) {
+                orders.add(shop.buy());
+              }
+            });
+    TRANSACTIONS.commit();
+    assertThat(orders).hasSize(2).allMatch(Outcome::isAccepted);
+    assertSold(2);
+  }
+
+  @OnEachDatabase
+  void aPoolThatTakesNoPartIsRefusedInTransactions(DatabaseKind kind) throws Exception {
+    open(kind);
+    String url = url();
+    for (boolean autoCommit : List.of(true, false)) {
+      try (var hikari = new HikariDataSource()) {
+        hikari.setJdbcUrl(url);
+        hikari.setAutoCommit(autoCommit);
+        assertRefusedInTransactions(hikari);
+      }
+    }
+    assertSold(0);
+  }
+
+  /** Tomcat's pool lends the same connection again, with its transaction still open. */
+  @OnEachDatabase
+  void aPoolThatNeverRollsBackIsRefusedInTransactions(DatabaseKind kind) throws Exception {
+    open(kind);
+    String url = url();
+    var tomcat = new org.apache.tomcat.jdbc.pool.DataSource();
+    tomcat.setUrl(url);
+    tomcat.setDriverClassName(DriverManager.getDriver(url).getClass().getName());
+    tomcat.setDefaultAutoCommit(false);
+    tomcat.setInitialSize(1);
+    tomcat.setMinIdle(1);
+    try {
+      assertRefusedInTransactions(tomcat);
+    } finally {
+      tomcat.close();
+    }
+    assertSold(0);
+  }
+
+  private void assertRefusedInTransactions(DataSource apart) throws Exception {
+    try (MugShopFixture alone =
+        shop.startedAnew(joining(apart).reserveConnections(false).build())) {
+      TRANSACTIONS.begin();
+      assertThatThrownBy(alone::buy)
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContaining("takes no part in the JTA transaction");
+      TRANSACTIONS.commit();
+    }
+  }
+
+  /** The connections of Payara's XA pools and of Open Liberty do so. */
+  @OnEachDatabase
+  void anEnlistedConnectionMayReportAutoCommit(DatabaseKind kind) throws Exception {
+    open(kind);
+    DataSource server =
+        new DelegatingDataSource(pool) {
+          @Override
+          public Connection getConnection() throws SQLException {
+            return JdbcProxy.of(
+                Connection.class,
+                pool.getConnection(),
+                (method, proceed) -> method.equals("getAutoCommit") ? true : proceed.call());
+          }
+        };
+    try (MugShopFixture onServer = shop.startedAnew(joining(server).build())) {
+      TRANSACTIONS.begin();
+      onServer.buy().orElseThrow();
+      TRANSACTIONS.rollback();
+      inTransaction(onServer::buy).orElseThrow();
+    }
+    assertSold(1);
+  }
+
+  @OnEachDatabase
+  void anEnlistingPoolMayHaveAutoCommitOff(DatabaseKind kind) throws Exception {
+    open(kind);
+    try (AgroalDataSource manual = AgroalJtaPools.withoutAutoCommit(url());
+        MugShopFixture onManual = shop.startedAnew(joining(manual).build())) {
+      TRANSACTIONS.begin();
+      onManual.buy().orElseThrow();
+      TRANSACTIONS.rollback();
+      inTransaction(onManual::buy).orElseThrow();
+    }
+    assertSold(1);
+  }
+
+  private String url() {
+    return pool.getConfiguration()
+        .connectionPoolConfiguration()
+        .connectionFactoryConfiguration()
+        .jdbcUrl();
+  }
+
+  @OnEachDatabase
+  void moreCallersThanConnectionsAreAllServed(DatabaseKind kind) throws Exception {
+    open(kind);
+    Crowd.of(40, i -> i % 2 == 0 ? shop.buy().orElseThrow() : inTransaction(shop::buy));
+    assertSold(40);
+  }
+
+  private static <T> T inTransaction(Callable<T> work) {
+    try {
+      TRANSACTIONS.begin();
+      T result = work.call();
+      TRANSACTIONS.commit();
+      return result;
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package io.orderingengine.jdbi.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.NewProductOption;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.JdbiStoreBuilder;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.jdbi.fixture.TransactionFramework;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.Table;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * A shop whose engine joins Spring transactions at the database's default isolation level, and a
+ * second process on the same tables.
+ */
+final class TransactionalShopFixture implements AutoCloseable {
+  /** Other tests share the machine. */
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(60);
+
+  final TestDatabase tables;
+  final OrderingEngine engine;
+  final OrderingEngine otherProcess;
+  final JdbcTemplate jdbc;
+  private final TransactionTemplate transactions;
+
+  TransactionalShopFixture(DatabaseKind kind) {
+    this(kind, COMMAND_TIMEOUT, UnaryOperator.identity());
+  }
+
+  TransactionalShopFixture(
+      DatabaseKind kind, Duration commandTimeout, UnaryOperator<JdbiStoreBuilder> settings) {
+    tables = kind.take();
+    DataSource pool = tables.dataSource();
+    JdbiStoreBuilder store =
+        JdbiStore.of(pool)
+            .tablePrefix(tables.prefix())
+            .joining(() -> TransactionFramework.inSpring(pool));
+    engine =
+        OrderingEngine.builder()
+            .store(settings.apply(store).build())
+            .commandTimeout(commandTimeout)
+            .events(true)
+            .repayments(true)
+            .build();
+    otherProcess =
+        OrderingEngine.builder()
+            .store(tables.open())
+            .commandTimeout(COMMAND_TIMEOUT)
+            .repayments(true)
+            .build();
+    jdbc = new JdbcTemplate(pool);
+    transactions = new TransactionTemplate(new DataSourceTransactionManager(pool));
+  }
+
+  /** Runs work in a transaction that has already read something, and so may have a snapshot. */
+  <R> R inTransaction(Supplier<R> work) {
+    return transactions.execute(
+        status -> {
+          jdbc.queryForObject("SELECT COUNT(*) FROM " + tables.prefix() + "user", Long.class);
+          return work.get();
+        });
+  }
+
+  /** Runs work in a transaction whose snapshot is older than a change of the other process. */
+  <R> R after(Runnable change, Supplier<R> work) {
+    return inTransaction(
+        () -> {
+          change.run();
+          return work.get();
+        });
+  }
+
+  /** Runs work in a transaction on a thread of its own. */
+  <R> CompletableFuture<R> concurrently(Supplier<R> work) {
+    return CompletableFuture.supplyAsync(
+        () -> inTransaction(work), task -> new Thread(task, "another request").start());
+  }
+
+  UserId user(long balance) {
+    NewUser user = NewUser.named("Ada").openingBalance(Money.of(balance));
+    return otherProcess.users().register(user).orElseThrow().id();
+  }
+
+  /** Adds a product that costs 100. */
+  ProductOption option(long stock) {
+    return option(NewProductOption.of("red", Money.of(100), stock));
+  }
+
+  ProductOption option(NewProductOption option) {
+    NewProduct product = NewProduct.of("Acme", "Mug").option(option);
+    return otherProcess.catalog().add(product).orElseThrow().options().get(0);
+  }
+
+  /** Creates a coupon that takes 10 off. */
+  CouponId coupon(long quantity) {
+    return otherProcess.coupons().create(NewCoupon.of(Money.of(10), quantity)).orElseThrow().id();
+  }
+
+  <R extends Row> List<R> rows(Table<R> table) {
+    try (var store = tables.open()) {
+      return store.queries().chunk(table, 0, 10_000);
+    }
+  }
+
+  /** Asserts that all rows add up, and closes the shop. */
+  @Override
+  public void close() {
+    try (tables;
+        engine;
+        otherProcess) {
+      assertThat(otherProcess.audit().drifts()).isEmpty();
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package io.orderingengine.jdbi.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.contract.books.Api;
+import io.orderingengine.contract.books.Shop;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.function.BiFunction;
+import javax.sql.DataSource;
+
+/** The engine's classes from the jars of an earlier version, and all others as usual. */
+final class ReleasedJarsClassLoader extends URLClassLoader {
+  private static final Path JARS = Path.of("src", "test", "resources", "released-jars");
+
+  /** The types through which a test talks to a process, with their nested types. */
+  private static final List<String> SHARED =
+      List.of(
+          CardShopDriver.class.getName(),
+          FakeCardProvider.class.getName(),
+          Shop.class.getName(),
+          Api.class.getName());
+
+  ReleasedJarsClassLoader(String version) throws MalformedURLException {
+    super(
+        new URL[] {
+          JARS.resolve(version).resolve("core.jar").toUri().toURL(),
+          JARS.resolve(version).resolve("jdbi-store.jar").toUri().toURL(),
+          JARS.resolve(version).resolve("shop-import.jar").toUri().toURL(), // if it has one
+          ReleasedJarsClassLoader.class.getProtectionDomain().getCodeSource().getLocation(),
+          Shop.class.getProtectionDomain().getCodeSource().getLocation()
+        },
+        ReleasedJarsClassLoader.class.getClassLoader());
+  }
+
+  /**
+   * Runs a program as a process of the version would, and returns what it tells.
+   *
+   * @param upgrade upgrades the tables when the program calls it
+   */
+  @SuppressWarnings("unchecked") // it is the same program, of other classes
+  static List<String> run(
+      String version,
+      Class<? extends BiFunction<DataSource, Runnable, List<String>>> program,
+      DataSource database,
+      Runnable upgrade)
+      throws Exception {
+    try (var classes = new ReleasedJarsClassLoader(version)) {
+      Class<?> older = classes.loadClass(program.getName());
+      assertThat(older).as("the program with version %s", version).isNotEqualTo(program);
+      var run =
+          (BiFunction<DataSource, Runnable, List<String>>) older.getConstructor().newInstance();
+      return run.apply(database, upgrade);
+    }
+  }
+
+  /** Starts a {@link RepaymentsApiShopDriver} of this version. */
+  CardShopDriver start(DataSource database, Clock clock, boolean repayments)
+      throws ReflectiveOperationException {
+    return start(RepaymentsApiShopDriver.class, database, clock, repayments);
+  }
+
+  /** Starts a shop of this version. */
+  CardShopDriver start(
+      Class<? extends CardShopDriver> program, DataSource database, Clock clock, boolean repayments)
+      throws ReflectiveOperationException {
+    return (CardShopDriver)
+        loadClass(program.getName())
+            .getConstructor(DataSource.class, Clock.class, boolean.class)
+            .newInstance(database, clock, repayments);
+  }
+
+  @Override
+  protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+    if (!name.startsWith("io.orderingengine.") || SHARED.stream().anyMatch(name::startsWith)) {
+      return super.loadClass(name, resolve);
+    }
+    synchronized (getClassLoadingLock(name)) {
+      Class<?> known = findLoadedClass(name);
+      return known == null ? findClass(name) : known;
+    }
+  }
+
+  @Override
+  public URL getResource(String name) {
+    URL own = findResource(name);
+    return own == null ? super.getResource(name) : own;
+  }
+}

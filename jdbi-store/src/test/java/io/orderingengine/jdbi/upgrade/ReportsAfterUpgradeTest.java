@@ -1,0 +1,117 @@
+package io.orderingengine.jdbi.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.OrderingEngineBuilder;
+import io.orderingengine.contract.SettableClock;
+import io.orderingengine.contract.books.Api;
+import io.orderingengine.contract.books.BooksCheck;
+import io.orderingengine.contract.books.EngineShop;
+import io.orderingengine.contract.books.Shop;
+import io.orderingengine.contract.books.ShopLife;
+import io.orderingengine.contract.books.Timing;
+import io.orderingengine.jdbi.fixture.H2Databases;
+import io.orderingengine.jdbi.fixture.SampleShopData;
+import io.orderingengine.jdbi.fixture.TestSql;
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderId;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Random days of a shop that begins with version 6 and is upgraded match independent books. {@code
+ * -Dbooks.seeds=N} runs more of them, and {@code -Dbooks.from=SEED} sets the first seed.
+ */
+@Tag("everything")
+class ReportsAfterUpgradeTest {
+  private static final int STEPS = 90;
+
+  @ParameterizedTest
+  @EnumSource(names = {"LEDGER", "REPAYMENTS", "UNTRACKED"})
+  void reportsMatchTheBooksAfterAnUpgrade(Api api) throws Exception {
+    try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_6.commit)) {
+      long from = Long.getLong("books.from", 1);
+      for (long seed = from; seed < from + Long.getLong("books.seeds", 1); seed++) {
+        run(classes, api, seed);
+      }
+    }
+  }
+
+  @Test
+  void cancellationAfterAFullRefundHasItsOwnTime() throws Exception {
+    var clock = new SettableClock(SampleShopData.OPENED);
+    DataSource database = H2Databases.inMemory();
+    long order;
+    try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_6.commit);
+        AutoCloseable older = older(classes, Api.LEDGER, database, clock, false)) {
+      var shop = (Shop) older;
+      var mug = new Shop.Line(shop.addOption(100), 100, 1, 0, 0);
+      order =
+          shop.order(new Shop.Cart(shop.register(100), List.of(mug), 0, 0, null, 0, null, null));
+      for (Shop.Verb verb : List.of(Shop.Verb.REFUND, Shop.Verb.CANCEL)) {
+        clock.advance(Duration.ofDays(1));
+        assertThat(shop.run(new Shop.Call(verb, order, 0, 0, 100, null, null, null))).isTrue();
+      }
+    }
+    try (OrderingEngine engine = Version6ShopDriver.engine(database, clock).build()) {
+      assertThat(engine.orders().history(OrderId.of(order)))
+          .last()
+          .extracting(OrderHistoryEntry::type, OrderHistoryEntry::time)
+          .containsExactly(OrderHistoryType.CANCELLED, clock.instant());
+    }
+  }
+
+  static void run(ReleasedJarsClassLoader classes, Api api, long seed) throws Exception {
+    var life = new ShopLife(seed, Timing.TICKING);
+    DataSource database = H2Databases.inMemory();
+    try {
+      try (AutoCloseable shop = older(classes, api, database, life.clock(), life.sharesRefunds())) {
+        for (int i = 0; i < STEPS; i++) {
+          life.step(List.of((Shop) shop), api);
+        }
+      }
+      life.upgrade();
+      liveOn(life, database, seed);
+    } catch (AssertionError | RuntimeException failure) {
+      throw new AssertionError(
+          "-Dbooks.from=%s: %s\n%s".formatted(seed, failure.getMessage(), life.calls()), failure);
+    } finally {
+      TestSql.execute(database, "SHUTDOWN");
+    }
+  }
+
+  private static AutoCloseable older(
+      ReleasedJarsClassLoader classes,
+      Api api,
+      DataSource database,
+      Clock clock,
+      boolean sharesRefunds)
+      throws ReflectiveOperationException {
+    return (AutoCloseable)
+        classes
+            .loadClass(Version6ShopDriver.class.getName())
+            .getConstructor(DataSource.class, Clock.class, boolean.class, Api.class)
+            .newInstance(database, clock, sharesRefunds, api);
+  }
+
+  private static void liveOn(ShopLife life, DataSource database, long seed) {
+    OrderingEngineBuilder builder = Version6ShopDriver.engine(database, life.clock());
+    try (OrderingEngine engine =
+        builder.sharedRefunds(life.sharesRefunds()).repayments(true).build()) {
+      var check = new BooksCheck(engine, life, seed);
+      check.run();
+      for (int i = 0; i < STEPS; i++) {
+        life.step(List.of(new EngineShop(engine)), Api.CURRENT);
+      }
+      check.run();
+    }
+  }
+}

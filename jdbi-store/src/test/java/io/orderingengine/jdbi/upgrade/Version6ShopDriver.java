@@ -1,0 +1,100 @@
+package io.orderingengine.jdbi.upgrade;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.OrderingEngineBuilder;
+import io.orderingengine.contract.books.Api;
+import io.orderingengine.contract.books.EngineShop;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.Repayment;
+import io.orderingengine.order.Repayments;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.function.Function;
+import javax.sql.DataSource;
+
+/**
+ * A shop of version 6, which may use the deprecated payment calls. See {@link
+ * ReleasedJarsClassLoader}.
+ */
+@SuppressWarnings("deprecation")
+public final class Version6ShopDriver extends EngineShop implements AutoCloseable {
+  private final Api api;
+
+  public Version6ShopDriver(DataSource database, Clock clock, boolean sharesRefunds, Api api) {
+    super(
+        engine(database, clock)
+            .sharedRefunds(sharesRefunds)
+            .repayments(api != Api.UNTRACKED)
+            .build());
+    this.api = api;
+  }
+
+  /** Creates or upgrades the tables. */
+  static OrderingEngineBuilder engine(DataSource database, Clock clock) {
+    Schema.in(database).createIfMissing();
+    return OrderingEngine.builder()
+        .store(JdbiStore.of(database).build())
+        .clock(clock)
+        .commandTimeout(Duration.ofMinutes(1));
+  }
+
+  @Override
+  public boolean run(Call call) {
+    if (api == Api.LEDGER || call.payment() == null) {
+      return super.run(call);
+    }
+    var order = OrderId.of(call.order());
+    Money amount = Money.of(call.amount());
+    if (api == Api.UNTRACKED) {
+      return call.reason() == null && confirm(order, call.payment(), amount);
+    } else if (call.verb() == Verb.RECEIVED) {
+      Orders orders =
+          call.reason() == null ? engine.orders() : engine.orders().withReason(call.reason());
+      return orders.reportPayment(order, call.payment(), amount).isAccepted();
+    }
+    return call.reason() == null && report(call, amount);
+  }
+
+  /** Confirms only what the engine accepts, because the books have no refused payments. */
+  private boolean confirm(OrderId id, String payment, Money amount) {
+    Order order = engine.orders().find(id).orElseThrow();
+    return order.awaitsPayment()
+        && order.toPay().equals(amount)
+        && engine.orders().confirmPayment(id, payment, amount).isAccepted();
+  }
+
+  private boolean report(Call call, Money amount) {
+    Repayments repayments = engine.repayments();
+    String reference = call.payment();
+    String movement = call.reference();
+    return call.verb() == Verb.REFUNDED
+        ? repayments.returned(reference, movement, amount).isAccepted()
+        : repayments.failed(reference, movement, amount).isAccepted();
+  }
+
+  @Override
+  public void sendRefunds(Function<Owed, String> provider) {
+    if (api == Api.LEDGER) {
+      super.sendRefunds(provider);
+    } else if (api == Api.REPAYMENTS) {
+      for (Repayment due : engine.repayments().due(PageRequest.oldestFirst(100)).items()) {
+        if (provider.apply(
+                new Owed(due.id(), due.orderId().value(), due.reference(), due.amount().amount()))
+            != null) {
+          engine.repayments().done(due.id()).orElseThrow();
+        }
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    engine.close();
+  }
+}
