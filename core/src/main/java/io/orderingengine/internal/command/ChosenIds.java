@@ -9,19 +9,23 @@ import io.orderingengine.value.Rejection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ids that the application has chosen for a new row: they are unique within its table.
+ * The id and external id that the application has assigned to a new row. Each must be unique within
+ * the table.
  *
- * @param id 0 if the engine chooses it
+ * @param id the assigned id, or 0 if the engine generates the id
  */
 public record ChosenIds(Table<? extends Row> table, long id, @Nullable String externalId) {
-  /** Adds the id. Without one, the content is that of earlier versions. */
+  /**
+   * Adds the assigned id to the fingerprint. Adds nothing if there is none, so that the fingerprint
+   * matches those stored by earlier versions.
+   */
   public void describe(Fingerprint content) {
     if (id != 0) {
       content.text("id").number(id);
     }
   }
 
-  /** Names the rows that may have them already. */
+  /** Adds the keys of the rows that may already use these ids. */
   public RowKeys.Builder name(RowKeys.Builder keys) {
     if (id != 0) {
       keys.row(table, id);
@@ -29,7 +33,7 @@ public record ChosenIds(Table<? extends Row> table, long id, @Nullable String ex
     return externalId == null ? keys : keys.row(table.key(externalId));
   }
 
-  /** The reason why the new row cannot have them, or null if it can. */
+  /** Returns a rejection if another row already uses either id, or null otherwise. */
   public @Nullable Rejection taken(Rows rows) {
     if (id != 0 && rows.find(table, id) != null) {
       return new ExternalIdTaken(Long.toString(id), type(), id);
@@ -41,12 +45,12 @@ public record ChosenIds(Table<? extends Row> table, long id, @Nullable String ex
     return holder == null ? null : new ExternalIdTaken(externalId, type(), holder.id());
   }
 
-  /** The id of the new row. */
+  /** Returns the assigned id, or a generated id if none was assigned. */
   public long idOr(DecisionContext context) {
     return id == 0 ? context.nextId() : id;
   }
 
-  /** The name of the table's rows in the API. */
+  /** Returns the entity type that an {@link ExternalIdTaken} rejection reports. */
   private String type() {
     return table == Table.PRODUCT_OPTIONS ? "option" : table.name();
   }

@@ -16,29 +16,32 @@ import org.jspecify.annotations.Nullable;
 
 /** The decision of a command: its result and the changes to write. */
 public sealed interface Decision<T> {
-  /** The changes to write. */
+  /** Returns the changes to write. */
   default Changes changes() {
     return Changes.none();
   }
 
-  /** The id of the row that the command created or changed, or 0. */
+  /** Returns the id of the row that the command created or changed, or 0. */
   default long resultId() {
     return 0;
   }
 
-  /** The same decision with other changes, if it has any. */
+  /**
+   * Returns a copy with the given changes if this decision is {@link Accept} or {@link Read}. Any
+   * other decision returns itself.
+   */
   default Decision<T> with(Changes changes) {
     return this;
   }
 
   /**
-   * The outcome, once the changes are committed.
+   * Returns the outcome for the caller. Call this after the changes are committed.
    *
    * @param read runs a query in the store
    */
   Outcome<T> outcome(Function<Function<StoreQueries, T>, T> read, Supplier<Instant> clock);
 
-  /** Accepted with a value. */
+  /** The command was accepted, and its result is already available. */
   record Accept<T>(T value, long resultId, Changes changes) implements Decision<T> {
     @Override
     public Decision<T> with(Changes others) {
@@ -53,8 +56,8 @@ public sealed interface Decision<T> {
   }
 
   /**
-   * Accepted, with a value that is read after the commit: the command ran before, or its result
-   * contains a counter that others change too.
+   * The command was accepted, and its result is read from the store after the commit. Used for
+   * replays, and for results that contain a counter that concurrent commands also change.
    */
   record Read<T>(RepeatableCommand<T> command, long resultId, Changes changes)
       implements Decision<T> {
@@ -80,10 +83,10 @@ public sealed interface Decision<T> {
   }
 
   /**
-   * Rejected.
+   * The command was rejected.
    *
-   * @param unusedKey the idempotency key of the command, if it has one that was not used before
-   * @param changes what to remember of it, mostly none
+   * @param unusedKey the command's idempotency key if no earlier call has used it, or null
+   * @param changes the changes to write despite the rejection; usually none
    */
   record Reject<T>(Rejection reason, @Nullable UniqueKey<CommandKeyRow> unusedKey, Changes changes)
       implements Decision<T> {
@@ -95,9 +98,9 @@ public sealed interface Decision<T> {
   }
 
   /**
-   * Not decided yet: the rows have shown that others are needed too.
+   * The command needs additional rows before it can decide.
    *
-   * @param lookup makes the command that names them, which runs next
+   * @param lookup creates the follow-up command, which declares those rows
    */
   record More<T>(Lookup<T> lookup) implements Decision<T> {
     @Override
@@ -107,7 +110,7 @@ public sealed interface Decision<T> {
     }
   }
 
-  /** Accepted without changes, because an earlier command has made them. */
+  /** The command was accepted without changes, because an earlier call has already applied it. */
   record Replay<T>(Decision<T> accepted) implements Decision<T> {
     @Override
     public Outcome<T> outcome(

@@ -15,8 +15,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one decision reads and writes: the rows of the command's keys, the time, new ids, and the
- * changes so far. Used for one decision, on one thread.
+ * The inputs and outputs of one {@link Command#decide} call. Provides the command's rows, the
+ * current time and new ids, and collects the changes to write. Not thread-safe.
  */
 public final class DecisionContext implements Rows {
   private final Rows rows;
@@ -28,8 +28,8 @@ public final class DecisionContext implements Rows {
   /**
    * Creates a context.
    *
-   * @param rows the rows of {@link Command#keys()}, which others may change in the meantime
-   * @param now the time, taken after the rows were read
+   * @param rows the rows for {@link Command#keys()}; they are not locked, so they may become stale
+   * @param now the current time, taken after the rows were read
    */
   public DecisionContext(Rows rows, Instant now, Ids ids, boolean countsSales) {
     this.rows = rows;
@@ -46,7 +46,7 @@ public final class DecisionContext implements Rows {
     return ids.next();
   }
 
-  /** Returns the idempotency key under which a row is sent to another system. */
+  /** Returns the idempotency key to use when the row with this id is sent to an external system. */
   public String keyOf(long id) {
     return ids.key(id);
   }
@@ -61,7 +61,7 @@ public final class DecisionContext implements Rows {
     return rows.find(key);
   }
 
-  /** Returns a row that other rows refer to, with the updates of this decision. */
+  /** Returns a row that must exist, including any updates made through this context. */
   public <R extends Row> R get(Table<R> table, long id) {
     R updated = changes.updated(table, id);
     R row = updated == null ? rows.find(table, id) : updated;
@@ -85,21 +85,21 @@ public final class DecisionContext implements Rows {
   }
 
   /**
-   * Writes an event about anything but an order.
+   * Writes an event whose subject is not an order.
    *
-   * @param userId the user concerned, or 0
+   * @param userId the affected user, or 0
    */
   public void emit(EventType type, long subjectId, long userId, long amount) {
     insert(Table.EVENTS, EventRow.about(nextId(), type, subjectId, userId, amount, 0, now));
   }
 
-  /** Writes an event about a coupon or an option, whose type alone does not tell the change. */
+  /** Writes an event with a subtype for a coupon or a product option. */
   public void emit(EventType type, EventSubtype subtype, long subjectId) {
     insert(
         Table.EVENTS, EventRow.about(nextId(), type, subjectId, 0, 0, 0, now).withSubtype(subtype));
   }
 
-  /** Writes an event about an order in its new version. */
+  /** Writes an event for an order. {@code order} is the row after the change. */
   public void emit(EventType type, @Nullable EventSubtype subtype, OrderRow order, long amount) {
     insert(
         Table.EVENTS,
@@ -108,9 +108,10 @@ public final class DecisionContext implements Rows {
   }
 
   /**
-   * Counts units for the best sellers. The commit merges these rows and gives them ids.
+   * Records sold units for the best-seller ranking. The inserted rows are merged and given ids at
+   * commit time.
    *
-   * @param units negative for units that are returned
+   * @param units the units sold; negative for returns
    */
   public void countSold(long productId, long units, Instant orderedAt) {
     if (countsSales && units != 0) {
@@ -118,17 +119,17 @@ public final class DecisionContext implements Rows {
     }
   }
 
-  /** Accepts the command with the changes so far. */
+  /** Accepts the command with the changes collected so far. */
   public <T> Decision<T> accept(T value, long resultId) {
     return new Decision.Accept<>(value, resultId, changes.build());
   }
 
-  /** Accepts the command with the changes so far, and reads its result after the commit. */
+  /** Accepts the command with the changes collected so far. The result is read after the commit. */
   public <T> Decision<T> acceptAndRead(RepeatableCommand<T> command, long resultId) {
     return new Decision.Read<>(command, resultId, changes.build());
   }
 
-  /** Rejects the command, and still writes the changes so far. */
+  /** Rejects the command, but still writes the changes collected so far. */
   public <T> Decision<T> rejectAndWrite(Rejection reason) {
     return new Decision.Reject<>(reason, null, changes.build());
   }

@@ -8,12 +8,13 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The arguments of a command in canonical form: in a fixed order, each with its type, and texts
- * with their length, so that different arguments never look alike. Its digest is stored, so the
- * form must not change. Not thread-safe.
+ * A canonical encoding of a command's arguments, used to detect an idempotency key that is reused
+ * with different arguments. Each value has a type tag and each string a length prefix, so different
+ * arguments never have equal encodings. The digest is stored, so the encoding must not change. Not
+ * thread-safe.
  */
 public final class Fingerprint {
-  /** One per thread, because looking up the algorithm costs more than running it. */
+  /** A digest per thread, because looking up the algorithm costs more than hashing. */
   private static final ThreadLocal<MessageDigest> SHA_256 =
       ThreadLocal.withInitial(Fingerprint::sha256);
 
@@ -21,7 +22,7 @@ public final class Fingerprint {
 
   private Fingerprint() {}
 
-  /** The SHA-256 of a command's content, in Base64. */
+  /** Returns the Base64-encoded SHA-256 digest of the command's kind and arguments. */
   static String digest(RepeatableCommand<?> command) {
     var content = new Fingerprint();
     command.describe(content.text(command.kind()));

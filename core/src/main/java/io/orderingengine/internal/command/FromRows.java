@@ -64,7 +64,7 @@ public final class FromRows {
     return new StockEntry(row.id(), row.units(), row.orderId(), row.reason(), row.createdAt());
   }
 
-  /** What an order took from a stock. */
+  /** Converts an order item to the stock entry for the units sold. */
   public static StockEntry stockEntry(OrderItemRow row) {
     return new StockEntry(row.id(), -row.quantity(), row.orderId(), null, row.createdAt());
   }
@@ -123,7 +123,10 @@ public final class FromRows {
             highest == null ? Money.of(row.discountPrice()) : highest, 0, null, minimum);
   }
 
-  /** An issued coupon at a given time: EXPIRED if it was not used before it expired. */
+  /**
+   * Converts an issued coupon. Its status is EXPIRED if it is unused and has expired by {@code
+   * now}.
+   */
   public static IssuedCoupon issuedCoupon(IssuedCouponRow row, CouponRow coupon, Instant now) {
     Instant end = end(row.expiredAt(), coupon);
     boolean late = row.status() == IssuedCouponStatus.ISSUED && isOver(end, now);
@@ -139,13 +142,15 @@ public final class FromRows {
         terms(coupon));
   }
 
-  /** When an issued coupon expires: as it was issued, but not after its coupon has ended. */
+  /** Returns the earlier of an issued coupon's own expiry time and its coupon's end date. */
   public static Instant end(Instant expiresAt, CouponRow coupon) {
     Instant last = coupon.usableUntil();
     return last != null && last.isBefore(expiresAt) ? last : expiresAt;
   }
 
-  /** Whether an end time has been reached; null means no end. */
+  /**
+   * Returns whether {@code now} is at or after {@code end}. A null {@code end} is never reached.
+   */
   public static boolean isOver(@Nullable Instant end, Instant now) {
     return end != null && !now.isBefore(end);
   }

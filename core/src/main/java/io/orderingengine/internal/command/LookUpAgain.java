@@ -2,7 +2,10 @@ package io.orderingengine.internal.command;
 
 import io.orderingengine.spi.RowKeys;
 
-/** Repeats a lookup on the latest rows, after it has found nothing in a transaction's snapshot. */
+/**
+ * Repeats a lookup on the latest committed rows. Used when the lookup found nothing in the snapshot
+ * of the application's transaction.
+ */
 public record LookUpAgain<T>(String kind, Lookup<T> lookup) implements Command<T> {
   @Override
   public RowKeys keys() {

@@ -3,12 +3,13 @@ package io.orderingengine.internal.command;
 import io.orderingengine.spi.StoreQueries;
 
 /**
- * A command that cannot name its rows yet, such as the options of an order. A call can begin with
- * one, and a command can hand over to one with {@link Decision.More}. It runs outside of groups, so
- * its queries delay nobody else.
+ * Queries the store to create a command whose row keys are not known in advance, such as the
+ * options of an order. A call can start with a lookup, or a command can request a lookup with
+ * {@link Decision.More}. Lookups run outside group commits, so their queries do not delay other
+ * commands.
  */
 @FunctionalInterface
 public interface Lookup<T> {
-  /** Finds out which rows are needed, and returns the command that names them. */
+  /** Runs the queries and returns the command to execute. */
   Command<T> command(StoreQueries queries);
 }

@@ -8,7 +8,7 @@ import io.orderingengine.value.Rejection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects a call whose {@link Lookup} has found nothing.
+ * A command that always rejects. A {@link Lookup} returns it when the requested row does not exist.
  *
  * @param key the idempotency key of the call, or null
  */

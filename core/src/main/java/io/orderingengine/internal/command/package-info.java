@@ -1,5 +1,6 @@
 /**
- * The commands. Each names its rows and decides with a pure function, without access to the store.
+ * The engine's commands. Each command declares the rows that it needs, and decides with a pure
+ * function that has no access to the store.
  */
 @NullMarked
 package io.orderingengine.internal.command;

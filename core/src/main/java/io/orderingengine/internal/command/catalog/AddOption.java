@@ -47,7 +47,7 @@ public record AddOption(ProductId productId, NewProductOption option)
     if (taken != null) {
       return Decision.reject(taken);
     }
-    context.guard(Table.PRODUCTS, product); // the option copies its name
+    context.guard(Table.PRODUCTS, product); // the option stores a copy of the product name
     ProductOptionRow row = OptionRows.insert(product, option, context);
     return context.accept(FromRows.productOption(row), row.id());
   }

@@ -14,11 +14,11 @@ import io.orderingengine.spi.ProductOptionRow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds units to a stock, removes some, or sets it to what was counted.
+ * Changes an option's stock by a number of units, or sets it to a counted value.
  *
- * @param units the difference, or the counted units
- * @param expected the stock that the option must have, or null for any
- * @param reason for the history, or null
+ * @param units the difference, or the new stock if {@code isCounted} is true
+ * @param expected the stock that the option must have, or null for any stock
+ * @param reason the reason for the stock history, or null
  */
 public record AdjustStock(
     ProductOptionId id,

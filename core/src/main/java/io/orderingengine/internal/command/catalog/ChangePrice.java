@@ -12,9 +12,9 @@ import io.orderingengine.value.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets the price of one unit. Setting the current price changes nothing.
+ * Sets an option's unit price. Does nothing if the price is unchanged.
  *
- * @param expected the price that the option must have, or null for any
+ * @param expected the price that the option must have, or null for any price
  */
 public record ChangePrice(ProductOptionId id, Money price, @Nullable Money expected)
     implements ProductOptionCommand {

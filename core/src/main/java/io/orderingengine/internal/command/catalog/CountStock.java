@@ -20,14 +20,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets the units on hand to what was counted at some time. Orders and cancellations only move units
- * between the stock and the reserved units, and later shipments and adjustments change the books as
- * they change the shelf. So the correction that one snapshot gives stays right, whatever is sold
- * meanwhile. Other counts, write-offs and voided shipments invalidate it: they change the option's
- * count version.
+ * Sets an option's units on hand from a physical stock count.
  *
- * @param known the option in that snapshot, with its movements since {@code since}
- * @param countedAt when the shelf was counted, or null for a count that always applies
+ * <p>The correction is calculated from one snapshot and stays valid during concurrent sales. Orders
+ * and cancellations only move units between available and reserved, and later shipments and
+ * adjustments change the recorded and the physical stock equally. Other counts, write-offs and
+ * voided shipments invalidate the correction, which is detected through the option's count version.
+ *
+ * @param known the option's stock in the snapshot, with its movements since {@code since}
+ * @param countedAt when the units were counted, or null to apply the count as of now
  */
 public record CountStock(
     StockMovements known,
@@ -36,7 +37,7 @@ public record CountStock(
     @Nullable Instant countedAt,
     @Nullable String reason)
     implements RepeatableCommand<StockLevel> {
-  /** The age of the oldest count. It bounds the shipments that a count reads. */
+  /** The maximum age of a count, which bounds the number of shipments to read. */
   public static final Duration MAX_AGE = Duration.ofDays(7);
 
   private ProductOptionRow seen() {
@@ -75,7 +76,7 @@ public record CountStock(
                   visible(queries.stockSince(row.id(), since)), since, units, countedAt, reason));
     }
     if (countedAt == null) {
-      // A shipment with the same time came first, so the count must be dated after it.
+      // A shipment with the same timestamp happened first, so date the count after it.
       Instant now = context.now();
       apply(
           units - Stock.onHand(known.stock()),
@@ -91,7 +92,10 @@ public record CountStock(
     return context.acceptAndRead(this, row.id());
   }
 
-  /** The opening stock is the first count. */
+  /**
+   * Returns whether a count is newer than the option's last count. The opening stock is the first
+   * count.
+   */
   private static boolean isNewer(Instant countedAt, ProductOptionRow row) {
     return row.countedAt() == null
         ? !countedAt.isBefore(row.createdAt())
@@ -99,9 +103,10 @@ public record CountStock(
   }
 
   /**
-   * Units that were written off since the count were either missing from it or thrown away later.
-   * The sums cannot tell which, so this assumes the case that cannot oversell: they were thrown
-   * away, as far as the shelf had any units.
+   * Returns the difference between the counted and the recorded units on hand. Units written off
+   * after the count were either already missing or discarded later, and the totals do not show
+   * which. To avoid overselling, assumes that they were discarded later, up to the number of units
+   * on the shelf.
    */
   private long correction() {
     long supply = units + known.adjusted();
@@ -116,7 +121,10 @@ public record CountStock(
     }
   }
 
-  /** Even without a difference, available units cover a shortage. */
+  /**
+   * Applies the difference. Even if the difference is zero, available units are used to cover a
+   * shortage.
+   */
   private void correct(long difference, Stock stock) {
     ProductOptionRow row = stock.row();
     if (difference == 0 && Math.min(row.stock(), Stock.shortage(row)) == 0) {

@@ -22,12 +22,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives options one limit for each customer, or lifts their limits. The first option stands for all
- * of them, so that the same options always share the same counters. Setting the current limit
- * changes nothing.
+ * Sets or removes a per-customer purchase limit that the given options share. The lowest option id
+ * identifies the limit, so the same set of options always uses the same counters. Does nothing if
+ * the limit is unchanged.
  *
- * @param ids in ascending order
- * @param units the limit, or null to lift it
+ * @param ids the option ids in ascending order
+ * @param units the limit, or null to remove it
  */
 public record LimitOptions(List<ProductOptionId> ids, @Nullable Long units)
     implements RepeatableCommand<List<ProductOption>> {

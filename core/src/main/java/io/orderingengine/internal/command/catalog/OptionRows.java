@@ -12,11 +12,11 @@ import io.orderingengine.spi.Table;
 import java.time.Instant;
 
 /**
- * Inserts the rows of a new option: the option, its opening stock as the first adjustment, and its
+ * Inserts the rows of a new option: the option, a stock adjustment for its opening stock, and an
  * event.
  */
 final class OptionRows {
-  /** The number of rows that an option needs. */
+  /** The number of rows inserted per option. */
   static final int COUNT = 3;
 
   private OptionRows() {}

@@ -18,7 +18,7 @@ import java.time.Instant;
 interface ProductOptionCommand extends RepeatableCommand<ProductOption> {
   ProductOptionId id();
 
-  /** Decides for an option that exists. */
+  /** Decides the command after the option was found. */
   Decision<ProductOption> decide(ProductOptionRow row, DecisionContext context);
 
   @Override
@@ -37,7 +37,7 @@ interface ProductOptionCommand extends RepeatableCommand<ProductOption> {
     return FromRows.productOption(visible(queries.find(Table.PRODUCT_OPTIONS, resultId)));
   }
 
-  /** Accepts the update of an option, with its event. */
+  /** Updates the option, emits an event and accepts the command. */
   default Decision<ProductOption> update(
       ProductOptionRow before,
       ProductOptionRow after,
@@ -49,7 +49,7 @@ interface ProductOptionCommand extends RepeatableCommand<ProductOption> {
     return context.acceptAndRead(this, before.id());
   }
 
-  /** Accepts a command that finds the option as it should be. */
+  /** Accepts the command without changes, and guards the option against concurrent changes. */
   default Decision<ProductOption> unchanged(ProductOptionRow row, DecisionContext context) {
     context.guard(Table.PRODUCT_OPTIONS, row);
     return context.acceptAndRead(this, row.id());

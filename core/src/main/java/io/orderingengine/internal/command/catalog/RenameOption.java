@@ -18,9 +18,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the text of an option, also in the name that orders remember.
+ * Renames an option, and updates the item name that new orders copy.
  *
- * @param productId the option's product, or null until the option was read
+ * @param productId the id of the option's product, or null until the option has been read
  */
 public record RenameOption(ProductOptionId id, String value, @Nullable Long productId)
     implements RepeatableCommand<ProductOption> {
@@ -50,7 +50,7 @@ public record RenameOption(ProductOptionId id, String value, @Nullable Long prod
       return Decision.more(new RenameOption(id, value, option.productId()));
     }
     ProductRow product = context.get(Table.PRODUCTS, productId);
-    context.guard(Table.PRODUCTS, product); // the option copies its name
+    context.guard(Table.PRODUCTS, product); // the option stores a copy of the product name
     if (option.optionValue().equals(value)) {
       context.guard(Table.PRODUCT_OPTIONS, option);
     } else {

@@ -18,12 +18,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renames a product, also in its options, from which orders take the name.
+ * Changes a product's name or brand, and updates the item name that new orders copy from each
+ * option.
  *
- * @param known the product with its options, as read beforehand. An option that was added since
- *     keeps the old name: then the command must run again.
- * @param name the new name, or null to keep the old one
- * @param brand the new brand, or null to keep the old one
+ * @param known the prefetched product and options. An option added after the prefetch keeps the old
+ *     name, so the caller must then run the command again.
+ * @param name the new name, or null to keep the current name
+ * @param brand the new brand, or null to keep the current brand
  */
 public record RenameProduct(ProductRows known, @Nullable String name, @Nullable String brand)
     implements RepeatableCommand<Product> {

@@ -8,7 +8,7 @@ import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.spi.ProductOptionRow;
 
-/** Puts an option on sale, or takes it off sale. Setting the current value changes nothing. */
+/** Puts an option on sale or takes it off sale. Does nothing if the value is unchanged. */
 public record SetForSale(ProductOptionId id, boolean forSale) implements ProductOptionCommand {
   @Override
   public String kind() {

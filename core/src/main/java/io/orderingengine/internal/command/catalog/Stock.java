@@ -12,19 +12,19 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stock of one option while a decision changes it, with its history. Used by one thread.
+ * Changes one option's stock and writes its stock history. Not thread-safe.
  *
  * <pre>
  * on hand = stock - shortage + reserved
  * </pre>
  *
- * <p>A stock cannot be negative, so the part below zero is stored as the shortage. Units that
- * arrive or come back cover the shortage first: an expiring order must not put units on sale that a
- * count did not find. The history has an entry for the part that the shortage takes, so its entries
- * always add up to the stock.
+ * <p>The stock cannot be negative, so any deficit is stored as the shortage. Incoming and returned
+ * units cover the shortage first, so that an expiring order cannot put units on sale that a count
+ * did not find. Changes to the shortage get their own history entries, so the entries always add up
+ * to the stock.
  */
 public record Stock(long optionId, DecisionContext context) {
-  /** The reason of the history entries for changes of the shortage. */
+  /** The reason stored on history entries that record a change to the shortage. */
   public static final String SHORTAGE = "shortage";
 
   private static final String VOIDED_SHIPMENT = "voided shipment";
@@ -36,7 +36,7 @@ public record Stock(long optionId, DecisionContext context) {
         ProductOptionId.of(row.id()), onHand(rows), rows.reserved(), row.stock(), shortage(row));
   }
 
-  /** Returns the units on hand; negative if the shop has shipped units that no count has found. */
+  /** Returns the units on hand, which are negative if more units were shipped than counted. */
   static long onHand(StockRows rows) {
     return rows.option().stock() - shortage(rows.option()) + rows.reserved();
   }
@@ -45,25 +45,25 @@ public record Stock(long optionId, DecisionContext context) {
     return row.shortage() == null ? 0 : row.shortage();
   }
 
-  /** Returns the option with the changes so far. */
+  /** Returns the option's row, including the changes made so far. */
   public ProductOptionRow row() {
     return context.get(Table.PRODUCT_OPTIONS, optionId);
   }
 
-  /** Adds units that have arrived, or removes some, and returns the change of the stock. */
+  /** Adds or removes physical units, and returns the change in available stock. */
   long adjust(long units, @Nullable String reason) {
     return add(units, new Cause(null, reason, units));
   }
 
-  /** Corrects the books by what a count has found, and returns the change of the stock. */
+  /** Applies the difference found by a count, and returns the change in available stock. */
   long correct(long units, @Nullable String reason) {
     return add(units, new Cause(null, reason, 0));
   }
 
   /**
-   * Adds the units that an order gives back.
+   * Restocks units of an order.
    *
-   * @param fromCustomer how many of them come back to the shelf; the others never left it
+   * @param fromCustomer how many of the units the customer returned; the rest were never shipped
    */
   public void restock(long units, long fromCustomer, long orderId) {
     if (units > 0) {
@@ -71,16 +71,19 @@ public record Stock(long optionId, DecisionContext context) {
     }
   }
 
-  /** Removes reserved units that are lost. If there is a shortage, they are the missing ones. */
+  /**
+   * Writes off reserved units that are lost. Reduces any shortage, because the lost units explain
+   * it.
+   */
   public void writeOff(long reserved, long orderId) {
     lose(reserved);
     record(0, new Cause(orderId, null, -reserved));
   }
 
   /**
-   * Records that a cancelled order gave back units, and that they were removed at once.
+   * Records that a cancelled order's units were released and immediately discarded.
    *
-   * @param reserved how many of them had not been shipped
+   * @param reserved how many of the units had not been shipped
    */
   public void discard(long units, long reserved, long orderId, @Nullable String reason) {
     lose(reserved);
@@ -98,8 +101,8 @@ public record Stock(long optionId, DecisionContext context) {
   }
 
   /**
-   * Reserves the units of a voided shipment again. They never left the shelf, so a count since the
-   * shipment has put them on sale.
+   * Reserves the units of a voided shipment again. The units never left the shelf, so a count after
+   * the shipment has added them to the stock, and they are subtracted again.
    */
   public void reserveAgain(long units, Instant shippedAt) {
     Instant countedAt = row().countedAt();
@@ -109,7 +112,10 @@ public record Stock(long optionId, DecisionContext context) {
     context.update(Table.PRODUCT_OPTIONS, row(), row().withCount(countedAt));
   }
 
-  /** Records a count. Concurrent counts conflict, so that only one of them adds its difference. */
+  /**
+   * Records the time of a count. Concurrent counts conflict on this update, so only one applies its
+   * difference.
+   */
   void markCounted(Instant at) {
     ProductOptionRow row = row();
     Instant last = row.countedAt();
@@ -117,7 +123,7 @@ public record Stock(long optionId, DecisionContext context) {
         Table.PRODUCT_OPTIONS, row, row.withCount(last == null || at.isAfter(last) ? at : last));
   }
 
-  /** What a history entry says about a change; see {@link StockAdjustmentRow}. */
+  /** The details of a stock history entry; see {@link StockAdjustmentRow}. */
   private record Cause(@Nullable Long orderId, @Nullable String reason, long shelfUnits) {}
 
   private long add(long units, Cause cause) {
@@ -147,7 +153,9 @@ public record Stock(long optionId, DecisionContext context) {
     }
   }
 
-  /** Returns whether a row only records a write-off for later counts, and is no stock change. */
+  /**
+   * Returns whether a row only records a write-off for later counts, without changing the stock.
+   */
   public static boolean isOnlyWriteOff(Row row) {
     return row instanceof StockAdjustmentRow entry && entry.units() == 0 && entry.orderId() != null;
   }

@@ -16,9 +16,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes a coupon's end. {@link ChangeExpiry} then does so for those that were issued.
+ * Changes a coupon's end date. {@link ChangeExpiry} then applies the new date to the issued
+ * coupons.
  *
- * @param end the new end; one that has passed, or null, stops the coupon now
+ * @param end the new end date; null or a past time stops the coupon now
  */
 public record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements CouponCommand {
   @Override
@@ -42,7 +43,10 @@ public record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements Cou
         : update(row, after, EventSubtype.COUPON_END_CHANGED, context);
   }
 
-  /** Issuing and validity move with the end date if they lasted until the old one. */
+  /**
+   * Returns the coupon with a new end date. The issuing period and the validity follow the new date
+   * if they lasted until the old date.
+   */
   private static CouponRow withEnd(CouponRow row, Instant end, Instant now) {
     Instant oldEnd = row.usableUntil();
     Instant issueUntil = row.issueUntil();
@@ -72,7 +76,10 @@ public record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements Cou
         .validFor(isValidToTheEnd ? null : row.validity());
   }
 
-  /** Returns a microsecond before the earliest end, so that no two running changes look alike. */
+  /**
+   * Returns one microsecond before the earliest of the old and new end dates. The offset gives each
+   * overlapping change a distinct value.
+   */
   private static Instant beforeAllEnds(CouponRow row, Instant end) {
     return Stream.of(row.usableUntil(), row.earlierEnd())
         .filter(Objects::nonNull)

@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Lets issued coupons expire as the new end of their coupon demands. Used ones too, because a
- * cancelled order gives its coupon back.
+ * Applies a coupon's new end date to a batch of its issued coupons. Includes used coupons, because
+ * cancelling an order makes its coupon usable again.
  *
- * <p>Returns false, and changes nothing, if the end was changed again: whoever did so looks after
- * all that were issued.
+ * <p>Returns false without changes if the end date has changed again. The later change then updates
+ * all issued coupons.
  *
- * @param coupon the coupon with its new end
- * @param areLast whether all others have the new end already
+ * @param coupon the coupon with its new end date
+ * @param areLast whether this is the last batch
  */
 public record ChangeExpiry(CouponRow coupon, List<IssuedCouponRow> issued, boolean areLast)
     implements Command<Boolean> {
@@ -66,9 +66,9 @@ public record ChangeExpiry(CouponRow coupon, List<IssuedCouponRow> issued, boole
   }
 
   /**
-   * When an issued coupon expires: at the new end, if that is earlier. One that could be used until
-   * an earlier end was cut by it, and gets back what it has lost. All others have an end of their
-   * own.
+   * Returns an issued coupon's new expiry time, which is never after the coupon's end date. An
+   * issued coupon that an earlier end date cut short regains its full validity. Any other keeps its
+   * own expiry time.
    */
   private static Instant expiry(IssuedCouponRow issued, CouponRow coupon) {
     Instant present = issued.expiredAt();

@@ -20,7 +20,7 @@ import java.time.Instant;
 interface CouponCommand extends RepeatableCommand<Coupon> {
   CouponId id();
 
-  /** Decides for a coupon that exists. */
+  /** Decides the command after the coupon was found. */
   Decision<Coupon> decide(CouponRow row, DecisionContext context);
 
   @Override
@@ -39,7 +39,7 @@ interface CouponCommand extends RepeatableCommand<Coupon> {
     return row == null ? Decision.reject(new CouponNotFound(id())) : decide(row, context);
   }
 
-  /** Accepts the update of a coupon, with its event. */
+  /** Updates the coupon, emits an event and accepts the command. */
   default Decision<Coupon> update(
       CouponRow before, CouponRow after, EventType type, long amount, DecisionContext context) {
     context.update(Table.COUPONS, before, after);
@@ -47,7 +47,10 @@ interface CouponCommand extends RepeatableCommand<Coupon> {
     return context.acceptAndRead(this, before.id());
   }
 
-  /** Accepts an update that leaves the quantity as it is. */
+  /**
+   * Updates the coupon without changing its quantity, emits an event with the given subtype, and
+   * accepts the command.
+   */
   default Decision<Coupon> update(
       CouponRow before, CouponRow after, EventSubtype change, DecisionContext context) {
     context.update(Table.COUPONS, before, after);
@@ -55,7 +58,7 @@ interface CouponCommand extends RepeatableCommand<Coupon> {
     return context.acceptAndRead(this, before.id());
   }
 
-  /** Accepts a command that finds the coupon as it should be. */
+  /** Accepts the command without changes, and guards the coupon against concurrent changes. */
   default Decision<Coupon> unchanged(CouponRow row, DecisionContext context) {
     context.guard(Table.COUPONS, row);
     return context.acceptAndRead(this, row.id());

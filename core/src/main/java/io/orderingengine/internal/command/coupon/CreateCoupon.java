@@ -70,8 +70,9 @@ public record CreateCoupon(NewCoupon coupon) implements RepeatableCommand<Coupon
   }
 
   /**
-   * The row, without its validity. Processes that do not know terms look at the discount price
-   * alone, so it is only what every order gets.
+   * Creates the coupon's row, without its validity. The discount price is 0 if the discount depends
+   * on the order, because older engines apply that column to every order and ignore the other
+   * terms.
    */
   private CouponRow row(long id, Instant now) {
     CouponTerms terms = coupon.terms();

@@ -10,7 +10,10 @@ import io.orderingengine.spi.CouponRow;
 import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
 
-/** Adds coupons that can be issued, or takes some back, at most those that are left. */
+/**
+ * Increases or decreases the number of coupons that can be issued. The remaining quantity never
+ * falls below zero.
+ */
 public record ExtendCoupon(CouponId id, long coupons) implements CouponCommand {
   @Override
   public String kind() {

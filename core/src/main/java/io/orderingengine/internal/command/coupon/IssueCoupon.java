@@ -23,7 +23,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.user.UserNotFound;
 import java.time.Instant;
 
-/** Issues a coupon to a user, who can have only one of each. */
+/** Issues a coupon to a user. Each user can receive a coupon only once. */
 public record IssueCoupon(CouponId couponId, UserId userId)
     implements RepeatableCommand<IssuedCoupon> {
   @Override
@@ -50,7 +50,7 @@ public record IssueCoupon(CouponId couponId, UserId userId)
         .build();
   }
 
-  /** The key of the user's copy. */
+  /** Returns the unique key of the coupon issued to this user. */
   public UniqueKey<IssuedCouponRow> held() {
     return Table.ISSUED_COUPONS.key(userId.value(), couponId.value());
   }

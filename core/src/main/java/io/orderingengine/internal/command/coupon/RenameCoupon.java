@@ -8,7 +8,7 @@ import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.spi.CouponRow;
 
-/** Renames a coupon. Giving it the name that it has changes nothing. */
+/** Renames a coupon. Does nothing if the name is unchanged. */
 public record RenameCoupon(CouponId id, String name) implements CouponCommand {
   @Override
   public String kind() {

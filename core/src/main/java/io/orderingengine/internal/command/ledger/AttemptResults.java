@@ -7,11 +7,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Records the attempts that did not complete their refund. An attempt may end after its lease has
- * passed to another sender, whose lease then stays as it is.
+ * Records refund attempts that did not succeed. An attempt may end after another sender has taken
+ * over the lease; the new lease is then left unchanged.
  */
 public record AttemptResults(PaymentLedger ledger) {
-  /** Records that the provider's events could not be listed, so that no request was sent. */
+  /** Records that no request was sent because listing the provider's events failed. */
   public void listingFailed(Lease lease, String error) {
     Attempts attempts = ledger.refund(lease.refundId()).attempts();
     attempts.countUnsent();
@@ -23,12 +23,18 @@ public record AttemptResults(PaymentLedger ledger) {
     }
   }
 
-  /** Records an unknown outcome. The lease stays, because the provider may still be working. */
+  /**
+   * Records an attempt with an unknown outcome. Keeps the lease, because the provider may still be
+   * processing the request.
+   */
   public void failed(Attempt attempt, String error) {
     leasedRefund(attempt).ifPresent(refund -> refund.attempts().backOff(error, ledger.now()));
   }
 
-  /** Records a definite refusal. It ends the key, unless an earlier request may have succeeded. */
+  /**
+   * Records that the provider refused the request. The retry gets a new idempotency key, unless an
+   * earlier request with the current key may have succeeded.
+   */
   public void refused(Attempt attempt, String error) {
     leasedRefund(attempt)
         .ifPresent(
@@ -39,7 +45,10 @@ public record AttemptResults(PaymentLedger ledger) {
             });
   }
 
-  /** Records that the handler does not know the payment. */
+  /**
+   * Records that the refund handler did not recognize the payment, and escalates the refund to an
+   * operator.
+   */
   public void paymentUnknown(Attempt attempt, String error) {
     leasedRefund(attempt)
         .ifPresent(
@@ -57,8 +66,8 @@ public record AttemptResults(PaymentLedger ledger) {
   }
 
   /**
-   * Returns whether the id that a handler has returned belongs to another refund. Recording it
-   * would not lower the amount owed, so the same money would be sent again under a new key.
+   * Returns whether the id returned by the refund handler belongs to a different refund. Recording
+   * such an id would not reduce the amount owed, so the refund would be sent again under a new key.
    */
   public boolean belongsToAnotherRefund(Attempt attempt, String providerId) {
     ProviderRefund request = ledger.refund(attempt.lease().refundId());
@@ -68,14 +77,19 @@ public record AttemptResults(PaymentLedger ledger) {
         && (known.amount() != request.amount() || !mayAnswer(known, attempt.unresolvedSince()));
   }
 
-  /** A webhook without the key can overtake the provider's response. */
+  /**
+   * Returns whether a recorded refund may be the result of the request sent at {@code requestedAt}.
+   * A webhook without the idempotency key can arrive before the provider's response.
+   */
   private static boolean mayAnswer(ProviderRefund known, Instant requestedAt) {
     Instant reportedAt = Objects.requireNonNull(known.progress().closedAt());
     return requestedAt.equals(known.attempts().unresolvedSince())
         || (!known.answersARequest() && reportedAt.isAfter(requestedAt));
   }
 
-  /** Leaves a refund to an operator, because its request got the id of another refund. */
+  /**
+   * Escalates a refund to an operator because the handler returned the id of a different refund.
+   */
   public void misidentified(Attempt attempt, String error) {
     leasedRefund(attempt).ifPresent(refund -> refund.attempts().endLease());
     ledger.refund(attempt.lease().refundId()).attempts().giveUp(error);

@@ -5,7 +5,10 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The attempts to send one refund. {@link RefundAttempts} has the rules for a whole order. */
+/**
+ * The retry state of one refund: attempt count, lease, backoff and last error. {@link
+ * RefundAttempts} coordinates the refunds of a whole order.
+ */
 public final class Attempts {
   public static final int MAX = 10;
   private static final int MAX_ERROR = 255;
@@ -35,7 +38,7 @@ public final class Attempts {
     return count;
   }
 
-  /** Returns when the first request with an unknown outcome began, or null. */
+  /** Returns the start time of the first request whose outcome is unknown, or null. */
   @Nullable Instant unresolvedSince() {
     return unresolvedSince;
   }
@@ -64,7 +67,7 @@ public final class Attempts {
     return lease.until().equals(leasedUntil);
   }
 
-  /** Returns whether no sender has tried or claimed the refund. */
+  /** Returns whether the refund has never been attempted and is not claimed. */
   public boolean areUntouched() {
     return count == 0 && leasedUntil == null && lastError == null;
   }
@@ -73,13 +76,13 @@ public final class Attempts {
     return retryAt != null && now.isBefore(retryAt);
   }
 
-  /** Keeps other senders and operators away while a provider call runs. */
+  /** Leases the refund for a provider call, which blocks both other senders and operators. */
   public void lease(Instant until) {
     leasedUntil = until;
     retryAt = null;
   }
 
-  /** Keeps other senders away, but no operator. Null ends the claim. */
+  /** Claims the refund, which blocks other senders but not operators. Null releases the claim. */
   public void claim(@Nullable Instant until) {
     leasedUntil = until;
     retryAt = until;
@@ -89,7 +92,9 @@ public final class Attempts {
     leasedUntil = null;
   }
 
-  /** Counts a request, and returns since when the outcome is unknown. */
+  /**
+   * Counts a new request, and returns the start time of the first request whose outcome is unknown.
+   */
   Instant begin(Instant now) {
     count++;
     unresolvedSince = Objects.requireNonNullElse(unresolvedSince, now);
@@ -100,12 +105,14 @@ public final class Attempts {
     unresolvedSince = null;
   }
 
-  /** Marks a reported refund as the possible result of the request that began at this time. */
+  /** Marks a reported refund as the possible result of the request sent at {@code requestedAt}. */
   void mayAnswer(@Nullable Instant requestedAt) {
     unresolvedSince = requestedAt;
   }
 
-  /** Continues the count of the refund that this one follows. */
+  /**
+   * Raises the attempt count to at least {@code earlier}, to carry it over from a preceding refund.
+   */
   void countAtLeast(long earlier) {
     count = Math.max(count, earlier);
   }
@@ -115,7 +122,10 @@ public final class Attempts {
     count++;
   }
 
-  /** Schedules a retry. The delay starts at one minute, doubles, and outlasts the lease. */
+  /**
+   * Schedules a retry with exponential backoff, starting at one minute. The retry is never before
+   * the end of the lease.
+   */
   void backOff(String error, Instant now) {
     Instant next = now.plus(Duration.ofMinutes(1L << (Math.min(count, MAX) - 1)));
     retryAt = leasedUntil != null && leasedUntil.isAfter(next) ? leasedUntil : next;
@@ -129,25 +139,27 @@ public final class Attempts {
             .replaceAll("[\\p{Cntrl}\\p{Cs}]", " ");
   }
 
-  /** Continues the attempts of a refund that this one renews. */
+  /** Copies the attempt count, retry time and last error from the refund being replaced. */
   void continueFrom(Attempts earlier) {
     count = earlier.count;
     retryAt = earlier.retryAt;
     lastError = earlier.lastError;
   }
 
-  /** Waits for the next retry of another refund. */
+  /** Delays the next attempt until the retry time of another refund. */
   void waitFor(Attempts other) {
     retryAt = other.retryAt;
   }
 
-  /** Leaves the refund to an operator. */
+  /** Stops automatic retries, so that an operator must handle the refund. */
   void giveUp(String error) {
     count = MAX;
     setError(error);
   }
 
-  /** Starts counting again. The next attempt waits only for the lease. */
+  /**
+   * Resets the attempt count and the backoff. The next attempt can start as soon as the lease ends.
+   */
   void restart() {
     count = 0;
     retryAt = leasedUntil;

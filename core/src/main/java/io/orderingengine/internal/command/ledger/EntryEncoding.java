@@ -10,9 +10,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Encodes ledger entries as {@code repayment} rows. Processes of schema version 5 know only two
- * facts about a row: it is owed while {@code done_at} is null, and it counts against its payment
- * while {@code failed_at} is null. Every encoding keeps their sums right.
+ * Encodes ledger entries as {@code repayment} rows. Engines on schema version 5 apply only two
+ * rules to these rows: a row is owed while {@code done_at} is null, and is subtracted from its
+ * payment while {@code failed_at} is null. Every encoding gives correct sums under those rules.
  *
  * <pre>
  * entry                      kind             movement  done_at  failed_at
@@ -22,17 +22,18 @@ import java.util.stream.Stream;
  * withdrawn refund           -                -         set      set
  * sent, unidentified refund  -                -         set      -
  * replaced refund            REPLACED         -         set      set
- * untyped movement           -                id        set      set if it failed
+ * untyped event              -                id        set      set if it failed
  * reversal                   REVERSAL         id        set      set if it was undone
  * reversal, if offset        OFFSET_REVERSAL  id        set      set
  * reinstatement              REINSTATEMENT    id        set      set
  * none                       NET_REVERSAL     -         set      -
  * </pre>
  *
- * <p>A row cannot count in part or negatively. So after a reinstatement, the payment's reversals
- * are <em>offset</em>: they stop counting, and one {@code NET_REVERSAL} row counts the remainder. A
- * chargeback of 1,000 with 300 reinstated is therefore three rows. An outdated {@code NET_REVERSAL}
- * becomes {@code REPLACED}; one that a version 5 process has failed is a reinstatement.
+ * <p>Those rules cannot express a partial or negative amount. After a reinstatement, the payment's
+ * reversals are therefore <em>offset</em>: they are no longer subtracted, and one {@code
+ * NET_REVERSAL} row holds the remainder. For example, a chargeback of 1,000 with 300 reinstated
+ * takes three rows. An outdated {@code NET_REVERSAL} becomes {@code REPLACED}. A {@code
+ * NET_REVERSAL} that a version 5 engine has marked as failed is decoded as a reinstatement.
  */
 public final class EntryEncoding {
   private static final String REFUND = "REFUND";
@@ -45,8 +46,9 @@ public final class EntryEncoding {
   private EntryEncoding() {}
 
   /**
-   * Returns the entries of a row. A reversal or reinstatement may have been a refund at first, so a
-   * second, reclassified entry keeps the key and the attempts of its row.
+   * Decodes a row into its ledger entries. A reversal or reinstatement may first have been recorded
+   * as a refund, so its row also yields a {@code RECLASSIFIED} refund that preserves the
+   * idempotency key and the retry state.
    */
   public static List<LedgerEntry> decode(RepaymentRow row, String paymentId) {
     ProviderRefund refund = refund(row, paymentId);
@@ -65,7 +67,7 @@ public final class EntryEncoding {
         : List.of(refund, new Reinstatement(id, paymentId, eventId, row.amount(), row.failedAt()));
   }
 
-  /** Returns whether a row is one of the encodings, so that it can be decoded. */
+  /** Returns whether a row matches a known encoding and can be decoded. */
   public static boolean isValid(RepaymentRow row) {
     long matched = Objects.requireNonNullElse(row.matchedAmount(), 0L);
     boolean isPending = row.kind() == null && row.movement() == null && row.failedAt() == null;
@@ -87,17 +89,19 @@ public final class EntryEncoding {
         };
   }
 
-  /** Returns whether a row is, or may once have been, money that the payer took back. */
+  /** Returns whether a row may record a chargeback, including one that was later reinstated. */
   public static boolean mayBeReversal(RepaymentRow row) {
     return row.kind() == null ? row.movement() != null : row.kind().endsWith(REVERSAL);
   }
 
-  /** Returns the id under which an entry appears in the history. */
+  /** Returns the event id of a refund in the payment history. */
   static String eventId(ProviderRefund refund) {
     return Objects.requireNonNullElse(refund.providerId(), "unidentified-" + refund.id());
   }
 
-  /** Decodes a row outside of its ledger. A row that is no refund is reclassified. */
+  /**
+   * Decodes a single row as a refund. A row of any other kind gets the state {@code RECLASSIFIED}.
+   */
   public static ProviderRefund refund(RepaymentRow row) {
     return refund(row, row.reference());
   }
@@ -133,7 +137,7 @@ public final class EntryEncoding {
     return row.movement() == null ? State.WITHDRAWN : State.FAILED;
   }
 
-  /** Returns the row for an entry that has none yet. */
+  /** Creates the row for a new entry. */
   static RepaymentRowBuilder newRow(LedgerEntry entry, long orderId) {
     RepaymentReason reason =
         entry instanceof ProviderRefund refund
@@ -184,7 +188,7 @@ public final class EntryEncoding {
     return row.failedAt == null && (REVERSAL.equals(row.kind) || NET_REVERSAL.equals(row.kind));
   }
 
-  /** Makes a row stop counting as a reversal. */
+  /** Marks a reversal row as offset, so that it is no longer subtracted from its payment. */
   static void offset(RepaymentRowBuilder row, Instant now) {
     row.kind = REVERSAL.equals(row.kind) ? OFFSET_REVERSAL : REPLACED;
     row.failedAt = now;

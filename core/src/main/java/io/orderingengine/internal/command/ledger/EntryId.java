@@ -5,9 +5,9 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The identity of a ledger entry. Entries are ordered by creation time and id.
+ * The identity of a ledger entry. Entries are ordered by creation time, then by id.
  *
- * @param key the idempotency key for the provider, or null for a lump sum and for entries from
+ * @param key the idempotency key for the provider; null for a lump-sum refund and for entries from
  *     before schema version 5
  */
 public record EntryId(long value, @Nullable String key, Instant createdAt)

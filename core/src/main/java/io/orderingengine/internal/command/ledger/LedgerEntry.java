@@ -1,6 +1,6 @@
 package io.orderingengine.internal.command.ledger;
 
-/** Money that has left a provider payment, is owed from it, or has come back to it. */
+/** A refund, reversal or reinstatement of a provider payment. */
 public sealed interface LedgerEntry permits ProviderRefund, Reversal, Reinstatement {
   EntryId entryId();
 

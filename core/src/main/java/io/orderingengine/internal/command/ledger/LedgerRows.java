@@ -20,12 +20,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads a {@link PaymentLedger} from its rows, and saves its changes. Each payment is an {@code
- * outside_payment} row; {@link EntryEncoding} has the table of the {@code repayment} rows. Used for
- * one decision, on one thread.
+ * Loads a {@link PaymentLedger} from its rows and saves its changes. Payments are stored as {@code
+ * outside_payment} rows, and entries as {@code repayment} rows (see {@link EntryEncoding}). Used
+ * for one decision; not thread-safe.
  */
 public final class LedgerRows {
-  /** Stays below the number of rows that a store's query returns. */
+  /**
+   * The maximum size of a ledger. It is below the row limit of the store's queries, so a ledger is
+   * always read completely.
+   */
   private static final int MAX_ROWS = 5_000;
 
   private final @Nullable DecisionContext context;
@@ -41,7 +44,7 @@ public final class LedgerRows {
   /**
    * Loads a ledger.
    *
-   * @param context null if the ledger is only read
+   * @param context the decision context, or null for a read-only ledger
    */
   public LedgerRows(OrderRows order, StoredLedger source, @Nullable DecisionContext context) {
     this.source = source;
@@ -70,11 +73,11 @@ public final class LedgerRows {
   }
 
   /**
-   * Makes the ledger agree with an order that one payment has paid. Another program may have
-   * written the order without its ledger rows, and missing rows must not turn into a refund.
+   * Aligns the ledger with an order that was paid by a single payment. Another program may have
+   * written the order without ledger rows, and the missing rows must not cause a refund.
    *
-   * @param paid what the payment has received, if it has no row
-   * @param held what the order holds once its pending refunds are sent
+   * @param paid the amount to assume as received if the payment has no row
+   * @param held the amount that the shop keeps after sending all pending refunds
    */
   public void assumePaid(String paymentId, long paid, long held) {
     assumedPayment = paymentId;
@@ -85,7 +88,10 @@ public final class LedgerRows {
     return Objects.requireNonNull(context, "the ledger is read-only");
   }
 
-  /** Returns an id that sorts after all others, whatever the clocks and ids of their processes. */
+  /**
+   * Returns an entry id that sorts after all existing entries, even if they were written by
+   * processes with other clocks or id ranges.
+   */
   private EntryId newId() {
     long id = context().nextId();
     Instant at = Collections.max(List.of(ledger.now(), order.order().modifiedAt()));
@@ -96,7 +102,7 @@ public final class LedgerRows {
     return newest;
   }
 
-  /** Brings the rows up to date with the ledger, without writing them. */
+  /** Encodes the ledger's entries into rows, without writing the rows. */
   public void encode() {
     for (LedgerEntry entry : ledger.entries()) {
       EntryEncoding.encode(
@@ -117,7 +123,7 @@ public final class LedgerRows {
     }
   }
 
-  /** Returns the sum of the rows that count as a payment's reversals. */
+  /** Returns the sum of a payment's reversal rows that are neither offset nor undone. */
   public long storedNetReversal(ProviderPayment payment) {
     return countedReversals(payment).mapToLong(row -> row.amount).reduce(0, Math::addExact);
   }
@@ -134,16 +140,16 @@ public final class LedgerRows {
     return Objects.requireNonNull(rows.get(id)).build(ledger.now());
   }
 
-  /** What a command has changed in a ledger. */
+  /** The kind of change that a command has made to a ledger. */
   public enum Change {
     NONE,
-    /** Only payments, pending refunds or attempts have changed. */
+    /** Only payments, pending refunds or retry state have changed. */
     BOOKKEEPING,
-    /** A refund, reversal or reinstatement was recorded, or has changed. */
+    /** A reported refund, reversal or reinstatement was added or changed. */
     EVENTS
   }
 
-  /** Writes the changes. */
+  /** Writes the changed rows and returns the kind of change. */
   public Change save() {
     encode();
     List<RepaymentRow> changed = changedRows();
@@ -153,7 +159,8 @@ public final class LedgerRows {
     }
     payments.forEach(this::save);
     changed.forEach(this::save);
-    // A refused payment grows without a new version of the order.
+    // Guard the unchanged payments, because a refused payment's total can rise without a new order
+    // version.
     ledger.payments().stream()
         .filter(payment -> !hasChanged(payment))
         .flatMap(payment -> Stream.ofNullable(storedPayments.get(payment.id())))
@@ -224,7 +231,7 @@ public final class LedgerRows {
     context().insert(Table.REPAYMENTS, row);
   }
 
-  /** Refuses a provider's event that would make the ledger too long to read. */
+  /** Throws if the ledger exceeds {@link #MAX_ROWS}, so that it never grows too large to read. */
   private void requireRoom() {
     if (ledger.payments().size() + storedEntries.size() > MAX_ROWS) {
       throw new IllegalStateException(

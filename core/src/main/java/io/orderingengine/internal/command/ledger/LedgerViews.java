@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the rows of a ledger to what the API returns. */
+/** Converts ledger rows to the types of the public API. */
 public final class LedgerViews {
   private LedgerViews() {}
 
-  /** Returns the events, oldest first. */
+  /** Returns the ledger's payment events, oldest first. */
   public static List<RecordedPaymentEvent> history(StoredLedger ledger) {
     Stream<RecordedPaymentEvent> received =
         ledger.payments().stream()

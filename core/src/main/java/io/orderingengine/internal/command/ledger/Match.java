@@ -2,7 +2,10 @@ package io.orderingengine.internal.command.ledger;
 
 import java.time.Instant;
 
-/** What {@link UnidentifiedRefunds} and {@link UntypedMovements} store about one refund. */
+/**
+ * The matching state of one refund, used by {@link UnidentifiedRefunds} and {@link
+ * UntypedMovements}.
+ */
 public final class Match {
   private final Instant changedAt;
   private long amount;
@@ -14,17 +17,20 @@ public final class Match {
     this.changedAt = changedAt;
   }
 
-  /** Returns the part of the refund that had already been recorded without an id. */
+  /** Returns how much of the refund was already recorded as refunds without a provider id. */
   public long amount() {
     return amount;
   }
 
-  /** Returns when an earlier command last changed the refund. */
+  /** Returns when the refund was last modified before the current command. */
   Instant changedAt() {
     return changedAt;
   }
 
-  /** Returns whether a deprecated call reported the money, which may then be a reversal. */
+  /**
+   * Returns whether the refund was reported through the deprecated API, and may therefore be a
+   * chargeback.
+   */
   public boolean isUntyped() {
     return isUntyped;
   }

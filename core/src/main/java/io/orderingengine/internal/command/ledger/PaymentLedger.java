@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The provider payments of one order, with their refunds, reversals and reinstatements. The order
- * compares what they {@linkplain #held hold} with what the shop may keep: a shortfall is due from
- * the customer, and an excess becomes pending refunds. Used for one decision, on one thread.
+ * compares the {@linkplain #held net amount} of the payments with the amount that the shop is
+ * entitled to. A shortfall is due from the customer, and an excess becomes pending refunds. Used
+ * for one decision; not thread-safe.
  */
 public final class PaymentLedger {
   private final Map<String, ProviderPayment> payments = new LinkedHashMap<>();
@@ -36,13 +37,14 @@ public final class PaymentLedger {
   }
 
   /**
-   * Returns what the order holds. A refused payment counts only if it has lost more than it got.
+   * Returns the net amount of all payments: receipts minus sent refunds and net reversals. A
+   * refused payment counts only if its net amount is negative.
    */
   public long held() {
     return held(ProviderPayment::held);
   }
 
-  /** Returns what the order held when the current command's payment arrived. */
+  /** Returns {@link #held}, but counts a payment first received by the current command in full. */
   public long heldOnReceipt() {
     return held(ProviderPayment::heldOnReceipt);
   }
@@ -52,7 +54,7 @@ public final class PaymentLedger {
         payment -> payment.isRefused() ? Math.min(0, payment.held()) : amount.applyAsLong(payment));
   }
 
-  /** Returns what the payments that count towards the order have received. */
+  /** Returns the total received, excluding refused payments. */
   public long received() {
     return payments().stream()
         .filter(payment -> !payment.isRefused())
@@ -60,7 +62,7 @@ public final class PaymentLedger {
         .reduce(0, (sum, more) -> sum + Math.min(more, Long.MAX_VALUE - sum));
   }
 
-  /** Returns what chargebacks and other reversals have taken back. */
+  /** Returns the net amount of chargebacks and other reversals. */
   public long takenBack() {
     return sum(ProviderPayment::takenBack);
   }
@@ -77,13 +79,13 @@ public final class PaymentLedger {
     return payments.containsKey(id);
   }
 
-  /** Returns a payment. One that the ledger does not have yet has received nothing. */
+  /** Returns the payment with this id, or an empty payment if the ledger does not contain it. */
   public ProviderPayment payment(String id) {
     ProviderPayment known = payments.get(id);
     return known == null ? new ProviderPayment(id, 0, false, entries) : known;
   }
 
-  /** Returns the payment with the most money available. */
+  /** Returns the payment with the largest refundable amount, excluding refused payments. */
   public ProviderPayment largestPayment() {
     return payments().stream()
         .filter(payment -> !payment.isRefused())
@@ -91,7 +93,7 @@ public final class PaymentLedger {
         .orElseThrow();
   }
 
-  /** Returns whether the current command has brought money. */
+  /** Returns whether the current command has increased the total received by any payment. */
   public boolean hasReceivedMore() {
     return payments().stream().anyMatch(ProviderPayment::hasReceivedMore);
   }
@@ -111,7 +113,7 @@ public final class PaymentLedger {
     return entries;
   }
 
-  /** Adds a payment unless the ledger has it, and returns the ledger's payment. */
+  /** Returns the payment with this id, adding it first if it is absent. */
   ProviderPayment open(String id, long received, boolean isRefused) {
     return payments.computeIfAbsent(
         id, unknown -> new ProviderPayment(id, received, isRefused, entries));
@@ -121,7 +123,9 @@ public final class PaymentLedger {
     open(paymentId, 0, false).receive(total);
   }
 
-  /** Records money that does not count towards the order, and is owed in full. */
+  /**
+   * Records a refused payment, which does not count towards the order and must be refunded in full.
+   */
   public void refuse(String paymentId, long total) {
     open(paymentId, 0, true).receive(total);
   }
@@ -148,13 +152,12 @@ public final class PaymentLedger {
     }
   }
 
-  /** Withdraws a pending refund. */
   void withdraw(ProviderRefund refund) {
     refund.end(State.WITHDRAWN, now);
     predecessor = refund;
   }
 
-  /** Replaces a pending refund by an equal one with a new key, and returns that. */
+  /** Replaces a pending refund with a copy that has a new idempotency key, and returns the copy. */
   ProviderRefund renew(ProviderRefund refund) {
     refund.end(State.WITHDRAWN, now);
     ProviderRefund renewed = addRefund(refund.paymentId(), refund.amount(), refund.reason());
@@ -163,8 +166,8 @@ public final class PaymentLedger {
   }
 
   /**
-   * Returns the refund that the current command has last failed or withdrawn, or null. If its money
-   * is still owed, the new refund continues it.
+   * Returns the last refund that the current command has failed or withdrawn, or null. If the
+   * amount is still owed, the replacement refund inherits this refund's payment and reason.
    */
   @Nullable ProviderRefund predecessor() {
     return predecessor;

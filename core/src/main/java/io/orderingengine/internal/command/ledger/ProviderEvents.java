@@ -8,9 +8,12 @@ import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Records a provider's events in a ledger, so that neither their order nor duplicates matter. */
+/** Records payment events in a ledger. Events may arrive in any order and more than once. */
 public record ProviderEvents(PaymentLedger ledger) {
-  /** Records an event, or returns the rejection if it was recorded with another amount. */
+  /**
+   * Records an event, or returns a rejection if the event was already recorded with a different
+   * amount.
+   */
   public @Nullable Rejection record(PaymentEvent event) {
     ProviderPayment payment = ledger.payment(event.paymentId());
     return switch (event.type()) {
@@ -47,7 +50,10 @@ public record ProviderEvents(PaymentLedger ledger) {
     return null;
   }
 
-  /** Returns the request that an event names. One refund never answers two requests. */
+  /**
+   * Returns the engine's refund request that has the event's idempotency key, or null. A refund
+   * that already resolved a request is not matched to a second, pending request.
+   */
   private static @Nullable ProviderRefund request(
       ProviderPayment payment, PaymentEvent event, @Nullable ProviderRefund known) {
     return payment
@@ -58,7 +64,10 @@ public record ProviderEvents(PaymentLedger ledger) {
         .orElse(null);
   }
 
-  /** Completes the engine's own request, or adds a refund that was made without the engine. */
+  /**
+   * Marks the engine's request as sent if it matches the event. Otherwise records a refund made
+   * outside the engine.
+   */
   private ProviderRefund markSent(
       ProviderPayment payment, PaymentEvent event, @Nullable ProviderRefund request) {
     long amount = event.amount().amount();
@@ -69,7 +78,10 @@ public record ProviderEvents(PaymentLedger ledger) {
     return request;
   }
 
-  /** Ends a request whose result is known. That may have been recorded before, without the key. */
+  /**
+   * Resolves a request once its resulting refund is identified. The refund may have been recorded
+   * earlier from an event without the idempotency key.
+   */
   private void resolve(ProviderRefund request, ProviderRefund result) {
     result.attempts().countAtLeast(Math.max(1, request.attempts().count()));
     result.attempts().resolve();

@@ -9,8 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One payment at a provider, and its amounts. Sums throw an {@link ArithmeticException} if they
- * overflow.
+ * A provider payment and its derived amounts. Sums throw {@link ArithmeticException} on overflow.
  *
  * <pre>
  * net reversal = max(0, reversed - reinstated)
@@ -18,20 +17,20 @@ import org.jspecify.annotations.Nullable;
  * available    = held - pending refunds
  * </pre>
  *
- * <p>A payment holds nothing until it is received. So refunds and reversals take effect after the
- * receipt, whichever was recorded first.
+ * <p>The held amount is zero until the payment is received. Refunds and reversals that were
+ * recorded early therefore take effect only after the receipt.
  */
 public final class ProviderPayment {
   private final String id;
   private final boolean isRefused;
 
-  /** The entries of all payments of the order. */
+  /** The entries of the whole ledger, including those of other payments. */
   private final List<LedgerEntry> entries;
 
   private final long receivedBefore;
   private long received;
 
-  /** Refunds that another program has made without writing entries. */
+  /** The sum of the refunds that another program has made without writing ledger entries. */
   private long unrecordedRefunds;
 
   ProviderPayment(String id, long received, boolean isRefused, List<LedgerEntry> entries) {
@@ -46,7 +45,10 @@ public final class ProviderPayment {
     return id;
   }
 
-  /** Returns whether {@code confirmPayment} rejected the payment, which is then owed in full. */
+  /**
+   * Returns whether {@code confirmPayment} rejected the payment, which must then be refunded in
+   * full.
+   */
   public boolean isRefused() {
     return isRefused;
   }
@@ -75,12 +77,18 @@ public final class ProviderPayment {
     return Math.subtractExact(received - unrecordedRefunds, Math.addExact(sent, netReversal()));
   }
 
-  /** Returns what the payment held right after its receipt, if this command has recorded that. */
+  /**
+   * Returns the full received amount if the current command recorded the first receipt, or {@link
+   * #held} otherwise.
+   */
   long heldOnReceipt() {
     return receivedBefore == 0 ? received : held();
   }
 
-  /** Returns what the payer has taken back. Untyped money may be a chargeback, so it counts. */
+  /**
+   * Returns the net amount charged back. Includes refunds reported through the deprecated API,
+   * because they may be chargebacks.
+   */
   long takenBack() {
     long untyped =
         sum(refunds().filter(refund -> refund.is(State.SENT) && refund.match().isUntyped()));
@@ -95,17 +103,17 @@ public final class ProviderPayment {
     return Math.subtractExact(held(), pending());
   }
 
-  /** Records a total received so far. The largest total applies. */
+  /** Records the cumulative total received. A total below the current total is ignored. */
   void receive(long total) {
     received = Math.max(received, total);
   }
 
-  /** Returns whether the current command has raised the total. */
+  /** Returns whether the current command has increased the total received. */
   boolean hasReceivedMore() {
     return received > receivedBefore;
   }
 
-  /** Treats everything beyond this amount as refunded, although no entry says so. */
+  /** Sets the available amount, treating the difference as refunds that have no ledger entry. */
   void assumeAvailable(long amount) {
     unrecordedRefunds = available() - amount;
   }
@@ -121,7 +129,10 @@ public final class ProviderPayment {
         .findFirst();
   }
 
-  /** Returns the report without a key that may answer the request that began at this time. */
+  /**
+   * Returns the reported refund that has no idempotency key but may be the result of the request
+   * sent at {@code requestedAt}.
+   */
   Optional<ProviderRefund> possibleAnswer(@Nullable Instant requestedAt) {
     return refunds()
         .filter(refund -> refund.isReported() && requestedAt != null)

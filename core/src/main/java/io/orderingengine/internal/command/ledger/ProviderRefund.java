@@ -6,8 +6,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund through a provider payment, requested by the engine or made outside it. Its amount never
- * changes: if another amount becomes owed, the refund is withdrawn and a new one follows.
+ * A refund of a provider payment, requested by the engine or made outside it. The amount is
+ * immutable: if the amount owed changes, the refund is withdrawn and a new refund is created.
  *
  * <pre>
  * PENDING ---&gt; SENT ---&gt; FAILED
@@ -17,26 +17,29 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class ProviderRefund implements LedgerEntry {
-  /** The state of a refund. Only a sent refund lowers what its payment holds. */
+  /** The state of a refund. Only a {@code SENT} refund reduces the net amount of its payment. */
   public enum State {
     /** The refund is owed. */
     PENDING,
-    /** The provider has accepted the refund, or somebody has paid it in another way. */
+    /** The provider has accepted the refund, or the refund was paid by other means. */
     SENT,
     /** The provider has reported a failure, so the shop still has the money. */
     FAILED,
-    /** The refund stopped being owed before it was known to be sent. */
+    /** The refund was cancelled while pending, for example because the amount is no longer owed. */
     WITHDRAWN,
-    /** Reported refunds have taken its place; see {@link UnidentifiedRefunds}. */
+    /**
+     * The refund had no provider id and was replaced by reported refunds; see {@link
+     * UnidentifiedRefunds}.
+     */
     REPLACED,
-    /** The money turned out to be a reversal or a reinstatement; see {@link UntypedMovements}. */
+    /** The entry turned out to be a reversal or a reinstatement; see {@link UntypedMovements}. */
     RECLASSIFIED
   }
 
   /**
-   * What has happened to a refund.
+   * A refund's state, provider id and transition times.
    *
-   * @param providerId the provider's id of the refund, or null if none was reported
+   * @param providerId the provider's id for the refund, or null if none was reported
    * @param closedAt when the refund stopped being pending, or null
    * @param voidedAt when the refund failed, was withdrawn or was replaced, or null
    */
@@ -120,7 +123,7 @@ public final class ProviderRefund implements LedgerEntry {
     return progress.providerId;
   }
 
-  /** Returns the idempotency key of its requests. */
+  /** Returns the idempotency key for this refund's provider requests. */
   public String key() {
     return Objects.requireNonNullElse(entryId.key(), "repayment-" + id());
   }
@@ -133,12 +136,12 @@ public final class ProviderRefund implements LedgerEntry {
     return is(State.PENDING);
   }
 
-  /** Returns whether the refund has a provider's id, and so is sent or has failed. */
+  /** Returns whether the refund has a provider id and is either sent or failed. */
   public boolean isReported() {
     return providerId() != null && (is(State.SENT) || is(State.FAILED));
   }
 
-  /** Returns whether an operator has paid the refund without the provider. */
+  /** Returns whether an operator has paid the refund manually, bypassing the provider. */
   public boolean isManual() {
     return manualId().equals(providerId());
   }
@@ -147,17 +150,17 @@ public final class ProviderRefund implements LedgerEntry {
     return "manual-" + id();
   }
 
-  /** Returns whether this reported refund is known to be the result of one of the engine's keys. */
+  /** Returns whether this reported refund is confirmed as the result of a request by the engine. */
   boolean answersARequest() {
     return attempts.count() > 0 && attempts.unresolvedSince() == null;
   }
 
-  /** Returns whether the refund can still get a provider's id. */
+  /** Returns whether a provider id can still be assigned to the refund. */
   boolean canBeReported() {
     return providerId() == null && !is(State.REPLACED) && !is(State.RECLASSIFIED);
   }
 
-  /** Returns whether the provider may have made this refund without the ledger knowing. */
+  /** Returns whether a request was sent for this refund and its result has not been recorded. */
   boolean hasUnknownOutcome() {
     return awaitsResult() && attempts.unresolvedSince() != null;
   }
@@ -170,13 +173,13 @@ public final class ProviderRefund implements LedgerEntry {
     return providerId() == null && !is(State.SENT);
   }
 
-  /** Records that the money has left, under the provider's id if there is one. */
+  /** Marks the refund as sent. {@code providerId} is null if the provider's id is unknown. */
   public void markSent(@Nullable String providerId, Instant now) {
     progress = new Progress(State.SENT, providerId, is(State.SENT) ? progress.closedAt : now, null);
     attempts.resolve();
   }
 
-  /** Moves the refund to a state in which it does not count. */
+  /** Moves the refund to a state in which it is neither pending nor sent. */
   void end(State state, Instant now) {
     progress =
         new Progress(

@@ -18,31 +18,39 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for sending an order's pending refunds. A sender takes the order's lease, records the
+ * Decides which of an order's pending refunds may be sent. A sender leases the order, records the
  * events that the provider lists, begins an attempt, and records its {@linkplain AttemptResults
- * result}. Every attempt that does not complete its refund counts towards a limit, so each refund
- * is sent or reaches an operator.
+ * result}. Every unsuccessful attempt counts towards a limit, so each refund is eventually sent or
+ * escalated to an operator.
  *
- * <p>A request's outcome stays unknown until its refund is recorded under its key, a later listing
- * of its payment succeeds, or an operator has checked. Until then no other refund of that payment
- * is sent, and none of the whole order if the request's amount is no longer owed.
+ * <p>A request's outcome is unknown until the refund is recorded with its idempotency key, a later
+ * listing of the payment's events succeeds, or an operator has checked. Until then, no other refund
+ * of that payment is sent. If the requested amount is no longer owed, no refund of the whole order
+ * is sent.
  */
 public record RefundAttempts(OrderId orderId, PaymentLedger ledger) {
   private static final String UNKNOWN_OUTCOME = "the outcome of the request with the key ";
 
-  /** The right to send an order's refunds until a time. It is stored with one refund. */
+  /**
+   * The exclusive, time-limited right to send an order's refunds. The lease is stored in the row of
+   * one refund.
+   */
   public record Lease(long refundId, Instant until, List<String> paymentIds) {}
 
   /**
-   * A request that may be sent under a lease.
+   * A refund request that may be sent under a lease.
    *
-   * @param unresolvedSince when the first request with this key began whose outcome is unknown
-   * @param isRepeat whether that is an earlier request than this one
+   * @param unresolvedSince the start time of the first request with this key whose outcome is
+   *     unknown
+   * @param isRepeat whether an earlier request with this key has an unknown outcome
    */
   public record Attempt(
       Lease lease, RefundRequest request, Instant unresolvedSince, boolean isRepeat) {}
 
-  /** Returns whether a refund may be tried, unless another refund of its order is leased. */
+  /**
+   * Returns whether a refund is due for an attempt. Does not check for leases on the order's other
+   * refunds.
+   */
   public static boolean isReady(ProviderRefund refund, Instant now) {
     return refund.isPending()
         && !refund.attempts().areExhausted()
@@ -54,7 +62,7 @@ public record RefundAttempts(OrderId orderId, PaymentLedger ledger) {
     return refund.isLeased(now) && refund.attempts().retryAt() == null;
   }
 
-  /** Takes the lease, if a refund is ready and no other sender has it. */
+  /** Acquires the order's lease if a refund is ready and no other sender holds the lease. */
   public Optional<Lease> lease(Duration time) {
     return next().map(refund -> lease(refund, time));
   }
@@ -80,9 +88,9 @@ public record RefundAttempts(OrderId orderId, PaymentLedger ledger) {
   }
 
   /**
-   * Begins the next attempt, or ends the lease if there is none.
+   * Begins the next attempt, or releases the lease if no refund can be sent.
    *
-   * @param listed the payments whose events were all recorded under this lease
+   * @param listed the ids of the payments whose events were all recorded under this lease
    */
   public Optional<Attempt> begin(
       Lease lease, Set<String> listed, Duration keyLifetime, Duration time) {
@@ -114,8 +122,9 @@ public record RefundAttempts(OrderId orderId, PaymentLedger ledger) {
   }
 
   /**
-   * Records that the ledger has all results of these refunds' requests. If a reported refund may be
-   * such a result, the provider would only replay it, so what is still owed gets a new key.
+   * Clears the unknown outcome of the selected refunds, after their results were checked with the
+   * provider. A pending refund whose request may have produced a reported refund gets a new
+   * idempotency key, because the provider would only replay the old key.
    */
   private void markChecked(Predicate<ProviderRefund> isChecked) {
     List<ProviderRefund> checked = ledger.refunds().filter(isChecked).toList();
@@ -132,7 +141,10 @@ public record RefundAttempts(OrderId orderId, PaymentLedger ledger) {
         .isPresent();
   }
 
-  /** Returns true, and stores why, if an unknown outcome could make this refund one too many. */
+  /**
+   * Returns whether {@code next} must wait because a request with an unknown outcome could cause a
+   * double refund. Also delays {@code next}, or escalates it if that request cannot be retried.
+   */
   private boolean isHeldBack(ProviderRefund next, Duration keyLifetime) {
     ProviderRefund unknown =
         ledger
@@ -169,8 +181,9 @@ public record RefundAttempts(OrderId orderId, PaymentLedger ledger) {
   }
 
   /**
-   * Ends the backoff of all pending refunds. Unknown outcomes count as checked only if this refund
-   * needs an operator: otherwise an attempt may have been made after the operator looked.
+   * Resets the backoff of all pending refunds at an operator's request. Clears unknown outcomes
+   * only if the chosen refund needs an operator; otherwise a new attempt may have started after the
+   * operator checked with the provider.
    */
   public @Nullable Rejection retry(long refundId) {
     ProviderRefund chosen = ledger.refund(refundId);
@@ -188,14 +201,17 @@ public record RefundAttempts(OrderId orderId, PaymentLedger ledger) {
     return null;
   }
 
-  /** The error of a refund names only the requests that hold it back. */
+  /**
+   * Returns whether an operator who retries {@code chosen} has also checked {@code unknown}. The
+   * error shown for a refund mentions only the requests that block that refund.
+   */
   private static boolean isCheckedWith(ProviderRefund chosen, ProviderRefund unknown) {
     return !unknown.isPending() || unknown.paymentId().equals(chosen.paymentId());
   }
 
   /**
-   * Records that an operator has paid a refund. It counts as an attempt, so that it is never
-   * matched with a refund that the provider reports.
+   * Records that an operator has paid a refund manually. The payment counts as an attempt, so that
+   * it is never matched with a refund that the provider reports.
    */
   public @Nullable Rejection payManually(long refundId) {
     ProviderRefund refund = ledger.refund(refundId);

@@ -8,17 +8,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a ledger's pending refunds equal to the amount that is owed.
+ * Adjusts a ledger's pending refunds so that they add up to the amount owed to the customer.
  *
- * @param isTracked false if the application sends the money itself, so that it counts as sent
+ * @param isTracked false if the application sends refunds itself; new refunds are then recorded as
+ *     sent
  */
 public record RefundQueue(PaymentLedger ledger, boolean isTracked) {
   /**
-   * Withdraws and adds pending refunds. A refused payment is owed in full. No payment owes more
-   * than it holds.
+   * Withdraws and adds pending refunds to match {@code owed}. Refused payments are refunded in
+   * full. A payment's pending refunds never exceed its net amount.
    *
-   * @param owed what the order holds beyond what the shop may keep
-   * @param preferred the payment to refund before the largest, or null
+   * @param owed the amount by which the payments exceed what the shop is entitled to
+   * @param preferred the id of the payment to refund first, or null
    */
   public void settle(long owed, @Nullable String preferred, RepaymentReason reason) {
     for (ProviderPayment payment : ledger.payments()) {
@@ -47,8 +48,8 @@ public record RefundQueue(PaymentLedger ledger, boolean isTracked) {
   }
 
   /**
-   * Withdraws pending refunds until their sum fits, and returns that sum. The newest goes first,
-   * and one that may have been sent goes last.
+   * Withdraws pending refunds until their sum is at most {@code limit}, and returns the remaining
+   * sum. Withdraws the newest first, and refunds that may already have been sent last.
    */
   private long withdrawBeyond(long limit, Stream<ProviderRefund> refunds) {
     List<ProviderRefund> pending =
@@ -66,7 +67,7 @@ public record RefundQueue(PaymentLedger ledger, boolean isTracked) {
     return sum;
   }
 
-  /** Adds a pending refund. One that follows a failed refund also continues its backoff. */
+  /** Adds a pending refund. If it replaces a failed refund, it continues that refund's backoff. */
   private void owe(ProviderPayment payment, long amount, RepaymentReason cause) {
     ProviderRefund earlier = ledger.predecessor();
     RepaymentReason reason =

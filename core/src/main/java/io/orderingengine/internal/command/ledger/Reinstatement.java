@@ -2,7 +2,9 @@ package io.orderingengine.internal.command.ledger;
 
 import java.time.Instant;
 
-/** Reversed money that the provider has returned to the shop, for example after a won dispute. */
+/**
+ * A reversed amount that the provider has returned to the shop, for example after a won dispute.
+ */
 public record Reinstatement(
     EntryId entryId, String paymentId, String eventId, long amount, Instant recordedAt)
     implements LedgerEntry {}

@@ -4,7 +4,7 @@ import io.orderingengine.spi.RepaymentRow;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** The columns of a {@link RepaymentRow} by name. */
+/** A mutable builder for {@link RepaymentRow}. */
 final class RepaymentRowBuilder {
   private final EntryId id;
   private final long orderId;

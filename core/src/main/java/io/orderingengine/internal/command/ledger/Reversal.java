@@ -4,9 +4,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chargeback, or another reversal of a payment.
+ * A chargeback or other reversal of a payment.
  *
- * @param undoneAt when a deprecated call reported the whole reversal as failed, or null
+ * @param undoneAt when the deprecated API reported that the whole reversal failed, or null
  */
 public record Reversal(
     EntryId entryId,

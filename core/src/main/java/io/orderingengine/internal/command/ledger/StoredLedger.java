@@ -11,22 +11,22 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The rows of an order's ledger, as they were read.
+ * The stored rows of an order's ledger.
  *
- * @param paymentIds the payment id of each stored reference that differs from it
+ * @param paymentIds the payment ids by stored reference, only where the two differ
  */
 public record StoredLedger(
     List<OutsidePaymentRow> payments, List<RepaymentRow> entries, Map<String, String> paymentIds) {
   public static final StoredLedger EMPTY = new StoredLedger(List.of(), List.of(), Map.of());
 
-  /** The length to which a reference is cut before it gets a suffix. */
+  /** The length to which a payment reference is truncated before an order suffix is appended. */
   private static final int SHORTENED = 230;
 
   public static StoredLedger read(OrderRows order, StoreQueries queries) {
     return read(order, queries.outsidePayments(order.order().id()), queries);
   }
 
-  /** Completes a ledger whose payments were read after the order. */
+  /** Reads the rest of a ledger. {@code payments} must have been read after {@code order}. */
   public static StoredLedger read(
       OrderRows order, List<OutsidePaymentRow> payments, StoreQueries queries) {
     if (payments.isEmpty() && order.payment().reference() == null) {
@@ -36,7 +36,7 @@ public record StoredLedger(
         payments, queries.repayments(order.order().id()), paymentIds(order, payments, queries));
   }
 
-  /** Returns the ledger of rows that were read together with those of other orders. */
+  /** Creates a ledger from rows that were already read in a batch. */
   public static StoredLedger of(
       OrderRows order,
       List<OutsidePaymentRow> payments,
@@ -50,10 +50,14 @@ public record StoredLedger(
   }
 
   /**
-   * References are unique, so upgrades and imports append " #" and the order's id to a payment id
-   * that several orders have used: the id that paid the order, a refused one, or another that an
-   * import has dated at the time of payment. An id can also end that way by itself, as "Invoice
-   * #17" does. Schema version 6 cut such an id too, and stored its entries under the shortened one.
+   * Maps stored references to the original payment ids.
+   *
+   * <p>References must be unique, so upgrades and imports append " #" and the order id to a payment
+   * id that several orders share. The suffix is removed from the payment that paid the order, from
+   * refused payments, and from imported payments dated at the order's payment time.
+   *
+   * <p>A genuine id can also end with such a suffix, as in "Invoice #17". Schema version 6 stripped
+   * that suffix too and stored the entries under the shortened id, which is mapped back here.
    */
   private static Map<String, String> paymentIds(
       OrderRows order, List<OutsidePaymentRow> payments, StoreQueries queries) {

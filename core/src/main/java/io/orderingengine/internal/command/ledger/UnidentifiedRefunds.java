@@ -10,15 +10,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Matches a payment's reported refunds with those that were recorded without a provider's id: by
- * the deprecated {@code done}, without refund tracking, or as a lump sum of an upgrade or import.
- * Without such refunds, a report simply adds a sent refund.
+ * Matches the refunds that a provider reports against a payment's unidentified refunds, so that no
+ * refund is counted twice. An unidentified refund is a sent refund without a provider id. It comes
+ * from the deprecated {@code done} method, from running without refund tracking, or from a lump sum
+ * written by an upgrade or import. If there are none, a reported refund is simply added as sent.
  *
- * <p>An unidentified refund must not count again when the provider reports it. So a report first
- * uses up unidentified refunds, unless it is the result of one of the engine's own requests. It
- * stores how much it has used, and gives that back if it turns out to be such a result. A report
- * without a key that may answer an unresolved request uses up nothing until that request turns out
- * to have another result.
+ * <p>A reported refund first consumes unidentified refunds, unless it is the result of a request by
+ * the engine. The consumed amount is stored, and is restored if the refund later turns out to be
+ * such a result. A reported refund that has no idempotency key and may belong to an unresolved
+ * request consumes nothing until that request is resolved by a different refund.
  */
 public record UnidentifiedRefunds(PaymentLedger ledger, ProviderPayment payment) {
   /** Adds a refund that the provider has reported. */
@@ -27,9 +27,9 @@ public record UnidentifiedRefunds(PaymentLedger ledger, ProviderPayment payment)
   }
 
   /**
-   * Adds money that a deprecated call has reported. It may be a chargeback, so it uses up only lump
-   * sums, and only if they can contain it. The rest of a sent refund is such a sum, if another
-   * refund was reported first and took a part.
+   * Adds a refund that was reported through the deprecated API. It may be a chargeback, so it
+   * consumes only lump sums, and only if they can contain its amount. The remainder of a partly
+   * consumed refund also counts as a lump sum.
    */
   public ProviderRefund addUntyped(String providerId, long amount) {
     Predicate<ProviderRefund> isLumpSum = refund -> refund.entryId().key() == null;
@@ -42,8 +42,8 @@ public record UnidentifiedRefunds(PaymentLedger ledger, ProviderPayment payment)
   }
 
   /**
-   * Reuses an entry with the same amount if there is one. That changes no sum, but keeps the id
-   * that a deprecated refund job knows.
+   * Records a reported refund, reusing an entry with the same amount if possible. Reuse does not
+   * affect any sum, but preserves the entry id that a refund job on the deprecated API refers to.
    */
   private ProviderRefund add(String providerId, long amount, Predicate<ProviderRefund> mayUseUp) {
     Instant requestedAt = unansweredRequest(amount);
@@ -68,7 +68,10 @@ public record UnidentifiedRefunds(PaymentLedger ledger, ProviderPayment payment)
     return refund;
   }
 
-  /** Returns when an unresolved request for this amount began that no report may answer yet. */
+  /**
+   * Returns the start time of an unresolved request for this amount that has no candidate result
+   * yet, or null.
+   */
   private @Nullable Instant unansweredRequest(long amount) {
     return withAmount(amount)
         .filter(ProviderRefund::hasUnknownOutcome)
@@ -79,8 +82,8 @@ public record UnidentifiedRefunds(PaymentLedger ledger, ProviderPayment payment)
   }
 
   /**
-   * Excludes the result of the engine's own request from matching. A report that was taken for the
-   * request's possible answer is matched instead.
+   * Excludes the confirmed result of an engine request from matching. Any other refund that was a
+   * candidate result for the request is matched instead.
    */
   void exclude(ProviderRefund result, @Nullable Instant requestedAt) {
     giveBack(result);
@@ -93,7 +96,7 @@ public record UnidentifiedRefunds(PaymentLedger ledger, ProviderPayment payment)
             });
   }
 
-  /** Takes up to this amount from the unidentified refunds, and returns how much that was. */
+  /** Consumes up to {@code amount} of the unidentified refunds, and returns the amount consumed. */
   private long useUp(long amount, Predicate<ProviderRefund> mayUseUp) {
     long rest = amount;
     for (ProviderRefund refund : unidentified().filter(mayUseUp).toList()) {
@@ -106,7 +109,10 @@ public record UnidentifiedRefunds(PaymentLedger ledger, ProviderPayment payment)
     return amount - rest;
   }
 
-  /** Gives back what a report has used up. Refunds that were reported since then get it first. */
+  /**
+   * Restores the amount that {@code report} has consumed. Refunds reported later consume the amount
+   * first, and the rest becomes a lump sum.
+   */
   void giveBack(ProviderRefund report) {
     long rest = report.match().amount();
     report.match().setAmount(0);

@@ -7,12 +7,16 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Matches a payment's reversals and reinstatements with money that the deprecated {@code returned}
- * and {@code failed} have reported. Those calls do not tell a refund from a chargeback, so the
- * ledger treats their money as a refund until an event with the same id shows its type.
+ * Matches a payment's reversals and reinstatements against untyped events: the amounts reported
+ * through the deprecated {@code returned} and {@code failed} methods. Those methods do not
+ * distinguish refunds from chargebacks, so the ledger treats an untyped event as a refund until a
+ * typed event with the same id arrives.
  */
 record UntypedMovements(PaymentLedger ledger, ProviderPayment payment) {
-  /** Returns the entry that already stands for a reversal, and gives that entry its type. */
+  /**
+   * Returns the untyped entry that already records this reversal, and reclassifies the entry as a
+   * reversal if the amounts match.
+   */
   Optional<LedgerEntry> findReversal(PaymentEvent event) {
     ProviderRefund untyped = untyped(event.id()).orElse(null);
     if (untyped == null) {
@@ -29,8 +33,9 @@ record UntypedMovements(PaymentLedger ledger, ProviderPayment payment) {
   }
 
   /**
-   * Returns the failed entry that already stands for a reinstatement. A failure always covers the
-   * whole reversal, so a reinstatement of another amount corrects it.
+   * Returns the failed entry that already records this reinstatement. A failure always undoes the
+   * whole reversal, so a reinstatement with a different amount restores the reversal and returns
+   * empty.
    */
   Optional<LedgerEntry> findReinstatement(PaymentEvent event) {
     long amount = event.amount().amount();

@@ -1,14 +1,15 @@
 /**
- * An order's provider payments, and the refunds that are owed through them. There are three parts:
+ * An order's provider payments and their refunds. The package has three parts:
  *
  * <ol>
- *   <li>The ledger, which explains all amounts. Start with {@code ProviderPayment} and {@code
- *       PaymentLedger}. {@code ProviderEvents} records webhooks, {@code RefundQueue} keeps the
- *       pending refunds equal to the amount owed, and {@code RefundAttempts} decides what is sent.
- *   <li>Its storage: {@code EntryEncoding} has the table of the encodings, and {@code LedgerRows}
+ *   <li>The ledger, from which all amounts are derived. Start with {@code ProviderPayment} and
+ *       {@code PaymentLedger}. {@code PaymentEventRecorder} records webhooks, {@code
+ *       PendingRefundReconciler} keeps the pending refunds equal to the amount owed, and {@code
+ *       RefundScheduler} decides which refund is sent next.
+ *   <li>Storage: {@code LedgerEntryEncoding} defines the row format, and {@code LedgerPersistence}
  *       loads and saves the rows.
- *   <li>Matching, which only deprecated calls and old data need: {@code UnidentifiedRefunds} and
- *       {@code UntypedMovements}.
+ *   <li>Matching, which is needed only for the deprecated API and old data: {@code
+ *       UnidentifiedRefundMatcher} and {@code UntypedEventMatcher}.
  * </ol>
  */
 @NullMarked

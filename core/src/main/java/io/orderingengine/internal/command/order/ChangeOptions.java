@@ -4,9 +4,9 @@ import io.orderingengine.check.Require;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a view of the orders adds to each command.
+ * The modifiers, such as {@code ifVersion} and {@code withReason}, that apply to an order command.
  *
- * @param version the version that the order must have, or null for any
+ * @param version the version that the order must have, or null for any version
  * @param reason the reason to store with the change, or null
  * @param restocks whether a cancellation puts the units back into stock
  */
@@ -21,7 +21,10 @@ public record ChangeOptions(@Nullable Long version, @Nullable String reason, boo
     return new ChangeOptions(version, Require.text("reason", text, Require.TEXT), restocks);
   }
 
-  /** Throws if a version is required of a call that does not change one existing order. */
+  /**
+   * Throws if {@code ifVersion} was set. Used by calls that do not change exactly one existing
+   * order.
+   */
   public void requireNoVersion(String call) {
     if (version != null) {
       throw new IllegalStateException(

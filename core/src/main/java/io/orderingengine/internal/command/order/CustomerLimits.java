@@ -23,14 +23,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many units of limited options a customer can still buy. Orders take them from counters that
- * never fall below zero, and give back what is returned. Options that share a limit share the
- * counter of one of them. If a limit changes, the next order adjusts the counter.
+ * Enforces per-customer purchase limits. Each customer has a counter of remaining units per limited
+ * option. Orders decrement the counter, which never falls below zero, and returns increment it.
+ * Options with a shared limit use one counter. If a limit changes, the customer's next order
+ * adjusts the counter.
  */
 final class CustomerLimits {
   private CustomerLimits() {}
 
-  /** Names the row that counts what the customer buys of an option, if it has a limit. */
+  /** Adds the key of the user's counter for the option, if the option has a limit. */
   static void name(UserId user, ProductOptionRow option, RowKeys.Builder keys) {
     if (option.limitCounterId() != null) {
       keys.row(key(user, option.limitCounterId()));
@@ -42,9 +43,10 @@ final class CustomerLimits {
   }
 
   /**
-   * What an order wants of one counter.
+   * The units that an order requests from one counter.
    *
-   * @param option the option, or that with the lowest limit of those that share the counter
+   * @param option the limited option; if several share the counter, the option with the lowest
+   *     limit
    */
   private record Wanted(ProductOptionRow option, long units) {
     long limit() {
@@ -55,12 +57,15 @@ final class CustomerLimits {
       return new Wanted(other.limit() < limit() ? other.option : option, units + other.units);
     }
 
-    /** What is left for the order. There is no row before the customer's first one. */
+    /**
+     * Returns how many units the customer may still buy. {@code row} is null before the first
+     * purchase.
+     */
     long left(@Nullable CustomerLimitRow row) {
       return row == null ? limit() : Math.max(0, row.leftUnder(limit()));
     }
 
-    /** The row of the customer's first order. */
+    /** Creates the counter row for the customer's first purchase. */
     CustomerLimitRow first(long id, UserId user, long counter, Instant now) {
       return new CustomerLimitRow(id, user.value(), counter, limit(), limit() - units, now, now);
     }
@@ -78,7 +83,7 @@ final class CustomerLimits {
     return wanted;
   }
 
-  /** Rejects an order that wants more than is left. */
+  /** Returns a rejection if the order exceeds a purchase limit, or null otherwise. */
   static @Nullable Rejection check(Checkout order, ProductOptionRow[] options, Rows rows) {
     for (Map.Entry<Long, Wanted> each : wanted(order, options).entrySet()) {
       Wanted wanted = each.getValue();
@@ -91,7 +96,9 @@ final class CustomerLimits {
     return null;
   }
 
-  /** Takes the units, and returns the id of each counter's row. */
+  /**
+   * Subtracts the ordered units from the customer's counters. Returns the row ids by counter id.
+   */
   static Map<Long, Long> take(Checkout order, ProductOptionRow[] options, DecisionContext context) {
     Instant now = context.now();
     Map<Long, Wanted> all = wanted(order, options);
@@ -111,7 +118,7 @@ final class CustomerLimits {
     return taken;
   }
 
-  /** Names the rows from which the units of these items were taken. */
+  /** Adds the keys of the counters that these order items were subtracted from. */
   static void name(List<OrderItemRow> items, RowKeys.Builder keys) {
     List<Long> ids =
         items.stream().map(OrderItemRow::customerLimitId).filter(Objects::nonNull).toList();

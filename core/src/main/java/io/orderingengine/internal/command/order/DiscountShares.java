@@ -3,16 +3,18 @@ package io.orderingengine.internal.command.order;
 import java.math.BigInteger;
 
 /**
- * Splits an order's discount over its lines in proportion to their totals, to the last unit, by the
- * method of the largest remainder (Hare-Niemeyer): each line gets its share rounded down, and what
- * is left goes, a unit each, to the lines with the largest remainders, the earlier line first.
+ * Splits an order's discount among its lines in proportion to their totals, using the largest
+ * remainder method (Hare-Niemeyer). Each line gets its share rounded down. The remaining currency
+ * units go to the lines with the largest remainders, one each; ties go to the earlier line.
  */
 final class DiscountShares {
   private DiscountShares() {}
 
   /**
+   * Returns each line's share of the discount. The shares add up to exactly {@code discount}.
+   *
    * @param discount at most the sum of the line totals
-   * @param lineTotals none below zero, and their sum within 64 bits
+   * @param lineTotals non-negative totals whose sum fits in a {@code long}
    */
   static long[] of(long discount, long[] lineTotals) {
     long[] shares = new long[lineTotals.length];
@@ -52,7 +54,7 @@ final class DiscountShares {
     }
   }
 
-  /** The index of the largest value, or the first of several. */
+  /** Returns the index of the first largest value. */
   private static int largest(long[] remainders) {
     int largest = 0;
     for (int i = 1; i < remainders.length; i++) {

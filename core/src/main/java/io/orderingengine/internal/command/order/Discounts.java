@@ -21,14 +21,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The discounts of an order. They all come off the goods, which become free at most: first each
- * item's own discount, then the application's discount on the order, and then the coupon. The items
- * share the last two in proportion to what they cost after their own. Used by one thread.
+ * Calculates the discounts of an order. Discounts apply only to the goods and never exceed their
+ * price. Item discounts apply first, then the application's order discount, then the coupon. The
+ * order discount and the coupon are split among the items in proportion to their discounted prices.
+ * Not thread-safe.
  */
 final class Discounts {
   private final long[] ofItems;
 
-  /** What the goods of each item cost after its own discount. */
+  /** Each item's price after its item discount. */
   private final long[] net;
 
   private long netSum;
@@ -41,7 +42,10 @@ final class Discounts {
     net = new long[items];
   }
 
-  /** Returns the application's own discounts of a stored order, or null if they are unknown. */
+  /**
+   * Returns the item and order discounts of a stored order, or null if they were not stored
+   * separately from the coupon.
+   */
   static @Nullable Discounts withoutCoupon(OrderRow order, List<OrderItemRow> items) {
     if (order.ownDiscount() == null && order.discountAmount() > 0) {
       return null;
@@ -67,7 +71,10 @@ final class Discounts {
     ofOrder = Math.min(netSum, amount);
   }
 
-  /** Applies an issued coupon that the command has named, or returns why the user cannot use it. */
+  /**
+   * Applies an issued coupon, or returns a rejection if the user cannot use it. The command's keys
+   * must include the issued coupon.
+   */
   @Nullable Rejection applyCoupon(IssuedCouponId id, long userId, DecisionContext context) {
     IssuedCouponRow issued = context.find(Table.ISSUED_COUPONS, id.value());
     if (issued == null || issued.userId() != userId) {
@@ -102,7 +109,7 @@ final class Discounts {
     return itemsSum + ofOrder + ofCoupon;
   }
 
-  /** Returns the part of all discounts that belongs to each item. */
+  /** Returns each item's share of the total discount. */
   long[] shares() {
     long[] shares = DiscountShares.of(ofOrder + ofCoupon, net);
     for (int i = 0; i < shares.length; i++) {

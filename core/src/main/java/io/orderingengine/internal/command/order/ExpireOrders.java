@@ -10,18 +10,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Cancels expired orders. Orders that were paid or cancelled since they were found stay unchanged.
+ * Cancels overdue orders. Skips orders that were paid or cancelled after the lookup.
  *
- * @param grace how long open payments keep an overdue order
+ * @param grace how long open payments may delay an order's expiry
  */
 public record ExpireOrders(List<KnownOrder> orders, RefundTracking tracking, Duration grace)
     implements Command<ExpireOrders.Result> {
   /**
-   * What has become of the orders.
+   * The result of expiring a batch of orders.
    *
    * @param expired the number of cancelled orders
-   * @param broken the ids of those that stay unchanged, because they refer to rows that are gone or
-   *     their money does not fit into the balance
+   * @param broken the ids of the orders that cannot be cancelled, because they refer to missing
+   *     rows or their refund would overflow the balance
    */
   public record Result(int expired, List<Long> broken) {}
 

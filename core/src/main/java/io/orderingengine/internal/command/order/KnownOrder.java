@@ -24,10 +24,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order as it was looked up, so that a command can name its rows.
+ * An order and its related rows, read before a command runs so that the command can declare its
+ * keys.
  *
- * @param hasLedger whether its payments and repayments were read
- * @param openPayments the payments that were open
+ * @param hasLedger whether the provider payments and ledger entries were read
+ * @param openPayments the payments that were open at the time of the read
  */
 public record KnownOrder(
     OrderRows rows,
@@ -36,9 +37,9 @@ public record KnownOrder(
     List<OpenPaymentRow> openPayments,
     List<ShipmentItemRow> shipmentItems) {
   /**
-   * Reads the ledger of an order that may hold provider money.
+   * Reads an order's related rows. Skips the ledger if the order has no provider payments.
    *
-   * @param needsLedger whether to read it in any case
+   * @param needsLedger true to read the ledger unconditionally
    */
   public static KnownOrder of(OrderRows rows, boolean needsLedger, StoreQueries queries) {
     boolean hasLedger = needsLedger || holdsProviderMoney(rows);
@@ -46,9 +47,9 @@ public record KnownOrder(
   }
 
   /**
-   * Completes an order whose provider payments were read after its rows.
+   * Reads the remaining related rows of an order whose provider payments are already loaded.
    *
-   * @param payments null if the ledger is not needed
+   * @param payments the payments, read after {@code rows}; null if the ledger is not needed
    */
   public static KnownOrder of(
       OrderRows rows, @Nullable List<OutsidePaymentRow> payments, StoreQueries queries) {
@@ -62,7 +63,7 @@ public record KnownOrder(
         rows.hasShipmentItems() ? queries.shipmentItems(rows.order().id()) : List.of());
   }
 
-  /** Reads the ledgers of several orders, but neither their shipments nor their open payments. */
+  /** Reads the ledgers of several orders. Does not read shipments or open payments. */
   public static List<KnownOrder> withLedgers(List<OrderRows> orders, StoreQueries queries) {
     RowIds ids = RowIds.of(orders, rows -> rows.order().id());
     Map<Long, List<OutsidePaymentRow>> payments =
@@ -107,7 +108,7 @@ public record KnownOrder(
     return of(Objects.requireNonNull(queries.order(rows.order().id())), hasLedger, queries);
   }
 
-  /** Names the rows that every change of the order needs. */
+  /** Adds the keys of the rows that every change to the order needs. */
   RowKeys.Builder name(RowKeys.Builder keys) {
     keys.row(Table.ORDERS, rows.order().id()).row(Table.PAYMENTS, rows.payment().id());
     keys.rows(Table.ORDER_ITEMS, RowIds.of(rows.items(), OrderItemRow::id));
@@ -127,7 +128,7 @@ public record KnownOrder(
         : keys.row(Table.BALANCES, rows.order().userId());
   }
 
-  /** Returns whether the order needs no rows but those that were looked up. */
+  /** Returns whether the prefetched rows still include every row that the order needs. */
   boolean isCurrent(DecisionContext context) {
     OrderRow order = context.get(Table.ORDERS, rows.order().id());
     return (order.issuedCouponId() == null
@@ -139,14 +140,18 @@ public record KnownOrder(
         && isLedgerCurrent(order, context);
   }
 
-  /** Each shipment gives the order a new version. */
+  /**
+   * Returns whether the prefetched shipments are complete. Every shipment increments the order's
+   * version.
+   */
   private boolean areShipmentsCurrent(OrderRow order, DecisionContext context) {
     return order.version() == rows.order().version() || !current(context).hasShipmentItems();
   }
 
   /**
-   * Each change gives the order a new version, except that a process of version 5 adds a surplus to
-   * a payment without one.
+   * Returns whether the prefetched ledger is up to date. Payments are compared in addition to the
+   * order's version, because engines on schema version 5 record an overpayment without incrementing
+   * the version.
    */
   private boolean isLedgerCurrent(OrderRow order, DecisionContext context) {
     return hasLedger
@@ -156,7 +161,7 @@ public record KnownOrder(
         : !holdsProviderMoney(order, context.get(Table.PAYMENTS, rows.payment().id()));
   }
 
-  /** Loads the ledger as a decision sees it. */
+  /** Loads the ledger, using the current entry rows from {@code context}. */
   LedgerRows loadLedger(OrderRows current, DecisionContext context) {
     List<RepaymentRow> entries =
         ledger.entries().stream().map(row -> context.get(Table.REPAYMENTS, row.id())).toList();
@@ -164,7 +169,7 @@ public record KnownOrder(
         current, new StoredLedger(ledger.payments(), entries, ledger.paymentIds()), context);
   }
 
-  /** Returns the facts as they were read. */
+  /** Returns the order's state and amounts at the time of the read. */
   public OrderFacts facts() {
     return new OrderFacts(rows, load(rows, ledger, null).ledger());
   }

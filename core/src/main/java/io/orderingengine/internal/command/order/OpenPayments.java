@@ -22,20 +22,28 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The provider payments of one order that have begun and may still bring money. Each has a time at
- * which maintenance asks the provider to close it: the order's deadline, or at once if the order
- * needs no more money. Used for one decision, on one thread.
+ * Manages an order's open payments: provider payments that have started and may still succeed. Each
+ * open payment has a check time, at which maintenance asks the provider to close it. The check time
+ * is the order's deadline, or immediately if nothing is due. Used for one decision; not
+ * thread-safe.
  *
- * <p>The order's row stores how many are open. So other orders need no query for them, and opening
- * a payment conflicts with the order's expiry, without giving the order a new version.
+ * <p>The order row stores the number of open payments. Orders without open payments therefore need
+ * no extra query, and opening a payment conflicts with a concurrent expiry without incrementing the
+ * order's version.
  */
 public final class OpenPayments {
   private static final int MAX_OPEN = 100;
 
-  /** Longer than a provider call takes. If the process dies, another asks after this time. */
+  /**
+   * The lease on a close request, longer than any provider call. If the process crashes, another
+   * process retries after the lease expires.
+   */
   private static final Duration LEASE = Duration.ofMinutes(5);
 
-  /** Longer than any authorization or bank debit lasts. An older payment keeps no order. */
+  /**
+   * The age after which an open payment stops delaying its order's expiry. No authorization or bank
+   * debit lasts this long.
+   */
   private static final Duration MAX_AGE = Duration.ofDays(180);
 
   private static final Duration MIN_BACKOFF = Duration.ofSeconds(10);
@@ -53,7 +61,10 @@ public final class OpenPayments {
     rows.forEach(row -> open.put(row.reference(), row));
   }
 
-  /** Records that a payment has begun. The command must name its keys. */
+  /**
+   * Records that a payment has started. The command's keys must include the payment id in both the
+   * open payments and the provider payments.
+   */
   @Nullable Rejection open(String paymentId) {
     OpenPaymentRow known = context.find(Table.OPEN_PAYMENTS.key(paymentId));
     OrderId owner = known == null ? aggregate.otherOwner(paymentId) : OrderId.of(known.orderId());
@@ -84,14 +95,16 @@ public final class OpenPayments {
     }
   }
 
-  /** Takes the lease on a payment that is due, and returns what to ask the provider. */
+  /**
+   * Leases a payment whose check time has passed, and returns the close request for the provider.
+   */
   public Optional<CloseRequest> claim(String paymentId) {
     OpenPaymentRow row = open.get(paymentId);
     Instant now = context.now();
     if (row == null || !FromRows.isOver(row.checkAt(), now)) {
       return Optional.empty();
     }
-    if (checkAt(order).isAfter(now)) { // a process of schema version 6 has accepted the order
+    if (checkAt(order).isAfter(now)) { // an engine on schema version 6 accepted the order unpaid
       schedule(row, checkAt(order));
       return Optional.empty();
     }
@@ -107,7 +120,10 @@ public final class OpenPayments {
     return FromRows.isOver(row.createdAt().plus(MAX_AGE), context.now());
   }
 
-  /** Keeps the order until the next check of a payment that is authorized or processing. */
+  /**
+   * Schedules the next check of an authorized or processing payment, and postpones the order's
+   * deadline until then.
+   */
   public void keepFor(String paymentId, Duration time) {
     OpenPaymentRow row = open.get(paymentId);
     if (row != null && isWanted(row)) {
@@ -135,7 +151,8 @@ public final class OpenPayments {
   }
 
   /**
-   * Follows a change of the order: closes the payments that have paid it, and reschedules others.
+   * Updates the open payments after a change to the order. Closes the payments that have paid the
+   * order, and reschedules the others if the check time has changed.
    */
   void follow(OrderFacts before) {
     for (OpenPaymentRow row : List.copyOf(open.values())) {
@@ -151,7 +168,10 @@ public final class OpenPayments {
     return order.amountDue() == 0 && aggregate.ledger().payment(paymentId).received() > 0;
   }
 
-  /** An accepted order, or one that is due again, waits for its money without a deadline. */
+  /**
+   * Returns when the order's open payments should be checked. An order that was accepted unpaid or
+   * is due again after a chargeback has no deadline, so its payments stay open.
+   */
   private Instant checkAt(OrderFacts facts) {
     if (facts.status == OrderStatus.CANCELLED || facts.amountDue() == 0) {
       return context.now();

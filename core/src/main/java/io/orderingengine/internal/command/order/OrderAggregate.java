@@ -34,9 +34,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An existing order with its payment ledger, while a decision changes it. Each operation returns
- * its rejection, or null after it has changed the order's facts. {@link Settlement} and {@link
- * OrderWriter} derive everything else. Used by one thread.
+ * The business operations on an existing order and its payment ledger. Each operation either
+ * returns a rejection, or updates the {@link OrderFacts} and returns null. {@link Settlement} and
+ * {@link OrderWriter} derive all other changes. Not thread-safe.
  */
 public final class OrderAggregate {
   private final DecisionContext context;
@@ -47,7 +47,7 @@ public final class OrderAggregate {
   private final Shipments shipments;
   private OrderChange change = OrderChange.MONEY;
 
-  /** The payment whose event is being recorded, or null. */
+  /** The id of the payment whose event is being recorded, or null. */
   private @Nullable String reportedPayment;
 
   OrderAggregate(
@@ -68,7 +68,7 @@ public final class OrderAggregate {
     return OrderId.of(order.id());
   }
 
-  /** Returns the facts with the changes so far. */
+  /** Returns the order's state and amounts, including the changes made so far. */
   public OrderFacts facts() {
     return order;
   }
@@ -93,7 +93,7 @@ public final class OrderAggregate {
     return new RefundAttempts(id(), ledger);
   }
 
-  /** Records a provider's event. The command must name the payment's key. */
+  /** Records a payment event. The command's keys must include the payment id. */
   public @Nullable Rejection record(PaymentEvent event) {
     OrderId owner = otherOwner(event.paymentId());
     if (owner != null) {
@@ -102,13 +102,15 @@ public final class OrderAggregate {
     return eventsOf(event.paymentId()).record(event);
   }
 
-  /** Returns the ledger's events, to record one of this payment. */
+  /**
+   * Marks the payment as the subject of the current command, and returns a recorder for its event.
+   */
   public ProviderEvents eventsOf(String paymentId) {
     reportedPayment = paymentId;
     return new ProviderEvents(ledger);
   }
 
-  /** Returns the other order that has this payment, or null. */
+  /** Returns the id of a different order that the payment belongs to, or null. */
   public @Nullable OrderId otherOwner(String paymentId) {
     OutsidePaymentRow row = context.find(Table.OUTSIDE_PAYMENTS.key(paymentId));
     return row == null || row.orderId() == order.id() || ledger.hasPayment(paymentId)
@@ -116,7 +118,7 @@ public final class OrderAggregate {
         : OrderId.of(row.orderId());
   }
 
-  /** Pays the whole order from the balance, or what is due again after a reversal. */
+  /** Pays the whole order from the balance. After a chargeback, pays the amount due instead. */
   @Nullable Rejection pay() {
     if (order.isDueAgain()) {
       return settleFromBalance(Money.of(order.amountDue()));
@@ -124,7 +126,10 @@ public final class OrderAggregate {
     return isPayable() ? chooseBalancePart(order.payable()) : new NotPayable(id(), order.status);
   }
 
-  /** Pays a part from the balance, in place of what the balance has paid so far. */
+  /**
+   * Pays part of the order from the balance. {@code part} replaces any amount already paid from the
+   * balance.
+   */
   @Nullable Rejection payFromBalance(Money part) {
     if (order.isDueAgain()) {
       return settleFromBalance(part);
@@ -190,7 +195,7 @@ public final class OrderAggregate {
     return null;
   }
 
-  /** Keeps an order that awaits payment until at least this time. */
+  /** Extends the payment deadline to {@code deadline}, unless it is already later. */
   void postpone(Instant deadline) {
     if (deadline.isAfter(order.deadline)) {
       order.deadline = deadline;
@@ -209,7 +214,7 @@ public final class OrderAggregate {
     return null;
   }
 
-  /** Ships everything that is left. */
+  /** Ships all remaining units. */
   @Nullable Rejection ship() {
     if (order.shippedAt != null) {
       return null;
@@ -229,7 +234,10 @@ public final class OrderAggregate {
     return rejection;
   }
 
-  /** An order whose money was refunded can be shipped too, as a gift. */
+  /**
+   * Returns whether the order can be shipped. Refunding money without units does not prevent
+   * shipping, because the goods may be a gift.
+   */
   private boolean isShippable() {
     return order.isConfirmed()
         && !order.isDueAgain()
@@ -245,7 +253,7 @@ public final class OrderAggregate {
     return rejection;
   }
 
-  /** Returns the rows of the shipment that the operation has made or voided. */
+  /** Returns the rows of the shipment that the operation has created or voided. */
   List<ShipmentItemRow> changedShipment() {
     return shipments.changed();
   }
@@ -282,7 +290,7 @@ public final class OrderAggregate {
   /**
    * Returns whether the order may expire now.
    *
-   * @param grace how long open payments keep an overdue order
+   * @param grace how long open payments may delay the expiry
    */
   boolean mayExpire(Duration grace) {
     return isOverdue()
@@ -303,9 +311,9 @@ public final class OrderAggregate {
   }
 
   /**
-   * Gives back the coupon of a shipped order whose units were all returned. The customer may spend
-   * it again at once, so the order drops its id: a repeated call must not release it from the next
-   * order.
+   * Restores the coupon of a shipped order whose units were all returned. Also clears the order's
+   * reference to the coupon, because the customer may reuse the coupon immediately and a repeated
+   * call must not release it a second time.
    */
   @Nullable Rejection returnCoupon() {
     if (order.shippedAt == null || order.unreturnedUnits() > 0) {
@@ -333,7 +341,10 @@ public final class OrderAggregate {
     return null;
   }
 
-  /** Refunds an amount. What the shop has kept of returned units goes back first. */
+  /**
+   * Refunds an amount without returning units. Money withheld from earlier returns is refunded
+   * first.
+   */
   @Nullable Rejection refund(Money amount) {
     if (!order.isConfirmed()) {
       return new NotRefundable(id(), order.status);
@@ -349,7 +360,10 @@ public final class OrderAggregate {
     return null;
   }
 
-  /** Before the order is paid, a refund first lowers the amount due. */
+  /**
+   * Marks the change as a refund. If the order is still unpaid, the refund first reduces the amount
+   * due.
+   */
   private void grantRefund() {
     if (order.status == OrderStatus.PLACED) {
       long due = Math.min(before.amountDue(), before.providerPart());

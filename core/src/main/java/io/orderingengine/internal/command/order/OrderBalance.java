@@ -8,7 +8,7 @@ import io.orderingengine.spi.Table;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Moves money between a user's balance and an order, with an entry in the balance's history. */
+/** Debits or credits a user's balance for an order, and writes the balance history entry. */
 record OrderBalance(BalanceRow balance, long orderId, DecisionContext context) {
   static boolean fits(BalanceRow balance, long more) {
     return more <= Long.MAX_VALUE - balance.balance();

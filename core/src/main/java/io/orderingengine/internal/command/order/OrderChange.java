@@ -5,9 +5,15 @@ import io.orderingengine.event.EventType;
 import io.orderingengine.order.OrderReason;
 import org.jspecify.annotations.Nullable;
 
-/** What an operation has done to an order, with the event and the kind of reason that record it. */
+/**
+ * The type of change that an operation made to an order. Determines the event to publish and the
+ * category of the stored reason.
+ */
 enum OrderChange {
-  /** At most the order's money has changed. The event depends on the result. */
+  /**
+   * The default: only amounts have changed, or nothing. The event depends on whether the order
+   * became paid.
+   */
   MONEY(EventType.ORDER_MONEY_CHANGED, null, OrderReason.Change.PAYMENT),
   COUPON_CHANGED(
       EventType.ORDER_MONEY_CHANGED,
@@ -15,7 +21,10 @@ enum OrderChange {
       OrderReason.Change.COUPON_CHANGED),
   DEADLINE_CHANGED(
       EventType.ORDER_MONEY_CHANGED, EventSubtype.DEADLINE_CHANGED, OrderReason.Change.PAYMENT),
-  /** Maintenance has moved the deadline. Existing programs get here too, so there is no event. */
+  /**
+   * Maintenance has postponed the deadline. Publishes no event, because existing applications do
+   * not expect an event that they did not cause.
+   */
   POSTPONED(null, null, OrderReason.Change.PAYMENT),
   ACCEPTED(EventType.ORDER_ACCEPTED, null, OrderReason.Change.ACCEPTED),
   SHIPPED(EventType.ORDER_SHIPPED, null, OrderReason.Change.SHIPPED),

@@ -16,9 +16,9 @@ import io.orderingengine.value.Money;
 import java.time.Instant;
 
 /**
- * Runs an operation on an order that was looked up.
+ * A command that applies an {@link OrderOperation} to a prefetched order.
  *
- * @param scope the scope of its idempotency keys: the user's id, or 0 for the shop
+ * @param scope the scope of the idempotency key: the user's id, or 0 for the shop
  */
 public record OrderCommand<T>(
     KnownOrder known,
@@ -66,7 +66,10 @@ public record OrderCommand<T>(
     }
   }
 
-  /** Returns whether the named payment was added without a new version of the order. */
+  /**
+   * Returns whether the operation's payment was added or changed after the prefetch. This can
+   * happen without a new order version.
+   */
   private boolean hasUnknownPayment(DecisionContext context) {
     return keys().uniqueKeys().stream()
         .anyMatch(

@@ -14,9 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Changes the coupon of an existing order, and the amounts that depend on it. */
+/** Changes the coupon of an existing order and recalculates the order's discounts. */
 record OrderCoupon(OrderFacts order, DecisionContext context) {
-  /** Gives the order's coupon back to its user. */
+  /** Makes the order's coupon usable again. */
   void release() {
     if (order.issuedCouponId != null) {
       IssuedCouponRow coupon = context.get(Table.ISSUED_COUPONS, order.issuedCouponId);
@@ -24,7 +24,10 @@ record OrderCoupon(OrderFacts order, DecisionContext context) {
     }
   }
 
-  /** Replaces the coupon of an order that awaits payment. Null removes it. */
+  /**
+   * Replaces the coupon of an order that awaits payment, or removes the coupon if {@code id} is
+   * null.
+   */
   @Nullable Rejection replace(@Nullable IssuedCouponId id) {
     OrderRow row = order.rows.order();
     Discounts discounts = Discounts.withoutCoupon(row, order.items);

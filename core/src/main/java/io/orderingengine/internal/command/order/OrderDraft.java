@@ -40,8 +40,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order that is being placed. Each step checks one rule and returns its rejection, or null;
- * {@link #accept} writes the rows. Used for one decision, on one thread.
+ * Validates and builds a new order. The check methods return a rejection or null, and {@link
+ * #accept} writes the rows. Used for one decision; not thread-safe.
  */
 final class OrderDraft {
   private final PlaceOrder command;
@@ -51,7 +51,7 @@ final class OrderDraft {
   private final ProductOptionRow[] options;
   private final Discounts discounts;
 
-  /** The goods at their prices, plus charges and the fee. */
+  /** The price of the goods plus charges and the fee, before discounts. */
   private long total;
 
   private @Nullable BalanceRow balance;
@@ -67,7 +67,7 @@ final class OrderDraft {
     discounts = new Discounts(options.length);
   }
 
-  /** Checks the user and the stock, which also finds the options. */
+  /** Checks the user, the external id and the stock. Also loads the options for the later steps. */
   @Nullable Rejection checkAvailability() {
     Rejection rejection = findUser();
     rejection = rejection == null ? command.chosen().taken(context) : rejection;
@@ -109,7 +109,7 @@ final class OrderDraft {
     return null;
   }
 
-  /** Returns the keys of what the customer has left of the options with a limit. */
+  /** Returns the keys of the customer's purchase limit counters for the ordered options. */
   RowKeys limits() {
     RowKeys.Builder limits = null;
     for (ProductOptionRow option : options) {
@@ -158,7 +158,7 @@ final class OrderDraft {
     return discounts.applyCoupon(id, checkout.userId().value(), context);
   }
 
-  /** Checks that the payment is what the user has agreed to. */
+  /** Checks the payment amount against the amount and the balance limit that the user agreed to. */
   private @Nullable Rejection checkPayment() {
     Money expected = checkout.expectedPayment();
     long payment = payment();
@@ -173,7 +173,7 @@ final class OrderDraft {
     return null;
   }
 
-  /** Takes all of the payment from the balance, or the part that the checkout names. */
+  /** Determines the amount to pay from the balance, and checks that the balance covers it. */
   private @Nullable Rejection debit() {
     if (balance == null) {
       return null;
@@ -186,7 +186,7 @@ final class OrderDraft {
             checkout.userId(), Money.of(fromBalance), Money.of(balance.balance()));
   }
 
-  /** Writes the order's rows. If there is nothing left to pay, the order is paid from the start. */
+  /** Writes the order's rows. The order is created as paid if nothing is due. */
   Decision<Order> accept() {
     boolean paid = fromBalance == payment();
     long orderId = context.nextId();

@@ -19,18 +19,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order's rows with all nulls normalised, and the amounts that follow from them. Only the
- * operations of {@link OrderAggregate} and its {@link Settlement} change it.
+ * The state of an order with null columns replaced by defaults, and the amounts derived from that
+ * state. Only {@link OrderAggregate} operations and {@link Settlement} modify it.
  *
  * <pre>
- * price - deducted = balance part + provider part
+ * price - deducted    = balance part + provider part
  * refunded - deducted = balance refunds + provider refunds
- * shortfall = provider part - provider refunds - held - settled
- * amount due = shortfall, but once the order was paid at most claim - settled
+ * shortfall           = provider part - provider refunds - held - settled
+ * amount due          = shortfall, but at most maxDueAgain - settled once the order was paid
  * </pre>
  *
- * <p>Refunds go to the provider first and then to the balance, or to both in proportion. They are
- * split as one running total, so refunds of any kind and in any order add up to what was paid.
+ * <p>Refunds go to the provider first and then to the balance, or to both proportionally. The split
+ * is applied to the running total of all refunds, so any sequence of refunds adds up to exactly
+ * what was paid.
  */
 public final class OrderFacts {
   final OrderRows rows;
@@ -44,7 +45,7 @@ public final class OrderFacts {
   @Nullable Instant shippedAt;
   @Nullable Instant paidAt;
 
-  /** The provider payment that paid the order, or null. */
+  /** The id of the provider payment that paid the order, or null. */
   @Nullable String paymentId;
 
   long openPayments;
@@ -53,24 +54,27 @@ public final class OrderFacts {
   @Nullable Long ownDiscount;
   long balancePart;
 
-  /** The money refunded without units. */
+  /** The sum of the refunds for which no units were returned. */
   long otherRefunds;
 
-  /** What the shop has kept of the worth of returned units. */
+  /** The amount that the shop has withheld from the refunds for returned units. */
   long kept;
 
-  /** The refunds that lowered the amount due before the order was paid. */
+  /** The sum of the refunds that reduced the amount due before the order was paid. */
   long deducted;
 
-  /** What the balance has paid in place of provider money that was taken back. */
+  /** The amount paid from the balance to cover chargebacks. */
   long settled;
 
-  /** The provider money that stays with the order once its open refunds are sent. */
+  /**
+   * The net amount from provider payments that the shop keeps after sending all pending refunds.
+   */
   long held;
 
   /**
-   * The most that a paid order can ask for again: what was reversed, or what an imported order has
-   * never received. The rest of a shortfall was refunded outside the engine, and is no debt.
+   * The maximum amount that can become due on a paid order: its chargebacks, plus any amount that
+   * an imported order never received. A larger shortfall comes from refunds made outside the
+   * engine, which the customer does not owe.
    */
   long claim = Long.MAX_VALUE;
 
@@ -80,7 +84,7 @@ public final class OrderFacts {
     return facts.needsLedger() ? KnownOrder.of(rows, true, queries).facts() : facts;
   }
 
-  /** Returns the facts of several stored orders, and reads their ledgers together. */
+  /** Returns the facts of several stored orders, reading the required ledgers in one batch. */
   public static List<OrderFacts> read(List<OrderRows> orders, StoreQueries queries) {
     List<OrderFacts> plain = orders.stream().map(OrderFacts::new).toList();
     List<OrderRows> unsure =
@@ -101,7 +105,7 @@ public final class OrderFacts {
     limitClaim(ledger);
   }
 
-  /** Creates the facts without the ledger. The whole shortfall then counts as due. */
+  /** Creates the facts without the ledger, so the whole shortfall counts as due. */
   public OrderFacts(OrderRows rows) {
     OrderRow row = rows.order();
     this.rows = rows;
@@ -167,7 +171,7 @@ public final class OrderFacts {
     return deducted;
   }
 
-  /** Returns when it expires unless it is paid, or null. */
+  /** Returns the payment deadline, or null if there is none or the order was accepted unpaid. */
   @Nullable Instant expiresAt() {
     return acceptedAt == null ? deadline : null;
   }
@@ -177,7 +181,7 @@ public final class OrderFacts {
     return status == OrderStatus.PAID || (status == OrderStatus.PLACED && acceptedAt != null);
   }
 
-  /** Returns whether the order is unpaid, and expires unless it is paid in time. */
+  /** Returns whether the order is unpaid and has a payment deadline. */
   boolean awaitsPayment() {
     return status == OrderStatus.PLACED && expiresAt() != null;
   }
@@ -194,7 +198,7 @@ public final class OrderFacts {
     return paymentId == null && (paidAt != null || status == OrderStatus.PAID);
   }
 
-  /** Returns the balance's part as it was chosen before the order was paid. */
+  /** Returns the amount to pay from the balance, as chosen before the order was paid. */
   public long chosenBalancePart() {
     Long chosen = rows.order().chosenBalanceAmount();
     return chosen == null ? zeroIfNull(rows.order().balanceAmount()) : chosen;
@@ -220,7 +224,7 @@ public final class OrderFacts {
     return sum;
   }
 
-  /** Updates one item. */
+  /** Replaces an item in these facts and writes the update to {@code context}. */
   void replace(OrderItemRow item, OrderItemRow after, DecisionContext context) {
     context.update(Table.ORDER_ITEMS, item, after);
     items = items.stream().map(each -> each.id() == item.id() ? after : each).toList();
@@ -234,7 +238,7 @@ public final class OrderFacts {
     return sum;
   }
 
-  /** Returns all refunds, capped at the price, less what the shop has kept. */
+  /** Returns the total refunded: all refunds, capped at the price, minus the withheld amount. */
   public long refunded() {
     return otherRefunds + Math.min(price - otherRefunds, worthOfReturnedUnits()) - kept;
   }
@@ -243,7 +247,7 @@ public final class OrderFacts {
     return providerShareOf(refunded() - deducted);
   }
 
-  /** Returns the part of a paid order's first refunds that goes to the balance. */
+  /** Returns how much of a paid order's cumulative {@code refunds} goes to the balance. */
   public long balanceShareOf(long refunds) {
     return refunds - providerShareOf(refunds);
   }
@@ -261,12 +265,15 @@ public final class OrderFacts {
     return refunded() - deducted - providerRefunds();
   }
 
-  /** Returns the provider money that the shop may keep. */
+  /** Returns the amount from provider payments that the shop is entitled to keep. */
   public long entitled() {
     return status == OrderStatus.CANCELLED ? 0 : providerPart() - providerRefunds();
   }
 
-  /** Returns how much less the order holds than the shop may keep. */
+  /**
+   * Returns the amount by which the payments fall short of {@link #entitled}, after counting what
+   * the balance has covered.
+   */
   long shortfall() {
     return Math.max(0, Math.subtractExact(entitled() - settled, held));
   }
@@ -275,12 +282,12 @@ public final class OrderFacts {
     return Math.max(0, Math.min(shortfall(), claim - settled));
   }
 
-  /** Returns the money from the user's balance that the order holds. */
+  /** Returns the net amount paid from the user's balance, after refunds. */
   public long takenFromBalance() {
     return (status == OrderStatus.CANCELLED ? 0 : balancePart - balanceRefunds()) + settled;
   }
 
-  /** Returns what an order holds whose row does not store it. */
+  /** Returns the default for {@link #held} when the order row does not store it. */
   long impliedHeld() {
     return status == OrderStatus.PAID ? entitled() : 0;
   }
@@ -289,7 +296,7 @@ public final class OrderFacts {
     return isDueAgain() ? OrderState.PAYMENT_REVERSED : stateIfNothingIsDue();
   }
 
-  /** Returns the state without regard to reversals. */
+  /** Returns the order's state, ignoring chargebacks. */
   public OrderState stateIfNothingIsDue() {
     return switch (status) {
       case PLACED -> unpaidState();
@@ -338,7 +345,7 @@ public final class OrderFacts {
     return !toRow().build().equals(other.toRow().build());
   }
 
-  /** Returns the order's row with the facts that make a new version. */
+  /** Returns a builder for the order's row, with the current values of all versioned columns. */
   OrderRowBuilder toRow() {
     var row = new OrderRowBuilder(rows.order());
     row.status = status;

@@ -5,7 +5,7 @@ import io.orderingengine.spi.OrderRow;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** The columns of an {@link OrderRow} by name. */
+/** A mutable builder for {@link OrderRow}. */
 final class OrderRowBuilder {
   private final long id;
   private final long userId;

@@ -15,8 +15,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One decision about an existing order: loads the aggregate, and turns the result of an operation
- * into a decision. Call exactly one of the methods that return a decision. Used by one thread.
+ * The unit of work for one change to an existing order. Loads the aggregate, and converts the
+ * result of an operation to a {@link Decision}. Call exactly one of the methods that return a
+ * decision. Not thread-safe.
  */
 public final class OrderUpdate {
   private final DecisionContext context;
@@ -68,7 +69,10 @@ public final class OrderUpdate {
     return tracking.isAlwaysOn() || hidesToReturn();
   }
 
-  /** Returns whether the engine sends refunds that this application may expect to send itself. */
+  /**
+   * Returns whether the deprecated {@code toReturn()} amounts must be zero, so that the application
+   * does not duplicate refunds that the engine sends.
+   */
   public boolean hidesToReturn() {
     return tracking == RefundTracking.FOR_HANDLER
         || (tracking == RefundTracking.AS_STORED && isShopTracked);
@@ -82,7 +86,9 @@ public final class OrderUpdate {
     }
   }
 
-  /** Rejects the command, or saves the order and returns it if there is no rejection. */
+  /**
+   * Rejects the command if {@code rejection} is not null. Otherwise saves and returns the order.
+   */
   public Decision<Order> decide(@Nullable Rejection rejection) {
     return rejection != null
         ? Decision.reject(rejection)
@@ -93,7 +99,10 @@ public final class OrderUpdate {
                     rows.order().id()));
   }
 
-  /** Rejects the command, or saves the order and returns its new refund. */
+  /**
+   * Rejects the command if {@code rejection} is not null. Otherwise saves the order and returns the
+   * new refund.
+   */
   Decision<Refund> decideRefund(@Nullable Rejection rejection) {
     if (rejection != null) {
       return Decision.reject(rejection);
@@ -105,7 +114,10 @@ public final class OrderUpdate {
                 OrderViews.refund(writer.insertRefund(id), rows.payment(), hidesToReturn()), id));
   }
 
-  /** Rejects the command, or saves the order and returns its new shipment. */
+  /**
+   * Rejects the command if {@code rejection} is not null. Otherwise saves the order and returns the
+   * new shipment.
+   */
   Decision<Shipment> decideShipment(@Nullable Rejection rejection) {
     if (rejection != null) {
       return Decision.reject(rejection);
@@ -114,12 +126,15 @@ public final class OrderUpdate {
     return save(rows -> context.accept(shipment, shipment.id()));
   }
 
-  /** Saves the order, and accepts the command with another result. */
+  /** Saves the order and accepts the command with the given result. */
   public <T> Decision<T> accept(T result) {
     return save(rows -> context.accept(result, rows.order().id()));
   }
 
-  /** Saves a refused payment, and rejects the command. The order keeps its version if it can. */
+  /**
+   * Saves a refused payment and rejects the command. Increments the order's version only if the
+   * order or its payment events have changed.
+   */
   public Decision<Order> rejectAndSave(Rejection rejection) {
     context.guard(Table.ORDERS, order.facts().rows.order());
     LedgerRows.Change change = settle();
@@ -128,7 +143,10 @@ public final class OrderUpdate {
         rows -> context.rejectAndWrite(rejection));
   }
 
-  /** Saves one of several orders of a command, which has checked that the balance allows it. */
+  /**
+   * Saves the order as part of a batch command. The caller must have checked that the balance
+   * change is possible.
+   */
   void saveOrThrow() {
     if (save(rows -> new Decision.Accept<>(rows, 0, Changes.none()))
         instanceof Decision.Reject<?> reject) {
@@ -141,7 +159,7 @@ public final class OrderUpdate {
   }
 
   private LedgerRows.Change settle() {
-    ledgerRows.encode(); // so that an event's rows precede the refunds that it makes owed
+    ledgerRows.encode(); // first, so that an event's rows sort before the refunds that it causes
     new Settlement(order, isTracked()).settle();
     openPayments.follow(order.factsBefore());
     return ledgerRows.save();

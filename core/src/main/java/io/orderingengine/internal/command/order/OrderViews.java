@@ -27,11 +27,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the rows of orders and refunds to what the API returns. */
+/** Converts order, refund and shipment rows to the types of the public API. */
 public final class OrderViews {
   private OrderViews() {}
 
-  /** Converts stored orders, and reads the shop's refund tracking only if one of them needs it. */
+  /**
+   * Converts stored orders. Reads the shop's refund tracking setting only if an order has a {@code
+   * toReturn()} amount.
+   */
   public static List<Order> orders(
       List<OrderFacts> stored, RefundTracking tracking, StoreQueries queries) {
     Instant since =
@@ -106,7 +109,7 @@ public final class OrderViews {
         order.rows.reserved(row));
   }
 
-  /** Returns the shipments that these rows belong to, oldest first. */
+  /** Groups shipment item rows into shipments, oldest first. */
   public static List<Shipment> shipments(List<ShipmentItemRow> rows) {
     return rows.stream()
         .collect(

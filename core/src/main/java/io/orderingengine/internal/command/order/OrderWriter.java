@@ -26,7 +26,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a settled order: its rows, its version, its events and the change of the balance. */
+/**
+ * Writes the changes to an order after settlement: its rows, new version, events and balance
+ * change.
+ */
 final class OrderWriter {
   private final DecisionContext context;
   private final OrderAggregate aggregate;
@@ -48,10 +51,10 @@ final class OrderWriter {
   }
 
   /**
-   * Writes the changes, unless the balance cannot take them. Each change of the order or its ledger
-   * is a new version.
+   * Writes the changes, or rejects the command if the balance is insufficient or would overflow.
+   * Every change to the order or its ledger increments the order's version.
    *
-   * @param onSaved makes the decision from the rows after the operation
+   * @param onSaved creates the decision from the updated rows
    */
   <T> Decision<T> save(LedgerRows.Change ledger, Function<OrderRows, Decision<T>> onSaved) {
     OrderRow row = before.rows.order();
@@ -63,7 +66,7 @@ final class OrderWriter {
       saveOpenPayments();
       return onSaved.apply(before.rows);
     }
-    // Applications read the time of a cancellation from modifiedAt, so bookkeeping keeps it.
+    // Bookkeeping changes keep modifiedAt, because applications read it as the cancellation time.
     OrderRow saved =
         isVisible
             ? emitEvents(row(row.version() + 1, later(row.modifiedAt())))
@@ -97,7 +100,11 @@ final class OrderWriter {
     return row.build();
   }
 
-  /** Only then may processes of schema version 5 infer what the order holds. */
+  /**
+   * Returns false if the held amount of a paid order differs from what its paying payment has
+   * available. The amount must then be stored, because engines on schema version 5 would infer it
+   * incorrectly.
+   */
   private boolean isInOnePayment() {
     return order.status != OrderStatus.PAID
         || order.paymentId == null
@@ -107,8 +114,8 @@ final class OrderWriter {
   private record Event(EventType type, @Nullable EventSubtype subtype, long amount) {}
 
   /**
-   * Returns the last version. A change that completes a payment or shipment has several events,
-   * each with its own.
+   * Emits the events of the change, and returns the order row at its final version. A change that
+   * completes a payment or shipment emits several events, each with its own version.
    */
   private OrderRow emitEvents(OrderRow next) {
     OrderRow last = next;
@@ -147,7 +154,10 @@ final class OrderWriter {
     return change.event == EventType.ORDER_MONEY_CHANGED ? order.amountDue() : order.price;
   }
 
-  /** Stores a step for the history, unless the order's other rows tell it and its place. */
+  /**
+   * Writes an order change row for the history, unless the change and its position in the history
+   * can be derived from the order's other rows.
+   */
   private void saveChange() {
     boolean isLatest = context.now().isAfter(before.rows.order().modifiedAt());
     OrderChangeRow.Kind kind =
@@ -174,7 +184,8 @@ final class OrderWriter {
   }
 
   /**
-   * Refunds and cancellations of an order that the balance has paid leave an entry even for zero.
+   * Debits or credits the user's balance. Returning units of a balance-paid order or cancelling it
+   * writes a history entry even if the amount is zero.
    */
   private @Nullable Rejection saveBalance() {
     long taken = order.takenFromBalance() - before.takenFromBalance();
@@ -219,7 +230,7 @@ final class OrderWriter {
     return saved;
   }
 
-  /** Writes the refund that the operation has granted. */
+  /** Inserts the row for the refund that the operation has granted. */
   RefundRow insertRefund(long id) {
     long alreadyReturned =
         before.status == OrderStatus.PAID ? Math.max(0, before.shortfall() - order.shortfall()) : 0;

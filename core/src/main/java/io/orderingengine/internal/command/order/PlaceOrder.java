@@ -25,13 +25,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Places an order, and pays it in the same step or leaves the payment pending. Both share one kind,
- * so a key that was used for one cannot create a second order with the other.
+ * Places an order, and either pays it immediately or leaves the payment pending. Both variants have
+ * the same {@link #kind}, so that one idempotency key cannot create an order with each.
  *
  * @param unpaidFor how long the order may stay unpaid, or null to pay it now
- * @param isShared whether refunds go back to the balance and outside the engine in proportion
+ * @param isShared whether refunds are split proportionally between the balance and the provider
  * @param reason the reason to store with the order, or null
- * @param limits what the customer has left of options with a limit, once these are known
+ * @param limits the keys of the customer's purchase limit counters; empty until the options are
+ *     read
  */
 public record PlaceOrder(
     Checkout checkout,
@@ -41,7 +42,7 @@ public record PlaceOrder(
     @Nullable String reason,
     RowKeys limits)
     implements RepeatableCommand<Order> {
-  /** The kind, stored with its idempotency keys. */
+  /** The command kind, which is stored with idempotency keys. */
   public static final String KIND = "order";
 
   static final RowKeys NO_LIMITS = RowKeys.builder().build();
@@ -49,7 +50,7 @@ public record PlaceOrder(
   private static final Comparator<CheckoutItem> BY_OPTION =
       Comparator.comparingLong(item -> item.optionId().value());
 
-  /** An order whose options have not been read. */
+  /** Creates the initial command, without purchase limit keys. */
   public PlaceOrder(
       Checkout checkout,
       @Nullable Duration unpaidFor,
@@ -113,7 +114,7 @@ public record PlaceOrder(
     return unpaidFor == null;
   }
 
-  /** Whether a part is taken from the balance now, and the rest is paid later. */
+  /** Returns whether part of the order is paid from the balance now and the rest later. */
   private boolean paysPart() {
     return !paysNow() && checkout.fromBalance().isPositive();
   }
@@ -141,7 +142,8 @@ public record PlaceOrder(
 
   @Override
   public Decision<Order> decide(DecisionContext context) {
-    checkout.validate(); // not earlier, so that a retry of an order of an older version succeeds
+    checkout
+        .validate(); // validated this late so that orders placed by older versions can be replayed
     var draft = new OrderDraft(this, context);
     Rejection unavailable = draft.checkAvailability();
     if (unavailable != null) {

@@ -7,12 +7,20 @@ import java.time.Instant;
 
 /** Whether an engine tracks provider refunds, or leaves sending them to the application. */
 public enum RefundTracking {
-  /** On by an explicit setting. The deprecated {@code toReturn()} amounts keep their values. */
+  /**
+   * Tracking is enabled explicitly. The deprecated {@code toReturn()} amounts keep their values.
+   */
   ON,
   OFF,
-  /** On because the engine has a refund handler. The {@code toReturn()} amounts are zero. */
+  /**
+   * Tracking is enabled because the engine has a refund handler. The {@code toReturn()} amounts are
+   * zero.
+   */
   FOR_HANDLER,
-  /** On if the shop has the setting. The {@code toReturn()} amounts are zero from then on. */
+  /**
+   * Tracking follows the setting stored for the shop. The {@code toReturn()} amounts are zero once
+   * that setting exists.
+   */
   AS_STORED;
 
   /** Returns the row that turns tracking on for the shop. */
@@ -20,12 +28,15 @@ public enum RefundTracking {
     return new SettingRow(SettingRow.REFUND_TRACKING, "refund tracking", now);
   }
 
-  /** Returns whether this engine tracks refunds whatever the shop has stored. */
+  /** Returns whether the engine tracks refunds regardless of the shop's stored setting. */
   public boolean isAlwaysOn() {
     return this == ON || this == FOR_HANDLER;
   }
 
-  /** Returns since when this engine must report no money to send, or {@link Instant#MAX}. */
+  /**
+   * Returns the time from which {@code toReturn()} amounts are reported as zero, or {@link
+   * Instant#MAX} if they never are.
+   */
   public Instant hiddenSince(StoreQueries queries) {
     if (this == FOR_HANDLER) {
       return Instant.MIN;

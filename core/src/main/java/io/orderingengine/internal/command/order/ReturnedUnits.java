@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Units of an order that are refunded or cancelled: they go back to the stock, to the customer's
- * limits, and out of the best sellers.
+ * Processes the refunded or cancelled units of an order. Restocks or writes off the units, restores
+ * the customer's purchase limits, and subtracts the units from the best-seller counts.
  */
 final class ReturnedUnits {
   private final List<ReturnedItem> lines;
@@ -39,7 +39,7 @@ final class ReturnedUnits {
             .thenComparing(Group::origin, Comparator.nullsLast(Comparator.naturalOrder()));
   }
 
-  /** Some units: all, and those that go back into stock. */
+  /** A number of returned units, and how many of them are restocked. */
   private record Units(long all, long toStock) {
     Units plus(Units other) {
       return new Units(all + other.all, toStock + other.toStock);
@@ -89,13 +89,18 @@ final class ReturnedUnits {
         keys);
   }
 
-  /** Names the rows that the units of these items return to. */
+  /**
+   * Adds the keys of the options and purchase limit counters that a return of these items updates.
+   */
   static void name(List<OrderItemRow> items, RowKeys.Builder keys) {
     keys.rows(Table.PRODUCT_OPTIONS, RowIds.of(items, OrderItemRow::productDetailId));
     CustomerLimits.name(items, keys);
   }
 
-  /** Refunds the units of the order's items. Those whose origin is given come first. */
+  /**
+   * Marks the requested units as refunded, or returns a rejection. Lines with an explicit origin
+   * are processed first.
+   */
   @Nullable Rejection takeBack(OrderFacts order, DecisionContext context) {
     Comparator<Group> withOriginFirst = Comparator.comparing(group -> group.origin == null);
     for (Group group : groups.keySet().stream().sorted(withOriginFirst).toList()) {
@@ -144,12 +149,15 @@ final class ReturnedUnits {
     return origin == Origin.NEVER_SHIPPED ? toShip : left(item) - toShip;
   }
 
-  /** Imported orders may have several items of one option. */
+  /** Returns the order's items for an option. An imported order may have more than one. */
   private static List<OrderItemRow> itemsOf(OrderFacts order, long option) {
     return order.items.stream().filter(item -> item.productDetailId() == option).toList();
   }
 
-  /** Returns the units that are left over. */
+  /**
+   * Refunds up to {@code wanted} units of one option and origin, and returns the units not yet
+   * refunded.
+   */
   private static Units takeBack(
       OrderFacts order, Group group, Units wanted, DecisionContext context) {
     Origin origin = Objects.requireNonNull(group.origin);
@@ -178,7 +186,10 @@ final class ReturnedUnits {
     return rest;
   }
 
-  /** Returns what the shop keeps: of each line, at most what its own units are worth. */
+  /**
+   * Returns the amount that the shop withholds from the refund. Each line's amount is capped at the
+   * value of its units.
+   */
   long kept(List<OrderItemRow> items) {
     Map<ProductOptionId, Long> counted = new HashMap<>();
     long kept = 0;
@@ -192,7 +203,7 @@ final class ReturnedUnits {
     return kept;
   }
 
-  /** Returns what the next units of an option are worth. */
+  /** Returns the refund value of the next {@code units} unrefunded units of an option. */
   private static long worth(List<OrderItemRow> items, ProductOptionId option, long units) {
     long worth = 0;
     long rest = units;
@@ -208,7 +219,7 @@ final class ReturnedUnits {
     return item.quantity() - item.refunded();
   }
 
-  /** Releases all units of a cancelled order that were not refunded before. */
+  /** Releases all units of a cancelled order that were not already refunded. */
   static void releaseAll(OrderFacts order, ChangeOptions options, DecisionContext context) {
     for (OrderItemRow item : order.items) {
       long units = left(item);

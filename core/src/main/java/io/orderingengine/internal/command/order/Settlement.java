@@ -6,10 +6,10 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.RepaymentReason;
 
 /**
- * Compares an order's money with what the shop may keep, after any operation: an order whose
- * payments cover it becomes paid, and an excess goes back.
+ * Reconciles an order with its payments after every operation. Marks the order as paid if its
+ * payments cover it, and refunds any excess.
  *
- * @param isTracked whether the engine sends the refunds that become owed
+ * @param isTracked whether the engine sends the resulting refunds
  */
 record Settlement(OrderAggregate aggregate, boolean isTracked) {
   void settle() {
@@ -34,7 +34,10 @@ record Settlement(OrderAggregate aggregate, boolean isTracked) {
         : reported;
   }
 
-  /** What the balance has settled goes back first, and then provider money. */
+  /**
+   * Refunds any excess. Money that the balance paid to cover a chargeback is refunded first, then
+   * provider payments.
+   */
   private void giveBackExcess(OrderFacts order, PaymentLedger ledger) {
     order.settled = Math.min(order.settled, order.claim);
     long held = ledger.held();
@@ -43,7 +46,8 @@ record Settlement(OrderAggregate aggregate, boolean isTracked) {
     long owed = Math.max(0, excess - order.settled);
     order.settled -= excess - owed;
     order.held = held - owed;
-    // No result tells an application to send back a partial payment, so it is always tracked.
+    // Refunds of partial payments are always tracked, because no API result asks the application to
+    // send them.
     boolean isPartial = order.paymentId == null && aggregate.factsBefore().held > 0;
     String preferred = ledger.hasReceivedMore() ? aggregate.reportedPayment() : null;
     new RefundQueue(ledger, isTracked || isPartial).settle(owed, preferred, reason(order, ledger));

@@ -24,11 +24,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shipments of one order, while a decision changes them. Used by one thread.
+ * Creates and voids the shipments of one order. Not thread-safe.
  *
- * <p>An order that leaves in one call without lines stores only {@code shipped_at}, as earlier
- * versions did; see {@link OrderRows#shipmentItems}. Any other shipment has a row per item, and
- * each item stores the sum of its rows.
+ * <p>An order that is shipped whole, without listing items, stores only {@code shipped_at}; see
+ * {@link OrderRows#shipmentItems}. This is also the format of earlier versions. Any other shipment
+ * has one row per item, and each order item stores its total shipped units.
  */
 final class Shipments {
   private final OrderFacts order;
@@ -42,12 +42,12 @@ final class Shipments {
     this.context = context;
   }
 
-  /** Returns the rows of the shipment that the current command has made or voided. */
+  /** Returns the rows of the shipment that the current command has created or voided. */
   List<ShipmentItemRow> changed() {
     return changed;
   }
 
-  /** Returns when the first shipment left that was not voided, or null. */
+  /** Returns the time of the earliest shipment that was not voided, or null. */
   @Nullable Instant firstShippedAt() {
     return lines.stream()
         .filter(line -> line.voidedAt() == null)
@@ -56,7 +56,7 @@ final class Shipments {
         .orElse(order.shippedAt);
   }
 
-  /** Ships everything that is left. */
+  /** Ships all remaining units. */
   void shipRest() {
     if (order.rows.hasShipmentItems()) {
       add(unshippedByOption(), null);
@@ -90,7 +90,9 @@ final class Shipments {
     return units;
   }
 
-  /** Imported orders may have several items of one option. */
+  /**
+   * Returns the unshipped units by option id. An imported order may have several items per option.
+   */
   private Map<Long, Long> unshippedByOption() {
     Map<Long, Long> units = new HashMap<>();
     order.items.forEach(
@@ -98,7 +100,10 @@ final class Shipments {
     return units;
   }
 
-  /** The shipment has the id of its first row. */
+  /**
+   * Inserts a shipment with the given units per option. The id of its first row becomes the
+   * shipment id.
+   */
   private void add(Map<Long, Long> wanted, @Nullable String reference) {
     Map<Long, Long> rest = new HashMap<>(wanted);
     for (OrderItemRow item : order.items) {
@@ -125,7 +130,7 @@ final class Shipments {
     }
   }
 
-  /** Marks a partly shipped order as shipped, once its other units are shipped or refunded. */
+  /** Marks a partly shipped order as shipped once all its units are shipped or refunded. */
   void completeIfNothingRemains() {
     if (order.shippedAt == null
         && order.items.stream().allMatch(item -> item.unitsToShip(null) == 0)
@@ -134,7 +139,10 @@ final class Shipments {
     }
   }
 
-  /** From now on, only the stored number tells earlier refunds from returns. */
+  /**
+   * Sets {@code shipped_at}. Items that were refunded before shipping get an explicit {@code
+   * returned} count of zero, because their refunds would otherwise be read as customer returns.
+   */
   private void markShipped() {
     for (OrderItemRow item : order.items) {
       if (item.refunded() > 0 && item.returned() == null) {
@@ -144,7 +152,7 @@ final class Shipments {
     order.shippedAt = context.now();
   }
 
-  /** Voids a shipment. {@link #changed} stays empty if it was voided before. */
+  /** Voids a shipment. {@link #changed} stays empty if the shipment was already voided. */
   @Nullable Rejection voidShipment(long id) {
     OrderId orderId = OrderId.of(order.id());
     if (lines.stream().noneMatch(line -> line.shipmentId() == id)) {
@@ -164,14 +172,20 @@ final class Shipments {
     return null;
   }
 
-  /** Returns whether the item's other shipments are too small to explain its returned units. */
+  /**
+   * Returns whether some units of this shipment line must have been returned, because the item has
+   * more returned units than its other shipments contain.
+   */
   private boolean wasReturned(ShipmentItemRow line) {
     OrderItemRow item = item(line);
     return item.unitsShipped(order.shippedAt) - line.quantity()
         < item.unitsReturned(order.shippedAt);
   }
 
-  /** Clears {@code shipped_at}, and stores the shipment that only that time has recorded. */
+  /**
+   * Marks a shipment's rows as voided and clears {@code shipped_at}. A shipment that was recorded
+   * only by {@code shipped_at} is first stored as rows.
+   */
   private void storeAllLines(long voidedId) {
     for (ShipmentItemRow line : lines) {
       Instant voidedAt =

@@ -1,4 +1,4 @@
-/** The checkout, and the aggregate that makes every later change to an order. */
+/** The checkout command, and the aggregate that applies all later changes to an order. */
 @NullMarked
 package io.orderingengine.internal.command.order;
 

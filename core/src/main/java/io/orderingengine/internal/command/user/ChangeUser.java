@@ -15,8 +15,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes a user's name and email address, or erases all personal data. Writes nothing if the row
- * is already like that.
+ * Changes a user's name and email address, or erases all personal data. Does nothing if the values
+ * are unchanged.
  *
  * @param name the new name, or null to erase the data
  */

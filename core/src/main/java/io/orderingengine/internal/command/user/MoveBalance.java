@@ -22,9 +22,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds money to a balance, or withdraws it.
+ * Tops up or withdraws from a user's balance.
  *
- * @param reason for the history, or null
+ * @param reason the reason for the balance history, or null
  */
 public record MoveBalance(UserId userId, Money amount, Direction direction, @Nullable String reason)
     implements RepeatableCommand<Balance> {

@@ -57,7 +57,10 @@ public record RegisterUser(NewUser user) implements RepeatableCommand<User> {
     return known == null ? open(context) : context.acceptAndRead(this, known.id());
   }
 
-  /** Whether a user with the same id is the same: nobody gets the account of another. */
+  /**
+   * Returns whether an existing user with the requested id has the same details. This prevents a
+   * registration from returning another person's account.
+   */
   private boolean isSame(UserRow known) {
     return known.name().equals(user.name())
         && Objects.equals(known.email(), user.email())
