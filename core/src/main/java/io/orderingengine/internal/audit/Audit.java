@@ -16,18 +16,20 @@ import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 
 /**
- * Audits one snapshot of all rows, in chunks. If something does not add up, a second pass finds out
- * which rows.
+ * Checks the consistency of all rows, reading one snapshot in chunks. If the first pass finds a
+ * mismatch, a second pass identifies the affected rows.
  */
 public final class Audit {
   private static final int CHUNK = 5_000;
 
-  /** The size of chunks whose orders are read: an order may have 1,000 items. */
+  /**
+   * The chunk size for scans that load orders. It is small because an order may have 1,000 items.
+   */
   private static final int ORDERS = 500;
 
   private static final int MAX_DRIFTS = 1_000;
 
-  /** The number of tables to read; items and payments are read with their orders. */
+  /** The number of table scans per pass. Order items and payments are read with their orders. */
   private static final int WALKS = 14;
 
   private final StoreQueries queries;
@@ -104,7 +106,10 @@ public final class Audit {
     shortages.option(row);
   }
 
-  /** Finds incomplete orders too: {@code orderChunk} leaves them out. */
+  /**
+   * Audits a chunk of orders. Also detects orders without items or a payment, which {@code
+   * orderChunk} omits.
+   */
   private void orders(List<OrderRow> chunk, Shortages shortages) {
     chunk.forEach(order -> rules.whole.expected(order.id(), 1));
     List<OrderRows> whole = queries.orderChunk(chunk.get(0).id() - 1, chunk.size());
@@ -132,7 +137,7 @@ public final class Audit {
     tell(0);
   }
 
-  /** Reports the progress of the first pass; the second one is not included. */
+  /** Reports progress during the first pass only. */
   private void tell(long after) {
     if (walks <= WALKS) {
       progress.accept(Math.min(1, (walks + (double) after / lastId) / WALKS));

@@ -19,7 +19,10 @@ import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.StockAdjustmentRow;
 import java.util.Objects;
 
-/** The sums that must be equal, and what each row adds to them. */
+/**
+ * The audit rules for balances, stock, coupons and orders. Each rule compares an actual and an
+ * expected sum, and each method adds one row to those sums.
+ */
 final class AuditRules {
   final SumComparison balances;
   private final SumComparison balance;
@@ -70,7 +73,7 @@ final class AuditRules {
     balance.actual(row.userId(), row.balance());
   }
 
-  /** A balance has the id of its user. */
+  /** Adds a balance history entry. Its balance id is also the user id. */
   void history(BalanceHistoryRow row) {
     balance.expected(row.balanceId(), row.amount());
     if (row.transactionType() == BalanceEntryType.USE
@@ -79,7 +82,10 @@ final class AuditRules {
     }
   }
 
-  /** Units that came back from an order are counted with that order. */
+  /**
+   * Adds a stock adjustment. Units returned by an order are skipped here and counted with the
+   * order.
+   */
   void adjustment(StockAdjustmentRow row) {
     stock.expected(row.productDetailId(), row.orderId() == null ? row.units() : 0);
   }
@@ -102,7 +108,7 @@ final class AuditRules {
     limits.expected(row.id(), row.mostUnits());
   }
 
-  /** It says what went to the balance only if the order was paid outside the engine too. */
+  /** Adds a refund. Its balance amount is stored only if the order also has a provider payment. */
   void refund(RefundRow row) {
     refunds.actual(row.orderId(), row.amount());
     deducted.actual(row.orderId(), row.deductedAmount() == null ? 0 : row.deductedAmount());
@@ -146,7 +152,10 @@ final class AuditRules {
     openPayments.expected(row.orderId(), row.checkAt() == null ? 0 : 1);
   }
 
-  /** The application's own discounts make up the whole discount, or a part if there is a coupon. */
+  /**
+   * Checks that the item and order discounts equal the total discount, or do not exceed it if the
+   * order has a coupon.
+   */
   private void ownDiscounts(OrderRows rows) {
     OrderRow order = rows.order();
     if (order.ownDiscount() != null) {

@@ -9,14 +9,18 @@ import java.util.stream.Stream;
 final class Comparisons {
   private final List<SumComparison> all = new ArrayList<>();
 
-  /** Adds a comparison, whose drifts have this subject. */
+  /**
+   * Creates and registers a comparison. {@code subject} labels its mismatches in the audit report.
+   */
   SumComparison of(String subject) {
     var comparison = new SumComparison(subject);
     all.add(comparison);
     return comparison;
   }
 
-  /** Prepares the second pass; false if it is not needed, because everything adds up. */
+  /**
+   * Prepares the second pass. Returns false if all sums match, so that no second pass is needed.
+   */
   boolean look() {
     return all.stream().filter(SumComparison::look).count() > 0;
   }

@@ -18,7 +18,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** Recomputes the payment ledger of every order, with two queries per chunk of orders. */
+/**
+ * The audit rules for payment ledgers. Recomputes every order's ledger, with two queries per chunk
+ * of orders.
+ */
 final class LedgerRules {
   private final StoreQueries queries;
   private final SumComparison outside;
@@ -46,8 +49,9 @@ final class LedgerRules {
   }
 
   /**
-   * Returns whether a row was closed after the engine's last change of it. Only a lump sum, which
-   * has no key, takes its time from another row.
+   * Returns whether a row's completion time is after its last modification, which indicates an edit
+   * outside the engine. Lump sums, which have no idempotency key, are exempt because they copy that
+   * time from another row.
    */
   private static boolean wasClosedOutside(RepaymentRow row) {
     Instant doneAt = row.doneAt();
@@ -58,7 +62,10 @@ final class LedgerRules {
     return row.failedAt() == null ? row.amount() : 0;
   }
 
-  /** An order without provider payments has no ledger: the sums of its rows prove the same. */
+  /**
+   * Audits the ledgers of a chunk of orders. An order without provider payments is not recomputed,
+   * because the row sums already verify it.
+   */
   void orders(List<OrderRows> chunk) {
     Map<Long, List<OutsidePaymentRow>> payments =
         queries.outsidePayments(RowIds.of(chunk, rows -> rows.order().id())).stream()
@@ -100,7 +107,7 @@ final class LedgerRules {
     }
     invalid.actual(id, ledger.refunds().filter(row -> !ledger.hasPayment(row.paymentId())).count());
 
-    // Schema version 6 counted a payment's events even before its receipt.
+    // Schema version 6 subtracted refunds and reversals even before their payment was received.
     long early = beforeReceipt(ledger);
     boolean countsEarly = order.held() == sumOfRows(source);
     outside.actual(id, countsEarly ? 0 : early);
@@ -108,7 +115,7 @@ final class LedgerRules {
     owed.expected(id, refused + Math.max(0, held - order.entitled()));
   }
 
-  /** Returns the refunds and reversals of the payments that have not been received yet. */
+  /** Returns the sum of the refunds and reversals of payments that have not been received yet. */
   private static long beforeReceipt(PaymentLedger ledger) {
     return ledger.payments().stream()
         .filter(payment -> payment.received() == 0)

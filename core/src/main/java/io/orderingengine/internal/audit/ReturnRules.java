@@ -17,9 +17,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Checks the values of refunds and returns for which an order stores no total. */
+/** The audit rules for refund and restock values that have no matching total in the order row. */
 final class ReturnRules {
-  /** The number of a user's balance entries that are read for one point in time. */
+  /** The maximum number of a user's balance entries to read for one timestamp. */
   private static final int ENTRIES = 1_000;
 
   private final StoreQueries queries;
@@ -34,7 +34,10 @@ final class ReturnRules {
     restocked = comparisons.of("restocked units in the stock history of order");
   }
 
-  /** Only a refund of an order whose chargeback the balance has settled needs queries. */
+  /**
+   * Audits a refund. Runs queries only if the refund returned money that the balance had paid to
+   * cover a chargeback.
+   */
   void refund(RefundRow row) {
     long providerShare = row.amount() - requireNonNullElse(row.balanceAmount(), 0L);
     long returned = requireNonNullElse(row.returnedAmount(), 0L);
@@ -48,7 +51,10 @@ final class ReturnRules {
     }
   }
 
-  /** Returns what the refund's balance entry has credited beyond the balance's own share. */
+  /**
+   * Returns the amount by which the refund's balance credit exceeds the balance's share of the
+   * refund.
+   */
   private long creditedBeyondShare(RefundRow row, OrderRows order, long stored) {
     boolean isFromBalance = order.payment().reference() == null;
     long share = isFromBalance ? row.amount() : requireNonNullElse(row.balanceAmount(), 0L);
@@ -68,7 +74,10 @@ final class ReturnRules {
         .orElse(0L);
   }
 
-  /** Checks only the upper limit, because returns before schema version 5 have no entries. */
+  /**
+   * Checks that the stock history restocks no more units than each order returned. Fewer are
+   * allowed, because returns before schema version 5 have no history entries.
+   */
   void adjustments(List<StockAdjustmentRow> chunk) {
     Map<Long, List<StockAdjustmentRow>> byOrder =
         chunk.stream()

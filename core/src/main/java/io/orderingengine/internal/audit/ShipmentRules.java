@@ -6,7 +6,7 @@ import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.ShipmentItemRow;
 import java.util.Objects;
 
-/** The sums that tie shipments to their items, orders and options. */
+/** The audit rules that compare shipments with their order items, orders and options. */
 final class ShipmentRules {
   private final SumComparison ofItem;
   private final SumComparison ofOrder;

@@ -15,15 +15,19 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks each option's shortage against its stock history. Used for one pass, which reads the
- * adjustments in id order, then the orders, and then the options.
+ * Checks each option's shortage against its stock history. An instance serves one audit pass, which
+ * must read the stock adjustments in id order, then the orders, and then the options.
  *
- * <p>The history's {@link Stock#SHORTAGE} entries add up to the shortage, with two exceptions that
- * widen the result to a range. Units that an order gives up without restocking them lower the
- * shortage without an entry. And an application may give its own adjustments the same reason.
+ * <p>The history's {@link Stock#SHORTAGE} entries normally add up to the shortage. The check
+ * accepts a range of values because there are two exceptions. Units that an order releases without
+ * restocking reduce the shortage without an entry, and an application may use the same reason for
+ * its own adjustments.
  */
 final class Shortages {
-  /** Limits the memory. Further options that ever had a shortage are not checked. */
+  /**
+   * The maximum number of options with shortage entries to check, which bounds memory use.
+   * Additional options are skipped.
+   */
   private static final int MAX_OPTIONS = 100_000;
 
   private static final Duration CLOCK_SKEW = Duration.ofHours(1);
@@ -32,7 +36,9 @@ final class Shortages {
   private final Map<Long, Range> ranges = new HashMap<>();
   private @Nullable StockAdjustmentRow previous;
 
-  /** The possible values of a shortage, and the time of its first entry. */
+  /**
+   * The range of possible values of an option's shortage, and the time of its first shortage entry.
+   */
   private record Range(long low, long high, Instant since) {
     Range plus(Range other) {
       Instant first = since.isBefore(other.since) ? since : other.since;
@@ -59,7 +65,10 @@ final class Shortages {
     return ranges.size() == MAX_OPTIONS;
   }
 
-  /** Returns whether an entry offsets the previous entry, as the engine's own entries do. */
+  /**
+   * Returns whether an entry offsets the preceding entry, as the shortage entries written by the
+   * engine do.
+   */
   private boolean followsItsCause(StockAdjustmentRow row) {
     return previous != null
         && previous.id() == row.id() - 1
@@ -69,7 +78,10 @@ final class Shortages {
         && Math.abs(previous.units()) >= Math.abs(row.units());
   }
 
-  /** A cancellation may have written off the units, so all of them count as not restocked. */
+  /**
+   * Widens the ranges by the units that the order may have written off. For a cancelled order,
+   * these are all units not recorded as restocked.
+   */
   void order(OrderRows rows) {
     OrderRow order = rows.order();
     for (OrderItemRow item : rows.items()) {
@@ -82,7 +94,7 @@ final class Shortages {
     }
   }
 
-  /** Only a count makes a shortage. */
+  /** Checks an option's shortage. An option that was never counted must have no shortage. */
   void option(ProductOptionRow row) {
     long actual = Objects.requireNonNullElse(row.shortage(), 0L);
     long expected = row.countedAt() == null ? 0 : nearestPossible(row.id(), actual);

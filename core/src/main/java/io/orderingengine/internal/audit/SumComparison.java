@@ -7,18 +7,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares an actual and an expected sum for each id, in constant memory, for any number of ids and
- * with entries in any order.
+ * Compares an actual and an expected sum for each id. Uses constant memory for any number of ids,
+ * and accepts entries in any order.
  *
- * <p>In the first pass, ids share groups. A group holds the sum of all differences, each multiplied
- * by an odd hash of its id. The sum is zero if all differences are, and otherwise almost never (one
- * in 2<sup>52</sup>). If a group is not zero, a second pass keeps the sums of each id in that
- * group.
+ * <p>The first pass hashes the ids into buckets. A bucket stores the sum of its differences, each
+ * multiplied by an odd hash of the id. The sum is zero if all differences are zero; otherwise it is
+ * zero only with a probability of one in 2<sup>52</sup>. A second pass keeps exact sums for each id
+ * in the non-zero buckets.
  */
 final class SumComparison {
   private static final int GROUP_BITS = 12;
 
-  /** The second pass covers as many groups as have this many entries together, but at least one. */
+  /**
+   * The approximate maximum number of entries in the buckets that the second pass examines. At
+   * least one bucket is always examined.
+   */
   private static final long MAX_ENTRIES = 100_000;
 
   private static final int MAX_GROUPS = 64;
@@ -54,7 +57,8 @@ final class SumComparison {
   }
 
   /**
-   * The finalizer of SplitMix64 (Steele, Lea, Flood 2014): every bit of the id affects all others.
+   * Hashes an id with the SplitMix64 finalizer (Steele, Lea, Flood 2014), in which every input bit
+   * affects every output bit.
    */
   private static long mix(long id) {
     long mixed = (id + 1) * 0x9e3779b97f4a7c15L;
@@ -64,9 +68,7 @@ final class SumComparison {
   }
 
   /**
-   * Prepares the second pass.
-   *
-   * @return false if it is not needed, because all sums are equal
+   * Prepares the second pass. Returns false if all sums match, so that no second pass is needed.
    */
   boolean look() {
     long each = entries / differences.length + 1;
@@ -80,7 +82,7 @@ final class SumComparison {
     return found > 0;
   }
 
-  /** The sums that are not equal. */
+  /** Returns the mismatches that the second pass has found. */
   Stream<Drift> drifts() {
     return named == null
         ? Stream.empty()

@@ -1,4 +1,4 @@
-/** The consistency check of all rows. */
+/** The audit, which checks that all stored rows are consistent with each other. */
 @NullMarked
 package io.orderingengine.internal.audit;
 

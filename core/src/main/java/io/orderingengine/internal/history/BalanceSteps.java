@@ -21,12 +21,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds an order's balance entries to its steps. A debit is a step of its own, and a credit belongs
- * to the step that caused it. Entries that are missing, because earlier versions did not name the
- * order or because they were not read, follow from the order's amounts.
+ * Merges an order's balance entries into its history steps. A debit becomes a separate step, and a
+ * credit is attached to the step that caused it. Missing entries are derived from the order's
+ * amounts; an entry is missing if it was not read, or if an earlier version stored it without the
+ * order id.
  */
 record BalanceSteps(HistoryRows source, OrderFacts facts) {
-  /** Returns all steps in the order in which they were recorded. */
+  /** Returns {@code others} merged with the balance steps, sorted by recording time. */
   List<Step> addTo(Stream<Step> others) {
     Stream<Step> entries = entries().map(BalanceSteps::step);
     List<Step> steps = new ArrayList<>();
@@ -46,7 +47,10 @@ record BalanceSteps(HistoryRows source, OrderFacts facts) {
     return steps;
   }
 
-  /** An import counts a credit for an order that the balance never paid as a provider refund. */
+  /**
+   * Returns the non-zero balance entries, or none if the balance never paid for the order. The
+   * import treats a credit for such an order as a provider refund.
+   */
   private Stream<BalanceHistoryRow> entries() {
     List<BalanceHistoryRow> rows = source.balanceEntries();
     boolean wasDebited = facts.balancePart() > 0 || rows.stream().anyMatch(row -> row.amount() < 0);
@@ -64,8 +68,9 @@ record BalanceSteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * Returns the latest step of the same instant that can have caused a credit. That need not be the
-   * previous step, because a step that updates a row has the id of that older row.
+   * Returns the latest step with the credit's timestamp that could have caused the credit, or null.
+   * This is not always the preceding step, because a step that updates a row sorts by that row's
+   * older id.
    */
   private @Nullable Step causeOf(Step credit, List<Step> earlier) {
     return earlier.stream()
@@ -75,7 +80,10 @@ record BalanceSteps(HistoryRows source, OrderFacts facts) {
         .orElse(null);
   }
 
-  /** Only a balance that has paid for a chargeback gets money back through a provider's event. */
+  /**
+   * Returns whether {@code step} could have caused {@code credit}. A payment event causes a credit
+   * only if the balance has covered a chargeback.
+   */
   private boolean canCause(Step step, Step credit, List<Step> earlier) {
     return switch (step.type) {
       case REFUNDED, CANCELLED, EXPIRED -> true;
@@ -117,7 +125,10 @@ record BalanceSteps(HistoryRows source, OrderFacts facts) {
     return entries.mapToLong(BalanceHistoryRow::amount).sum();
   }
 
-  /** Gives each refund the balance's share, and the cancellation the rest. */
+  /**
+   * Derives the credits that have no balance entry. Each refund gets the balance's share of its
+   * amount, and the cancellation gets the rest.
+   */
   private void addMissingCredits(List<Step> steps) {
     long missing =
         steps.stream().mapToLong(step -> step.balanceChange).sum() - facts.takenFromBalance();
@@ -134,7 +145,10 @@ record BalanceSteps(HistoryRows source, OrderFacts facts) {
     }
   }
 
-  /** Returns the amount that was credited, which is 0 if the step has its own entry. */
+  /**
+   * Attaches a credit to the step and returns the credited amount. Returns 0 if the step already
+   * has a balance change.
+   */
   private static long credit(Step step, long amount) {
     long credited = step.balanceChange == 0 ? Math.max(0, amount) : 0;
     step.balanceChange -= credited;

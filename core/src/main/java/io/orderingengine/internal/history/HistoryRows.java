@@ -22,9 +22,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows that tell what happened to one order.
+ * The rows from which one order's history is derived.
  *
- * @param balanceEntries may be incomplete, since older entries do not name their order
+ * @param balanceEntries the order's balance entries; may be incomplete, because older entries have
+ *     no order id
  */
 record HistoryRows(
     KnownOrder known,
@@ -32,13 +33,16 @@ record HistoryRows(
     List<OrderChangeRow> changes,
     List<BalanceHistoryRow> balanceEntries,
     List<OrderReasonRow> reasons) {
-  /** How much earlier than its order an entry from another process's clock may be dated. */
+  /**
+   * How long before its order a balance entry may be dated, because clocks differ between
+   * processes.
+   */
   private static final Duration CLOCK_SKEW = Duration.ofDays(1);
 
   /**
-   * Reads all rows of an order, or returns null if it does not exist.
+   * Reads all rows of an order, or returns null if the order does not exist.
    *
-   * @throws StoreConflictException if the order has changed meanwhile, so that the engine retries
+   * @throws StoreConflictException if the order changed during the read; the engine then retries
    */
   static @Nullable HistoryRows read(long orderId, StoreQueries queries) {
     OrderRows rows = queries.order(orderId);
@@ -60,8 +64,8 @@ record HistoryRows(
   }
 
   /**
-   * Reads only the rows that explain the money of several orders after their payment. An order that
-   * changes meanwhile may get rows of two versions.
+   * Reads, for several orders, only the rows needed to derive the amounts after payment. The rows
+   * of an order that changes concurrently may be inconsistent.
    */
   static List<HistoryRows> readMoney(RowIds ids, StoreQueries queries) {
     List<KnownOrder> orders = KnownOrder.withLedgers(queries.orders(ids), queries);
@@ -84,8 +88,8 @@ record HistoryRows(
   }
 
   /**
-   * Returns whether the balance may have paid after the order was paid. Any other change of the
-   * balance follows from the refunds.
+   * Returns whether the balance may have covered a chargeback. All other balance changes after
+   * payment can be derived from the refunds.
    */
   private static boolean mayHaveSettled(KnownOrder known) {
     return known.rows().order().settledAmount() != null

@@ -28,11 +28,11 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Derives the steps of an order's provider payments from its ledger. Used by one thread. */
+/** Derives the history steps of an order's provider payments from its ledger. Not thread-safe. */
 final class LedgerSteps {
   final List<Step> steps = new ArrayList<>();
 
-  /** The payments that have received money, before the first step. */
+  /** The initial replay state of each received payment, by payment id. */
   final Map<String, PaymentState> payments = new LinkedHashMap<>();
 
   private final HistoryRows source;
@@ -68,7 +68,10 @@ final class LedgerSteps {
     raises.forEach(raise -> addReceipt(id, raise.createdAt(), raise.id(), raise.amount()));
   }
 
-  /** Earlier versions stored only a payment's last total, which may have risen after it paid. */
+  /**
+   * Returns the receipt time of a payment whose increases were not stored, as in earlier versions.
+   * If the total rose after the order was paid, returns the order's payment time.
+   */
   private Instant timeOfTotal(OutsidePaymentRow row) {
     Instant paidAt = source.rows().payment().paidAt();
     return paidAt != null && !row.createdAt().isAfter(paidAt) && row.modifiedAt().isAfter(paidAt)
@@ -99,7 +102,8 @@ final class LedgerSteps {
   }
 
   /**
-   * Without refund tracking, a refund counts as sent once it is owed, and is no step of its own.
+   * Adds the steps of a sent or failed refund. A refund made without refund tracking gets no step,
+   * because it counts as sent as soon as it is owed.
    */
   private void addRefund(ProviderRefund refund, PaymentState payment) {
     Instant sentAt = Objects.requireNonNull(refund.progress().closedAt());

@@ -20,8 +20,9 @@ public final class OrderHistories {
   }
 
   /**
-   * Passes each order and its history to {@code each}. Only the money from the payment on is exact.
-   * An order whose rows do not add up is read again, because it may have changed meanwhile.
+   * Passes each order and its history to {@code each}. Only the amounts from the payment onwards
+   * are exact. An order with inconsistent rows is read again, because it may have changed
+   * concurrently.
    */
   static void forEach(
       RowIds ids, StoreQueries queries, BiConsumer<OrderRows, List<OrderHistoryEntry>> each) {

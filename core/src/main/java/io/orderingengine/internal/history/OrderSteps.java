@@ -28,7 +28,7 @@ import java.util.Objects;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Derives the steps that changed an order's price, units and status from its rows. */
+/** Derives the history steps that changed an order's price, units or status. */
 record OrderSteps(HistoryRows source, OrderFacts facts) {
   Stream<Step> all() {
     return Stream.of(
@@ -40,7 +40,10 @@ record OrderSteps(HistoryRows source, OrderFacts facts) {
     return source.rows().order();
   }
 
-  /** An imported order may be dated after its payment. */
+  /**
+   * Returns the first step. It is dated no later than the payment, because an imported order's
+   * creation time may be after its payment time.
+   */
   private Step placed() {
     Instant paidAt = source.rows().payment().paidAt();
     Instant createdAt = order().createdAt();
@@ -96,7 +99,10 @@ record OrderSteps(HistoryRows source, OrderFacts facts) {
                         .map(time -> step(SHIPMENT_VOIDED, time, shipment))));
   }
 
-  /** The shipment of a whole order has the order's id. */
+  /**
+   * Creates the step for a shipment. A whole-order shipment has the order's id, so its step sorts
+   * by the id of the change row instead.
+   */
   private Step step(OrderHistoryType type, Instant time, Shipment shipment) {
     long id = shipment.id() == order().id() ? idOf(OrderChangeRow.Kind.SHIPPED) : shipment.id();
     var step = new Step(type, time, id);
@@ -109,7 +115,10 @@ record OrderSteps(HistoryRows source, OrderFacts facts) {
     return source.refunds().stream().flatMap(this::steps);
   }
 
-  /** A refund beyond the amount due is two steps, between which the order becomes paid. */
+  /**
+   * Returns the steps of a refund. A refund that exceeds the amount due is split into two steps,
+   * because the order becomes paid between them.
+   */
   private Stream<Step> steps(RefundRow row) {
     long deducted = Objects.requireNonNullElse(row.deductedAmount(), 0L);
     if (deducted > 0 && deducted < row.amount()) {
@@ -128,7 +137,10 @@ record OrderSteps(HistoryRows source, OrderFacts facts) {
     return step.amount(amount);
   }
 
-  /** The only refund without stored units has all units that the others do not explain. */
+  /**
+   * Returns a refund's units. If this is the only refund without stored units, it gets all units
+   * that the other refunds do not account for; if there are several, returns 0.
+   */
   private long unitsOf(RefundRow refund) {
     if (refund.units() != null) {
       return refund.units();
@@ -141,8 +153,9 @@ record OrderSteps(HistoryRows source, OrderFacts facts) {
   }
 
   /**
-   * A cancellation is the last change of the payment's row. After a full refund it does not change
-   * that row, and earlier versions left only the order's last change.
+   * Infers the cancellation time, which is normally the last modification of the payment row.
+   * Cancelling a fully refunded order does not modify that row, so the order's modification time is
+   * used instead.
    */
   private Instant timeOfCancellation() {
     Instant time = source.rows().payment().modifiedAt();

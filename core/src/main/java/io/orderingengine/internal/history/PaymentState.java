@@ -1,13 +1,16 @@
 package io.orderingengine.internal.history;
 
-/** A provider payment at one point of a {@link Replay}. Used by one thread. */
+/** The running totals of a provider payment during a {@link Replay}. Not thread-safe. */
 final class PaymentState {
   private final boolean isRefused;
   private long received;
   private long sent;
   private long reversed;
 
-  /** The refunds that have no time of their own, and that no step has made owed yet. */
+  /**
+   * The sum of the refunds that have no timestamp and are not yet applied. They are applied as soon
+   * as a step makes them owed.
+   */
   long sentWhenOwed;
 
   PaymentState(boolean isRefused) {
@@ -31,14 +34,17 @@ final class PaymentState {
     }
   }
 
-  /** Sends the refunds without a time, up to this amount. A refused payment is owed in full. */
+  /**
+   * Applies up to {@code owed} of the refunds that have no timestamp. For a refused payment,
+   * applies all of them.
+   */
   void send(long owed) {
     long amount = isReceived() ? Math.min(sentWhenOwed, isRefused ? sentWhenOwed : owed) : 0;
     sentWhenOwed -= amount;
     sent += amount;
   }
 
-  /** Returns what counts towards the order, as in {@code PaymentLedger.held}. */
+  /** Returns the net amount that counts towards the order; see {@code PaymentLedger.held}. */
   long held() {
     long held = received - sent - Math.max(0, reversed);
     return isRefused ? Math.min(0, held) : held;

@@ -8,14 +8,18 @@ import io.orderingengine.order.OrderReason;
 import io.orderingengine.spi.OrderReasonRow;
 import java.util.List;
 
-/** Gives each stored reason to the step that its command wrote, or makes it a step of its own. */
+/**
+ * Attaches each stored reason to the history step that the same command wrote. A reason without
+ * such a step becomes a separate step.
+ */
 final class ReasonSteps {
   private ReasonSteps() {}
 
   /**
-   * Adds the reasons. A command writes its reason last, so the reason's id is above its step's.
+   * Attaches the reasons. A command writes its reason last, so a reason's id is greater than its
+   * step's id.
    *
-   * @param steps in the order in which they were recorded, which this method keeps
+   * @param steps the steps in recording order, which this method preserves
    */
   static void add(List<OrderReasonRow> reasons, List<Step> steps) {
     for (OrderReasonRow reason : reasons) {
@@ -38,7 +42,10 @@ final class ReasonSteps {
     steps.sort(Step.RECORDED_FIRST);
   }
 
-  /** Such a refund has the id of its pending row, which the reason's command may have written. */
+  /**
+   * Returns whether the step is the sending of an owed refund. Such a step has the id of the
+   * pending refund's row, so it can look like part of the command that created the row.
+   */
   private static boolean isSentByEngine(Step step) {
     return step.wasOwed && step.is(OrderHistoryType.REFUND_SENT);
   }

@@ -21,18 +21,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs through an order's steps, and notes after each what the order holds. Used once, by one
- * thread.
+ * Replays an order's steps and produces a history entry with the amounts after each step.
+ * Single-use; not thread-safe.
  *
  * <pre>
- * from providers = min(what the payments hold, price - refunds - from the balance)
+ * from providers = min(net amount of the payments, price - refunds - from balance)
  * </pre>
  *
- * <p>This is the rule of {@code Settlement}: any excess is owed to the customer at once. So pending
- * refunds play no part, and orders from before refund tracking get the same history.
+ * <p>This is the rule of {@code OrderSettlement}: any excess is immediately owed to the customer.
+ * Pending refunds therefore do not affect the history, and orders from before refund tracking get
+ * the same entries.
  *
- * <p>Steps are taken in the order of their times and ids. A step waits if it cannot have happened
- * yet, because clocks differ between processes and providers report in any order.
+ * <p>Steps are applied in order of time and id. A step is deferred while its preconditions are not
+ * met, because clocks differ between processes and webhooks arrive out of order.
  */
 final class Replay {
   private final OrderFacts facts;
@@ -40,10 +41,13 @@ final class Replay {
   private final Map<String, PaymentState> payments;
   private final List<OrderHistoryEntry> entries = new ArrayList<>();
 
-  /** When the order became paid; null if it never did, or once the replay has passed that time. */
+  /**
+   * When the order became paid. Null if it was never paid, or once the replay has applied the
+   * payment.
+   */
   private @Nullable Instant paidAt;
 
-  /** The payment amount less the refunds so far. */
+  /** The payment amount minus the refunds replayed so far. */
   private long price;
 
   private long fromBalance;
@@ -100,7 +104,8 @@ final class Replay {
   }
 
   /**
-   * Returns whether the payment is still to come, and no faster clock has dated a step after it.
+   * Returns whether the replay can mark the order as paid: the payment is not yet applied, and no
+   * step that must precede it is dated after it because of clock skew.
    */
   private boolean isPayable() {
     return paidAt != null
@@ -108,7 +113,10 @@ final class Replay {
             .noneMatch(step -> step.precedesPayment() && step.time.isAfter(paidAt));
   }
 
-  /** A command writes a refund that it makes owed before its own row. */
+  /**
+   * Returns whether a refund step must wait for the step that made the refund owed. A command
+   * writes the refund's row before its own row, so the refund sorts first.
+   */
   private boolean awaitsItsCause(Step step) {
     return step.wasOwed
         && !payment(step).isRefused()
@@ -134,7 +142,10 @@ final class Replay {
     return Math.max(0, price - fromBalance);
   }
 
-  /** Returns how much more the payments hold than the shop may keep; negative if they hold less. */
+  /**
+   * Returns the net amount of the payments minus what the shop is entitled to; negative for a
+   * shortfall.
+   */
   private long excess() {
     return payments.values().stream().mapToLong(PaymentState::held).sum() - entitled();
   }
@@ -173,7 +184,10 @@ final class Replay {
     return entries.get(entries.size() - 1).time();
   }
 
-  /** Adds the refunds that were never owed, as an import writes them, and any other difference. */
+  /**
+   * Adds entries for refunds that were never owed, such as imported refunds, and an {@code
+   * UNEXPLAINED} entry for any remaining difference.
+   */
   private void finish() {
     payments.forEach(
         (id, payment) -> {

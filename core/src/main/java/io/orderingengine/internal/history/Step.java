@@ -17,11 +17,14 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One fact from an order's rows, and its effect on the order's money. {@link Replay} turns steps
- * into history entries. Used by one thread.
+ * One event in an order's history and its effect on the order's amounts. {@link Replay} converts
+ * steps to history entries. Not thread-safe.
  */
 final class Step {
-  /** Ids order the steps of one instant, because a process hands them out in ascending order. */
+  /**
+   * Orders steps by time, then by id. Ids break ties because each process assigns them in ascending
+   * order.
+   */
   static final Comparator<Step> RECORDED_FIRST =
       Comparator.<Step, Instant>comparing(step -> step.time).thenComparingLong(step -> step.id);
 
@@ -37,19 +40,25 @@ final class Step {
   @Nullable String reference;
   @Nullable String reason;
 
-  /** The change of what the customer has to pay in the end. */
+  /** The change in the total that the customer must pay. */
   long priceChange;
 
-  /** The change of the money from the balance. */
+  /** The change in the amount paid from the balance; negative for a credit. */
   long balanceChange;
 
-  /** The part of a provider refund that the ledger had not counted before. */
+  /**
+   * The part of a provider refund that was not already recorded as an unidentified refund; negative
+   * if the refund failed.
+   */
   long sent;
 
-  /** Whether the step can only have happened to a paid order. */
+  /** Whether the step must come after the order's payment. */
   boolean followsPayment;
 
-  /** Whether the step is a refund that the order owed when the refund was created. */
+  /**
+   * Whether the step is a refund that the shop owed, as opposed to one made at the provider on its
+   * own initiative.
+   */
   boolean wasOwed;
 
   Step(OrderHistoryType type, Instant time, long id) {
@@ -80,7 +89,7 @@ final class Step {
     return is(COUPON_CHANGED) || is(ACCEPTED);
   }
 
-  /** Returns whether this step can only have happened after another, whatever their times. */
+  /** Returns whether this step must come after {@code other}, regardless of their timestamps. */
   boolean follows(Step other) {
     return switch (other.type) {
       case COUPON_CHANGED -> is(ACCEPTED) || isCancellation();
@@ -93,7 +102,10 @@ final class Step {
     };
   }
 
-  /** Returns whether the step is a provider's event other than a receipt. */
+  /**
+   * Returns whether the step is a refund, chargeback or other event that must come after its
+   * payment's receipt.
+   */
   boolean followsReceipt() {
     return paymentId != null && !is(PAYMENT_RECEIVED);
   }

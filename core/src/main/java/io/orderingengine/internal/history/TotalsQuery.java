@@ -26,9 +26,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Calculates the totals of a period. The store sums the sales, which never change. Everything else
- * comes from the histories of the orders that had refunds or chargebacks, so the totals and the
- * histories follow the same rules. Used once, by one thread.
+ * Calculates the totals of a period. The store sums the sales, which never change. All other totals
+ * are derived from the histories of the orders with refunds or chargebacks, so totals and histories
+ * always agree. Single-use; not thread-safe.
  */
 public final class TotalsQuery {
   private static final int BATCH = 1_000;
@@ -49,10 +49,10 @@ public final class TotalsQuery {
 
   private final List<LocalDate> dates;
 
-  /** The start of each day, and the end of the last. */
+  /** The start of each day, followed by the end of the last day. */
   private final List<Instant> bounds;
 
-  /** Creates a query for at least one day. */
+  /** Creates a query for the days from {@code first} to {@code last}, inclusive. */
   public TotalsQuery(LocalDate first, LocalDate last, ZoneId zone) {
     dates = first.datesUntil(last.plusDays(1)).toList();
     bounds =
@@ -109,7 +109,10 @@ public final class TotalsQuery {
     return days;
   }
 
-  /** Until an order is paid, its money is not the shop's, so only a loss counts. */
+  /**
+   * Adds an order's refunds and chargebacks to the daily totals. Before the order is paid, its
+   * payments are not revenue, so only a negative provider amount counts.
+   */
   private void add(OrderFacts order, List<OrderHistoryEntry> history, Map<Integer, Totals> days) {
     Amounts held = Amounts.ZERO;
     Amounts counted = Amounts.ZERO;
@@ -126,7 +129,10 @@ public final class TotalsQuery {
     }
   }
 
-  /** Returns the index of a time's day, which is out of range if the time is outside the period. */
+  /**
+   * Returns the index of the day that contains {@code time}. The index is out of range if the time
+   * is outside the period.
+   */
   private int dayOf(Instant time) {
     int found = Collections.binarySearch(bounds, time);
     int day = found < 0 ? -found - 2 : found;

@@ -22,7 +22,10 @@ import io.orderingengine.value.Rejection;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Records the payments of {@code confirmPayment} and {@code reportPayment}. Thread-safe. */
+/**
+ * Implements the deprecated {@code confirmPayment} and {@code reportPayment} on the ledger.
+ * Thread-safe.
+ */
 public record LegacyConfirmations(OrderCalls calls) implements PaymentConfirmations {
   @Override
   public Outcome<Order> report(OrderId orderId, String reference, Money amount) {
@@ -64,8 +67,9 @@ public record LegacyConfirmations(OrderCalls calls) implements PaymentConfirmati
   }
 
   /**
-   * Refuses any payment but the amount due for good, and owes its money from then on. Without
-   * tracking, a wrong amount leaves no trace, so that the right one can still be confirmed.
+   * Accepts a new payment only if it equals the amount due. Any other payment is permanently
+   * refused and must be refunded. Without refund tracking, a wrong amount for an unpaid order is
+   * not stored, so that the correct amount can still be confirmed.
    */
   private static Decision<Order> confirm(
       OrderUpdate update, String reference, @Nullable Money amount) {

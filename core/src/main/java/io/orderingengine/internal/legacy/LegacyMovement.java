@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Money that {@code returned} or {@code failed} reports. These calls do not tell a refund from a
- * chargeback, so the money stays untyped until a partial failure or an event shows its type.
+ * An event reported through the deprecated {@code returned} or {@code failed} method. These methods
+ * do not distinguish refunds from chargebacks, so the event stays untyped until a partial failure
+ * or a typed event reveals its type.
  */
 record LegacyMovement(String paymentId, String id, Money amount) {
   LegacyMovement {
@@ -61,7 +62,10 @@ record LegacyMovement(String paymentId, String id, Money amount) {
     return events.record(PaymentEvent.reinstated(paymentId, id, reinstated));
   }
 
-  /** A refund fails as a whole, so a part can only come back from a chargeback. */
+  /**
+   * Returns whether this failure covers only part of an untyped entry. The entry must then be a
+   * chargeback, because a refund cannot fail partially.
+   */
   private boolean isPartOfChargeback(ProviderRefund known) {
     return known.match().isUntyped() && known.is(State.SENT) && amount.amount() < known.amount();
   }

@@ -36,7 +36,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Maps {@link Repayments} to the ledger. Thread-safe. */
+/** Implements the deprecated {@link Repayments} API on the ledger. Thread-safe. */
 @SuppressWarnings("deprecation")
 public record LegacyRepayments(OrderCalls calls) implements Repayments {
   @Override
@@ -58,7 +58,8 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
               Instant now = update.order().ledger().now();
               boolean isFree = refund.isPending() && !refund.isLeased(now);
               if (isFree) {
-                // Its holder reports no failure, so a claim is no running attempt.
+                // A claim does not count as a running attempt, because its holder never reports
+                // failures.
                 refund.attempts().claim(now.plus(time));
               }
               return isFree;
@@ -108,8 +109,8 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
   }
 
   /**
-   * Returns whether the provider has reported a refund that was withdrawn while a job was sending
-   * it. If not, its money counts when the job calls {@link #done}.
+   * Returns whether the provider has already reported a refund that was withdrawn while a job was
+   * sending it. If not, the refund is recorded as sent when the job calls {@link #done}.
    */
   private static boolean wasReported(PaymentLedger ledger, ProviderRefund withdrawn) {
     return ledger

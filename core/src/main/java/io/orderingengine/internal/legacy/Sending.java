@@ -8,12 +8,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A provider call that the application makes itself.
+ * A refund request that the application sends itself, through the deprecated {@code whileSending}.
  *
- * @param claimedUntil the end of the claim that applies again if the call fails, or null
+ * @param claimedUntil the end of the claim to restore if the request fails, or null
  */
 record Sending(Instant until, @Nullable Instant claimedUntil) {
-  /** Marks a pending refund as a running attempt, which blocks operators. */
+  /**
+   * Leases a pending refund for the request, which blocks operator actions. Returns empty if the
+   * refund is not pending.
+   */
   static Optional<Sending> begin(ProviderRefund refund, Instant now, Duration time) {
     if (!refund.isPending()) {
       return Optional.empty();
@@ -25,7 +28,10 @@ record Sending(Instant until, @Nullable Instant claimedUntil) {
     return Optional.of(new Sending(until, claim));
   }
 
-  /** Ends a failed call, unless another has begun since, and returns whether it did. */
+  /**
+   * Releases the lease after a failed request. Does nothing and returns false if another request
+   * has since taken the lease.
+   */
   boolean end(ProviderRefund refund) {
     boolean isCurrent = until.equals(refund.attempts().leasedUntil());
     if (isCurrent) {

@@ -1,6 +1,6 @@
 /**
- * Adapters from the deprecated payment calls to the ledger. Only the engine's constructor knows
- * them.
+ * Adapters from the deprecated payment API to the ledger. Only the engine's constructor depends on
+ * this package.
  */
 @NullMarked
 package io.orderingengine.internal.legacy;

@@ -19,29 +19,31 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sold units of all products, by the quarter of an hour. It adds them up, merges the many small
- * rows of a quarter into a few full ones, and deletes rows that are older than the longest window.
- * Thread-safe.
+ * Reads and maintains the units sold per product and 15-minute period. Sums the units, merges a
+ * period's many small rows into a few full rows, and deletes rows older than the longest query
+ * window. Thread-safe.
  *
- * <p>Rows that were stored before version 5 of the tables may count by the hour, in its first
- * quarter. Units of theirs that are returned now are in another quarter, so returned units are
- * subtracted within the whole hour.
+ * <p>Rows from before schema version 5 may cover a whole hour and are dated at its start. A return
+ * of those units is recorded in a different period of that hour, so returns are netted per hour.
  */
 public final class SalesLedger {
-  /** The longest window: a whole month, until the next one is over. */
+  /**
+   * The longest query window. It is long enough to query a calendar month until the end of the
+   * following month.
+   */
   public static final Duration LONGEST = Duration.ofDays(62);
 
-  /** How many rows to read at once before they are merged. */
+  /** The maximum number of rows to read before merging them. */
   private static final int MAX_READ = 100_000;
 
-  /** How many rows one transaction replaces. */
+  /** The maximum number of rows that one transaction replaces or deletes. */
   private static final int MAX_REPLACED = 2_000;
 
   private final OrderingStore store;
   private final LongSupplier ids;
   private final AtomicBoolean replacing = new AtomicBoolean();
 
-  /** The rows removed since {@link #compact} began. Guarded by {@link #replacing}. */
+  /** The number of rows removed since {@link #compact} began. Guarded by {@link #replacing}. */
   private int removedRows;
 
   /** The time of the last {@link #compact}. Guarded by {@link #replacing}. */
@@ -53,18 +55,18 @@ public final class SalesLedger {
   }
 
   /**
-   * The units sold by product.
+   * The result of a best-seller query.
    *
    * @param rows the number of rows read
-   * @param top product ids and units, best first
+   * @param top the product ids with their units sold, highest first
    */
   public record Sales(int rows, List<Map.Entry<Long, Long>> top) {}
 
   /**
-   * Adds up sales from the start of one quarter of an hour to that of another.
+   * Returns the best sellers between two times, which must be 15-minute period boundaries.
    *
-   * @param tidying the time if rows may be merged and old ones deleted too, which one thread at a
-   *     time does; otherwise null
+   * @param tidying the current time to also merge rows and delete expired rows, or null to only
+   *     read. Only one thread compacts at a time.
    */
   public Sales between(
       Instant from, Instant until, int limit, StoreQueries queries, @Nullable Instant tidying) {
@@ -80,11 +82,11 @@ public final class SalesLedger {
   }
 
   /**
-   * Deletes expired rows, and merges the rows since an hour before the last call. Does nothing
-   * while another thread merges rows.
+   * Deletes expired rows, and merges the rows dated from one hour before the previous call. Does
+   * nothing while another thread is compacting.
    *
-   * @param removed receives the number of rows by which the counts shrank
-   * @return whether more expired rows may be waiting
+   * @param removed receives the net number of rows removed
+   * @return whether more expired rows may remain
    */
   public boolean compact(Instant now, StoreQueries queries, IntConsumer removed) {
     if (!replacing.compareAndSet(false, true)) {
@@ -125,7 +127,10 @@ public final class SalesLedger {
     return new Sales(rows, sum.top(limit));
   }
 
-  /** Reads the rows of a day in one query, which sees each unit once even while rows are merged. */
+  /**
+   * Reads a day's rows in a single query, so that a concurrent merge cannot cause units to be
+   * missed or counted twice.
+   */
   private List<SalesRow> day(StoreQueries queries, Instant from, Instant end, boolean mayReplace) {
     List<SalesRow> found = queries.sales(from, end, MAX_READ);
     while (found.size() == MAX_READ && add(found, new Tally(), mayReplace)) {
@@ -134,7 +139,10 @@ public final class SalesLedger {
     return found.size() < MAX_READ ? found : queries.sales(from, end, Integer.MAX_VALUE);
   }
 
-  /** Adds up rows hour by hour, and merges scattered ones; true if there were any. */
+  /**
+   * Adds the rows to {@code sum} hour by hour, and merges fragmented periods if allowed. Returns
+   * whether any rows were merged.
+   */
   private boolean add(List<SalesRow> rows, Tally sum, boolean mayReplace) {
     Map<Instant, Map<Instant, List<SalesRow>>> hours =
         rows.stream()
@@ -164,8 +172,8 @@ public final class SalesLedger {
   }
 
   /**
-   * Replaces rows with fewer ones, if possible. Each old row is guarded, so only one of two
-   * processes succeeds.
+   * Merges the rows into fewer rows if possible. Each old row is guarded, so only one of two
+   * concurrent merges succeeds.
    */
   private boolean replace(List<SalesRow> rows) {
     List<String> texts = Tally.of(rows).texts();
@@ -189,8 +197,8 @@ public final class SalesLedger {
   }
 
   /**
-   * Commits, and returns whether it succeeded. If not, the rows still add up, and the next caller
-   * tries again.
+   * Commits the changes and returns whether the commit succeeded. A failure is harmless: the totals
+   * stay correct, and the next compaction retries.
    */
   private boolean commit(Changes.Builder changes, int fewerRows) {
     Changes all = changes.build();

@@ -18,20 +18,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The units that a commit sells, and those that it returns from older orders. They are new rows,
- * one or two for a whole group: counters that each order updates would be the hottest rows of all.
+ * Records the units that a commit sells or returns, for the best-seller ranking. Inserts one or two
+ * new rows per group commit, because per-product counters would be the most contended rows in the
+ * store.
  */
 public final class SoldUnits {
   private static final Instant FOREVER = Instant.parse("9999-12-31T00:00:00Z");
 
-  /** How far the clock of another process that counts may be behind. */
+  /** The maximum time by which another process's clock may lag behind. */
   private static final Duration CLOCKS_APART = Duration.ofSeconds(10);
 
   private final Instant started;
 
   /**
-   * When counting began: with this engine, or at an unknown time before. Units that were sold
-   * before are not returned.
+   * When sales recording began: at this engine's start, or the epoch if the store already had sales
+   * rows. Returns of earlier orders are ignored.
    */
   private final AtomicReference<@Nullable Instant> since = new AtomicReference<>();
 
@@ -39,10 +40,7 @@ public final class SoldUnits {
     this.started = started;
   }
 
-  /**
-   * Replaces the counts of a commit's decisions with one tally for each quarter of an hour in which
-   * their orders were placed.
-   */
+  /** Merges a commit's sales rows by the 15-minute period in which their orders were placed. */
   public Changes merge(Changes changes, StoreQueries queries, LongSupplier ids) {
     List<SalesRow> counts = changes.inserts(Table.SALES);
     Instant begin = since(changes, queries);
@@ -68,7 +66,7 @@ public final class SoldUnits {
       boolean isFirst = queries.sales(Instant.EPOCH, FOREVER, 1).isEmpty();
       since.compareAndSet(null, isFirst ? started.minus(CLOCKS_APART) : Instant.EPOCH);
     }
-    // A clock that was set back gives an earlier time to an order that is counted.
+    // Move the start back if a new order predates it, which happens if the clock was set back.
     Instant earliest =
         changes.inserts(Table.ORDER_ITEMS).stream()
             .map(OrderItemRow::createdAt)

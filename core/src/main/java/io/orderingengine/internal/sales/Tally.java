@@ -10,18 +10,21 @@ import java.util.TreeMap;
 
 /** Counts units by product. Not thread-safe. */
 final class Tally {
-  /** The maximum length of a text in every store. */
+  /** The maximum text length that every store supports. */
   private static final int LONGEST = 255;
 
   private final Map<Long, Long> units = new HashMap<>();
 
-  /** The size of what was read: rows, characters and product entries. */
+  /**
+   * The number of rows parsed. With the next two counters, it estimates how well the rows would
+   * merge.
+   */
   private long rows;
 
   private long characters;
   private long names;
 
-  /** The sum of rows. */
+  /** Returns the sum of the given rows. */
   static Tally of(List<SalesRow> rows) {
     var sum = new Tally();
     rows.forEach(row -> sum.add(row.units()));
@@ -32,7 +35,7 @@ final class Tally {
     units.merge(product, more, (one, other) -> one + other == 0 ? null : one + other);
   }
 
-  /** Adds the units in one of the {@link #texts}. */
+  /** Parses and adds one row's text, in the format of {@link #texts}. */
   private void add(String text) {
     rows++;
     characters += text.length() + 1;
@@ -52,20 +55,20 @@ final class Tally {
   }
 
   /**
-   * Adds the units sold in an hour. A product of which more came back was sold before counting
-   * began, and has none.
+   * Adds one hour's net sales. A negative total counts as zero, because it comes from returns of
+   * units sold before recording began.
    */
   void addSold(Tally hour) {
     hour.units.forEach((product, sum) -> add(product, Math.max(0, sum)));
   }
 
-  /** Whether half as many rows could hold what was read. */
+  /** Returns whether the parsed rows could be merged into at most half as many rows. */
   boolean isScattered() {
     long needed = units.isEmpty() ? 0 : 1 + characters * units.size() / names / (LONGEST + 1);
     return rows > 0 && rows >= 2 * needed;
   }
 
-  /** The whole tally, in as few texts as possible. */
+  /** Encodes the tally as {@code product:units} pairs, packed into as few row texts as possible. */
   List<String> texts() {
     List<String> texts = new ArrayList<>();
     var text = new StringBuilder();
@@ -85,7 +88,7 @@ final class Tally {
     return texts;
   }
 
-  /** The products with the most units, best first; the older product first if they are equal. */
+  /** Returns the products with the most units, highest first. Ties go to the lower product id. */
   List<Map.Entry<Long, Long>> top(int limit) {
     return units.entrySet().stream()
         .filter(product -> product.getValue() > 0)

@@ -1,4 +1,4 @@
-/** Best sellers: sales are recorded with each commit and added up on request. */
+/** The best-seller ranking. Sales are recorded with each commit and summed on request. */
 @NullMarked
 package io.orderingengine.internal.sales;
 
