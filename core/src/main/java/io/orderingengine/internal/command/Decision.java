@@ -59,7 +59,7 @@ public sealed interface Decision<T> {
    * The command was accepted, and its result is read from the store after the commit. Used for
    * replays, and for results that contain a counter that concurrent commands also change.
    */
-  record Read<T>(RepeatableCommand<T> command, long resultId, Changes changes)
+  record Read<T>(ReadBackCommand<T> command, long resultId, Changes changes)
       implements Decision<T> {
     @Override
     public Decision<T> with(Changes others) {
@@ -119,7 +119,8 @@ public sealed interface Decision<T> {
     }
   }
 
-  static <T> Decision<T> more(RepeatableCommand<T> command) {
+  /** Continues with {@code command}, which declares the additional rows. */
+  static <T> Decision<T> more(Command<T> command) {
     return new More<>(queries -> command);
   }
 

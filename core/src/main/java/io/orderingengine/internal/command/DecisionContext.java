@@ -125,7 +125,7 @@ public final class DecisionContext implements Rows {
   }
 
   /** Accepts the command with the changes collected so far. The result is read after the commit. */
-  public <T> Decision<T> acceptAndRead(RepeatableCommand<T> command, long resultId) {
+  public <T> Decision<T> acceptAndRead(ReadBackCommand<T> command, long resultId) {
     return new Decision.Read<>(command, resultId, changes.build());
   }
 

@@ -6,8 +6,7 @@ import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.Fingerprint;
-import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.internal.command.ReadBackCommand;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StockMovements;
@@ -36,7 +35,7 @@ public record CountStock(
     long units,
     @Nullable Instant countedAt,
     @Nullable String reason)
-    implements RepeatableCommand<StockLevel> {
+    implements ReadBackCommand<StockLevel> {
   /** The maximum age of a count, which bounds the number of shipments to read. */
   public static final Duration MAX_AGE = Duration.ofDays(7);
 
@@ -47,11 +46,6 @@ public record CountStock(
   @Override
   public String kind() {
     return "count-stock";
-  }
-
-  @Override
-  public void describe(Fingerprint content) {
-    content.number(seen().id()).number(units);
   }
 
   @Override

@@ -7,9 +7,8 @@ import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.FromRows;
-import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.internal.command.ReadBackCommand;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
@@ -30,16 +29,10 @@ import org.jspecify.annotations.Nullable;
  * @param units the limit, or null to remove it
  */
 public record LimitOptions(List<ProductOptionId> ids, @Nullable Long units)
-    implements RepeatableCommand<List<ProductOption>> {
+    implements ReadBackCommand<List<ProductOption>> {
   @Override
   public String kind() {
     return "limit-options";
-  }
-
-  @Override
-  public void describe(Fingerprint content) {
-    content.number(units);
-    ids.forEach(id -> content.number(id.value()));
   }
 
   @Override

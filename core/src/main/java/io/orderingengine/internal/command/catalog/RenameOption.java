@@ -6,9 +6,8 @@ import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.FromRows;
-import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.internal.command.ReadBackCommand;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.RowKeys;
@@ -23,15 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param productId the id of the option's product, or null until the option has been read
  */
 public record RenameOption(ProductOptionId id, String value, @Nullable Long productId)
-    implements RepeatableCommand<ProductOption> {
+    implements ReadBackCommand<ProductOption> {
   @Override
   public String kind() {
     return "rename-option";
-  }
-
-  @Override
-  public void describe(Fingerprint content) {
-    content.number(id.value()).text(value);
   }
 
   @Override

@@ -4,9 +4,8 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.FromRows;
-import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.internal.command.ReadBackCommand;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
@@ -27,18 +26,10 @@ import org.jspecify.annotations.Nullable;
  * @param brand the new brand, or null to keep the current brand
  */
 public record RenameProduct(ProductRows known, @Nullable String name, @Nullable String brand)
-    implements RepeatableCommand<Product> {
+    implements ReadBackCommand<Product> {
   @Override
   public String kind() {
     return "rename-product";
-  }
-
-  @Override
-  public void describe(Fingerprint content) {
-    content.number(known.product().id()).text(name);
-    if (brand != null) {
-      content.text("brand").text(brand);
-    }
   }
 
   @Override

@@ -7,9 +7,8 @@ import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.FromRows;
-import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.internal.command.ReadBackCommand;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
@@ -17,16 +16,11 @@ import io.orderingengine.spi.Table;
 import java.time.Instant;
 
 /** A command that changes a coupon, and is rejected if the coupon does not exist. */
-interface CouponCommand extends RepeatableCommand<Coupon> {
+interface CouponCommand extends ReadBackCommand<Coupon> {
   CouponId id();
 
   /** Decides the command after the coupon was found. */
   Decision<Coupon> decide(CouponRow row, DecisionContext context);
-
-  @Override
-  default void describe(Fingerprint content) {
-    content.number(id().value());
-  }
 
   @Override
   default RowKeys keys() {

@@ -6,6 +6,7 @@ import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
+import io.orderingengine.internal.command.RepeatableCommand;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
@@ -14,7 +15,8 @@ import io.orderingengine.value.Money;
  * Increases or decreases the number of coupons that can be issued. The remaining quantity never
  * falls below zero.
  */
-public record ExtendCoupon(CouponId id, long coupons) implements CouponCommand {
+public record ExtendCoupon(CouponId id, long coupons)
+    implements CouponCommand, RepeatableCommand<Coupon> {
   @Override
   public String kind() {
     return "extend-coupon";

@@ -5,7 +5,6 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.event.EventSubtype;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.spi.CouponRow;
 
 /** Renames a coupon. Does nothing if the name is unchanged. */
@@ -13,11 +12,6 @@ public record RenameCoupon(CouponId id, String name) implements CouponCommand {
   @Override
   public String kind() {
     return "rename-coupon";
-  }
-
-  @Override
-  public void describe(Fingerprint content) {
-    content.number(id.value()).text(name);
   }
 
   @Override

@@ -34,7 +34,7 @@ public record OrderCommand<T>(
 
   @Override
   public void describe(Fingerprint content) {
-    operation.arguments().accept(content.number(known.rows().order().id()));
+    operation.requireIdempotency().arguments().accept(content.number(known.rows().order().id()));
     if (!options.restocks() && kind().equals(OrderOperation.CANCEL)) {
       content.text("without restocking");
     }
@@ -81,6 +81,6 @@ public record OrderCommand<T>(
 
   @Override
   public T read(StoreQueries queries, long resultId, Instant now) {
-    return visible(operation.reader().read(resultId, tracking, queries));
+    return visible(operation.requireIdempotency().reader().read(resultId, tracking, queries));
   }
 }

@@ -21,6 +21,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -28,38 +29,57 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a call does to an existing order. Immutable.
+ * An operation on an existing order, with everything that {@link OrderCommand} needs to run it.
+ * Immutable.
  *
- * @param kind the kind of command, which is stored with its idempotency keys
- * @param needsLedger whether it needs the ledger even if the order holds no provider money
- * @param rows names the rows that it needs besides those of the order
- * @param arguments describes its arguments for an idempotency key
+ * @param kind the {@linkplain OrderCommand#kind command kind}, which is stored with idempotency
+ *     keys
+ * @param needsLedger whether to read the ledger even if the order has no provider payments
+ * @param rows adds the keys of the rows that the operation needs besides the order's own rows
+ * @param idempotency the support for idempotency keys, or null if the operation takes no key
  */
 public record OrderOperation<T>(
     String kind,
     boolean needsLedger,
     BiConsumer<OrderRows, RowKeys.Builder> rows,
-    Consumer<Fingerprint> arguments,
     Function<OrderUpdate, Decision<T>> body,
-    Reader<T> reader) {
+    @Nullable Idempotency<T> idempotency) {
   static final String CANCEL = "cancel";
 
   /**
-   * Reads the result of an earlier run, for an idempotency key. Returns null if it is not visible.
+   * The functions that an operation needs to accept an idempotency key.
+   *
+   * @param arguments adds the operation's arguments to the fingerprint
+   */
+  public record Idempotency<T>(Consumer<Fingerprint> arguments, Reader<T> reader) {}
+
+  /**
+   * Reads the result of an earlier call for a replay. Returns null if the result is not visible in
+   * the current snapshot.
    */
   @FunctionalInterface
   public interface Reader<T> {
     @Nullable T read(long resultId, RefundTracking tracking, StoreQueries queries);
   }
 
-  /** An operation of the aggregate, which returns its rejection or null. */
+  /** A call to the aggregate that returns a rejection, or null on success. */
   @FunctionalInterface
   private interface Change {
     @Nullable Rejection apply(OrderAggregate order);
   }
 
+  Idempotency<T> requireIdempotency() {
+    return Objects.requireNonNull(idempotency, () -> kind + " takes no idempotency key");
+  }
+
+  private OrderOperation<T> acceptingKey(Consumer<Fingerprint> arguments, Reader<T> reader) {
+    return new OrderOperation<>(
+        kind, needsLedger, rows, body, new Idempotency<>(arguments, reader));
+  }
+
   public static OrderOperation<Order> pay() {
-    return of("pay", OrderOperation::nameBalance, OrderAggregate::pay);
+    return of("pay", OrderOperation::nameBalance, OrderAggregate::pay)
+        .acceptingKey(content -> {}, OrderOperation::readOrder);
   }
 
   public static OrderOperation<Order> payFromBalance(Money part) {
@@ -67,7 +87,8 @@ public record OrderOperation<T>(
   }
 
   public static OrderOperation<Order> cancel() {
-    return of(CANCEL, OrderOperation::nameForCancellation, OrderAggregate::cancel);
+    return of(CANCEL, OrderOperation::nameForCancellation, OrderAggregate::cancel)
+        .acceptingKey(content -> {}, OrderOperation::readOrder);
   }
 
   public static OrderOperation<Order> cancelUnpaid() {
@@ -127,8 +148,7 @@ public record OrderOperation<T>(
       boolean needsLedger,
       BiConsumer<OrderRows, RowKeys.Builder> rows,
       Function<OrderUpdate, Decision<T>> body) {
-    return new OrderOperation<>(
-        kind, needsLedger, rows, content -> {}, body, (id, tracking, queries) -> null);
+    return new OrderOperation<>(kind, needsLedger, rows, body, null);
   }
 
   public static OrderOperation<Order> acceptUnpaid() {
@@ -144,13 +164,14 @@ public record OrderOperation<T>(
         "ship items",
         false,
         (order, keys) -> {},
-        content -> {
-          content.text(shipment.reference());
-          Shipments.byOption(shipment)
-              .forEach((option, units) -> content.number(option).number(units));
-        },
         update -> update.decideShipment(update.order().ship(shipment)),
-        (id, tracking, queries) -> readShipment(id, queries));
+        new Idempotency<>(
+            content -> {
+              content.text(shipment.reference());
+              Shipments.byOption(shipment)
+                  .forEach((option, units) -> content.number(option).number(units));
+            },
+            (id, tracking, queries) -> readShipment(id, queries)));
   }
 
   private static @Nullable Shipment readShipment(long id, StoreQueries queries) {
@@ -181,9 +202,8 @@ public record OrderOperation<T>(
         "refund",
         false,
         rows.andThen(OrderOperation::nameBalance),
-        units::describe,
         update -> update.decideRefund(update.order().refundItems(units)),
-        OrderOperation::readRefund);
+        new Idempotency<>(units::describe, OrderOperation::readRefund));
   }
 
   public static OrderOperation<Refund> refund(Money amount) {
@@ -191,12 +211,14 @@ public record OrderOperation<T>(
         "refund money",
         false,
         OrderOperation::nameBalance,
-        content -> content.number(amount.amount()),
         update -> update.decideRefund(update.order().refund(amount)),
-        OrderOperation::readRefund);
+        new Idempotency<>(content -> content.number(amount.amount()), OrderOperation::readRefund));
   }
 
-  /** Records a provider's event. The first event of a shop turns on refund tracking. */
+  /**
+   * Returns the operation that records a payment event. A shop's first event turns on refund
+   * tracking.
+   */
   public static OrderOperation<Order> record(PaymentEvent event) {
     return onLedger(
         "record payment event",
@@ -210,8 +232,8 @@ public record OrderOperation<T>(
   }
 
   /**
-   * Records the refund id that a handler has returned. The result is false, and the refund needs an
-   * operator, if the id belongs to another refund.
+   * Returns the operation that records the refund id returned by a refund handler. If the id
+   * belongs to another refund, the result is false and the refund is escalated to an operator.
    */
   public static OrderOperation<Boolean> completeRefund(
       RefundAttempts.Attempt attempt, PaymentEvent refunded, String error) {
@@ -244,34 +266,28 @@ public record OrderOperation<T>(
   }
 
   /**
-   * Returns an operation on the ledger. It takes no idempotency key.
+   * Returns an operation that always loads the ledger and takes no idempotency key.
    *
-   * @param paymentId a payment that may be new to the order, or null
+   * @param paymentId the id of a payment that the ledger may not contain yet, or null
    */
   public static <T> OrderOperation<T> onLedger(
       String kind, @Nullable String paymentId, Function<OrderUpdate, Decision<T>> body) {
-    return new OrderOperation<>(
+    return withoutKey(
         kind,
         true,
         (order, keys) ->
             Stream.ofNullable(paymentId).map(Table.OUTSIDE_PAYMENTS::key).forEach(keys::row),
-        content -> {},
-        body,
-        (id, tracking, queries) -> null);
+        body);
   }
 
   private static OrderOperation<Order> of(
       String kind, BiConsumer<OrderRows, RowKeys.Builder> rows, Change change) {
-    return new OrderOperation<>(
-        kind,
-        false,
-        rows,
-        content -> {},
-        update -> update.decide(change.apply(update.order())),
-        (id, tracking, queries) -> {
-          OrderRows stored = queries.order(id);
-          return stored == null ? null : OrderViews.order(stored, tracking, queries);
-        });
+    return withoutKey(kind, false, rows, update -> update.decide(change.apply(update.order())));
+  }
+
+  private static @Nullable Order readOrder(long id, RefundTracking tracking, StoreQueries queries) {
+    OrderRows stored = queries.order(id);
+    return stored == null ? null : OrderViews.order(stored, tracking, queries);
   }
 
   private static @Nullable Refund readRefund(

@@ -1,0 +1,27 @@
+package io.orderingengine.internal.command;
+
+import io.orderingengine.exception.HostTransactionLostException;
+import io.orderingengine.exception.StoreConflictException;
+import io.orderingengine.spi.StoreQueries;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** A command whose result can be read back from the store after the commit. */
+public interface ReadBackCommand<T> extends Command<T> {
+  /** Reads the current state of the result that has the given {@link Decision#resultId}. */
+  T read(StoreQueries queries, long resultId, Instant now);
+
+  /**
+   * Returns {@code row}, or throws if it is null because the transaction's snapshot is too old. In
+   * an application's transaction above READ COMMITTED, H2 takes a separate snapshot of each table
+   * at its first read, so an idempotency key can be visible while its result is not.
+   */
+  default <R> R visible(@Nullable R row) {
+    if (row == null) {
+      throw new HostTransactionLostException(
+          new StoreConflictException(
+              "the snapshot is too old to read the result for this idempotency key"));
+    }
+    return row;
+  }
+}
