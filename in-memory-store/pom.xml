@@ -15,7 +15,7 @@
   <description>A store in memory for the ordering engine.</description>
 
   <properties>
-    <!-- How many random histories the simulations play -->
+    <!-- The number of seeds that the simulations run -->
     <simulation.seeds>50</simulation.seeds>
     <repayments.seeds>10</repayments.seeds>
     <tests.jvms>2</tests.jvms>
@@ -26,7 +26,7 @@
       <groupId>io.orderingengine</groupId>
       <artifactId>ordering-engine-core</artifactId>
     </dependency>
-    <!-- For hosts that test with JUnit 5.10 or newer, which they bring themselves. -->
+    <!-- For the JUnit extension. Applications provide JUnit 5.10 or newer themselves. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
@@ -50,7 +50,7 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The simulation gives the engine another clock and other threads. -->
+    <!-- The simulations rewrite the engine's bytecode to use virtual time and simulated threads. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
@@ -78,8 +78,8 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <!-- All tests, whatever -Dgroups says: the store reads without locks, and only here is its code
-                   optimized. -->
+              <!-- Runs all tests regardless of -Dgroups, because the store reads without locks, and only
+                   this profile lets the JIT compiler fully optimize that code. -->
               <groups>any() | none()</groups>
             </configuration>
           </plugin>

@@ -122,7 +122,7 @@ public abstract class BestSellersContract extends StoreContract {
   void unitsComeBackThroughAProcessWhoseClockIsAhead() {
     UserId ada = user(1_000);
     Product mug = product("mug");
-    OrderingEngine ahead = engine(store, new SettableClock(START.plusSeconds(5)));
+    OrderingEngine ahead = engine(store, new ContractClock(START.plusSeconds(5)));
     ahead.users().register(NewUser.named("Bob")).orElseThrow();
     OrderId order = sell(ada, mug, 3);
     assertThat(top(1)).containsExactly("mug 3");

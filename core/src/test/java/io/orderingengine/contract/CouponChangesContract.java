@@ -232,7 +232,7 @@ public abstract class CouponChangesContract extends LedgerShopContract {
 
   @Test
   void changeThatRacesWithTheExpiryLeavesBothCouponsFree() {
-    var later = new SettableClock(START.plus(UNPAID_FOR));
+    var later = new ContractClock(START.plus(UNPAID_FOR));
     try (OrderingEngine other = anotherEngine().clock(later).build()) {
       for (int round = 0; round < 5; round++) {
         IssuedCouponId first = issued(ada, 100);

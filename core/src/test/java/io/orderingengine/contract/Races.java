@@ -72,7 +72,7 @@ final class Races implements AutoCloseable {
   private static final int MAX_USES = 500;
 
   private final StoreFixture fixture;
-  private final SettableClock clock = new SettableClock(StoreContract.START);
+  private final ContractClock clock = new ContractClock(StoreContract.START);
   private OrderingStore store;
   private OrderingEngine engine;
 

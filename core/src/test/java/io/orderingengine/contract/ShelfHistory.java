@@ -30,7 +30,7 @@ final class ShelfHistory {
   private static final long RICH = 1_000_000;
 
   private final Random random;
-  private final SettableClock clock;
+  private final ContractClock clock;
   private final OrderingEngine first;
   private final OrderingEngine second;
   private final OvertakingStore secondStore;

@@ -46,7 +46,7 @@ public abstract class StoreContract {
   static final Instant START = Instant.parse("2026-03-01T10:00:00.123456Z");
   static final Duration UNPAID_FOR = Duration.ofMinutes(30);
 
-  final SettableClock clock = new SettableClock(START);
+  final ContractClock clock = new ContractClock(START);
   StoreFixture fixture;
   OrderingStore store;
   OrderingEngine engine;
@@ -77,7 +77,7 @@ public abstract class StoreContract {
     engine = engine(store, clock);
   }
 
-  static OrderingEngine engine(OrderingStore store, SettableClock clock) {
+  static OrderingEngine engine(OrderingStore store, ContractClock clock) {
     return OrderingEngine.builder()
         .store(store)
         .clock(clock)

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.BestSeller;
 import io.orderingengine.catalog.NewProduct;
-import io.orderingengine.contract.SettableClock;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.SalesRow;
 import io.orderingengine.spi.Table;
+import io.orderingengine.testing.SettableClock;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +23,7 @@ class BestSellersTest {
   private static final Duration WINDOW = Duration.ofDays(3);
   private static final Duration HALF_A_MINUTE = Duration.ofSeconds(30);
 
-  private final SettableClock clock = new SettableClock(NOW);
+  private final SettableClock clock = SettableClock.at(NOW);
   private final InMemoryStore store = InMemoryStore.create();
   private final OrderingEngine engine =
       OrderingEngine.builder().store(store).clock(clock).bestSellers(true).build();

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.SettableClock;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
@@ -21,6 +20,7 @@ import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -30,7 +30,7 @@ import java.util.List;
 
 /** Fills a store with every kind of row that holds money or stock. */
 final class VariedShop {
-  private final SettableClock clock = new SettableClock(Instant.parse("2026-03-01T09:00:00Z"));
+  private final SettableClock clock = SettableClock.at(Instant.parse("2026-03-01T09:00:00Z"));
   private final OrderingEngine engine;
   private final Orders orders;
   private final UserId ada;

@@ -2,7 +2,7 @@ package io.orderingengine.contract.books;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.contract.SettableClock;
+import io.orderingengine.contract.ContractClock;
 import io.orderingengine.contract.books.Shop.Call;
 import io.orderingengine.contract.books.Shop.Cart;
 import io.orderingengine.contract.books.Shop.Line;
@@ -43,7 +43,7 @@ public final class ShopLife {
   final Timing timing;
   final ZoneId zone;
   final LocalDate firstDay;
-  private final SettableClock clock;
+  private final ContractClock clock;
   private final boolean sharesRefunds;
   private final RandomCalls random;
   private final List<String> log = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class ShopLife {
     Start start = random.oneOf(STARTS);
     zone = ZoneId.of(start.zone());
     firstDay = LocalDate.parse(start.day());
-    clock = new SettableClock(firstDay.atTime(9, 0).atZone(zone).toInstant());
+    clock = new ContractClock(firstDay.atTime(9, 0).atZone(zone).toInstant());
     sharesRefunds = random.oneIn(2);
     log.add("%s, sharedRefunds(%s)".formatted(zone, sharesRefunds));
   }

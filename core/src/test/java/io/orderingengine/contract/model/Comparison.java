@@ -3,8 +3,8 @@ package io.orderingengine.contract.model;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.audit.Drift;
+import io.orderingengine.contract.ContractClock;
 import io.orderingengine.contract.GroupedEngine;
-import io.orderingengine.contract.SettableClock;
 import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.Rows;
@@ -58,7 +58,7 @@ final class Comparison {
 
   /** The first difference, in words; empty if there is none. Each call is made alone. */
   Optional<String> difference(List<Call> calls) {
-    var clock = new SettableClock(START);
+    var clock = new ContractClock(START);
     try (StoreFixture fixture = stores.get();
         OrderingEngine engine =
             settings(OrderingEngine.builder().store(fixture.open()), clock, calls).build()) {
@@ -69,7 +69,7 @@ final class Comparison {
 
   /** What an audit reports after the calls. */
   List<Drift> drifts(List<Call> calls) {
-    var clock = new SettableClock(START);
+    var clock = new ContractClock(START);
     try (StoreFixture fixture = stores.get();
         OrderingEngine engine =
             settings(OrderingEngine.builder().store(fixture.open()), clock, calls).build()) {
@@ -83,7 +83,7 @@ final class Comparison {
 
   /** The first difference, where calls that follow one another share a group as far as they can. */
   Optional<String> differenceInGroups(List<Call> calls, UnaryOperator<Rows> lens) {
-    var clock = new SettableClock(START);
+    var clock = new ContractClock(START);
     try (StoreFixture fixture = stores.get();
         GroupedEngine groups = grouped(fixture, clock, calls)) {
       groups.seeThrough(lens);
@@ -94,7 +94,7 @@ final class Comparison {
   }
 
   private static GroupedEngine grouped(
-      StoreFixture fixture, SettableClock clock, List<Call> calls) {
+      StoreFixture fixture, ContractClock clock, List<Call> calls) {
     return GroupedEngine.over(
         fixture.open(), builder -> settings(builder, clock, calls).grouping(Grouping.of(1, 1_000)));
   }
@@ -130,7 +130,7 @@ final class Comparison {
   }
 
   private static OrderingEngineBuilder settings(
-      OrderingEngineBuilder builder, SettableClock clock, List<Call> calls) {
+      OrderingEngineBuilder builder, ContractClock clock, List<Call> calls) {
     OrderingEngineBuilder common =
         builder
             .clock(clock)

@@ -1,7 +1,7 @@
 package io.orderingengine.contract.model;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.contract.SettableClock;
+import io.orderingengine.contract.ContractClock;
 import io.orderingengine.contract.model.Call.AddProduct;
 import io.orderingengine.contract.model.Call.AdjustStock;
 import io.orderingengine.contract.model.Call.Cancel;
@@ -136,7 +136,7 @@ public final class ConcurrentCalls {
     Instant begin = clock.instant();
     Call call = (Call) planned.call();
     String answer =
-        new EngineSide(engine, new SettableClock(start), false, numbers).make(call).get();
+        new EngineSide(engine, new ContractClock(start), false, numbers).make(call).get();
     if (Text.isAccepted(answer)) {
       accepted.add(planned.key());
     } else {

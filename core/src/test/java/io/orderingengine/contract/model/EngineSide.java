@@ -5,7 +5,7 @@ import io.orderingengine.balance.Balance;
 import io.orderingengine.balance.Balances;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
-import io.orderingengine.contract.SettableClock;
+import io.orderingengine.contract.ContractClock;
 import io.orderingengine.contract.model.Numbers.Kind;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 /** Calls made on an engine, and its answers in the model's words. */
 final class EngineSide {
   private final OrderingEngine engine;
-  private final SettableClock clock;
+  private final ContractClock clock;
   private final Instant start;
   private final Numbers numbers;
   private final Reasons reasons;
@@ -46,12 +46,12 @@ final class EngineSide {
    * @param looksUp whether what is told is compared with what the engine then finds; not where
    *     other calls may come between
    */
-  EngineSide(OrderingEngine engine, SettableClock clock, boolean looksUp) {
+  EngineSide(OrderingEngine engine, ContractClock clock, boolean looksUp) {
     this(engine, clock, looksUp, new Numbers());
   }
 
   /** One of several engines on the same store, which share their numbers. */
-  EngineSide(OrderingEngine engine, SettableClock clock, boolean looksUp, Numbers numbers) {
+  EngineSide(OrderingEngine engine, ContractClock clock, boolean looksUp, Numbers numbers) {
     this.numbers = numbers;
     reasons = new Reasons(numbers);
     this.engine = engine;

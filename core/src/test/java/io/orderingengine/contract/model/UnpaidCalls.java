@@ -3,7 +3,7 @@ package io.orderingengine.contract.model;
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.contract.SettableClock;
+import io.orderingengine.contract.ContractClock;
 import io.orderingengine.contract.model.Numbers.Kind;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Order;
@@ -19,11 +19,11 @@ import java.util.Map;
 /** The calls that change or expire unpaid orders, made on an engine. */
 final class UnpaidCalls {
   private final OrderingEngine engine;
-  private final SettableClock clock;
+  private final ContractClock clock;
   private final Numbers numbers;
   private Call.UseCloser script;
 
-  UnpaidCalls(OrderingEngine engine, SettableClock clock, Numbers numbers) {
+  UnpaidCalls(OrderingEngine engine, ContractClock clock, Numbers numbers) {
     this.engine = engine;
     this.clock = clock;
     this.numbers = numbers;

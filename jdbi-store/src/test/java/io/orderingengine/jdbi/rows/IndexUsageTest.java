@@ -7,7 +7,6 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.SettableClock;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
@@ -33,6 +32,7 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
+import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -139,7 +139,7 @@ class IndexUsageTest {
 
   /** Every kind of command once, each with all that it can look up. */
   private static void runCommands(JdbiStore store, String run) {
-    var clock = new SettableClock(START);
+    var clock = SettableClock.at(START);
     OrderingEngine engine =
         OrderingEngine.builder()
             .store(store)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
-import io.orderingengine.contract.SettableClock;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
@@ -17,6 +16,7 @@ import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -74,7 +74,7 @@ class SentStatementsTest {
     try (OrderingEngine engine =
         OrderingEngine.builder()
             .store(JdbiStore.of(database).build())
-            .clock(new SettableClock(Instant.parse("2026-03-01T10:00:00Z")))
+            .clock(SettableClock.at(Instant.parse("2026-03-01T10:00:00Z")))
             .build()) {
       NewProduct mugs =
           NewProduct.of("Acme", "Mug")

@@ -6,7 +6,6 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.SettableClock;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
@@ -24,6 +23,7 @@ import io.orderingengine.jdbi.fixture.StatementRecorder;
 import io.orderingengine.jdbi.fixture.TcpProxy;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -71,7 +71,7 @@ class StatementCountTest {
 
   /** Everything that commands need, and the commands. */
   private static final class Shop {
-    private final SettableClock clock = new SettableClock(Instant.parse("2026-03-01T10:00:00Z"));
+    private final SettableClock clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
     private final OrderingEngine engine;
     private final UserId ada;
     private final List<ProductOptionId> options;

@@ -7,7 +7,6 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.contract.Conservation;
-import io.orderingengine.contract.SettableClock;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -15,6 +14,7 @@ import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -56,7 +56,7 @@ class PacketSizeTest {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
     long before = setPacket(database, PACKET);
-    var clock = new SettableClock(Instant.parse("2026-03-01T10:00:00Z"));
+    var clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
     try (HikariDataSource pool = TestDatabase.pool(database);
         OrderingStore store = JdbiStore.of(pool).build();
         OrderingEngine engine = OrderingEngine.builder().store(store).clock(clock).build()) {

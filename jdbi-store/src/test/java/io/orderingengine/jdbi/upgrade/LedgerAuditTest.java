@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
-import io.orderingengine.contract.SettableClock;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -17,6 +16,7 @@ import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.value.Money;
 import java.time.Clock;
@@ -49,7 +49,7 @@ class LedgerAuditTest {
             });
     var provider = new FakeCardProvider();
     try (var shop =
-        new PaymentsApiShopDriver(counted, new SettableClock(SampleShopData.OPENED), true)) {
+        new PaymentsApiShopDriver(counted, SettableClock.at(SampleShopData.OPENED), true)) {
       List<Integer> counts = new ArrayList<>();
       for (int orders : List.of(2, 30)) {
         for (int i = 0; i < orders; i++) {
@@ -77,7 +77,7 @@ class LedgerAuditTest {
         .contains("Invoice");
     Schema.in(database).migrate();
     try (OrderingEngine engine =
-        SampleShopData.engine(database, new SettableClock(SampleShopData.OPENED))) {
+        SampleShopData.engine(database, SettableClock.at(SampleShopData.OPENED))) {
       assertThat(engine.audit().drifts()).isEmpty();
       for (String id : orders) {
         OrderId order = OrderId.of(Long.parseLong(id));

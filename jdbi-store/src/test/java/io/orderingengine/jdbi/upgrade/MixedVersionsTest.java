@@ -3,10 +3,10 @@ package io.orderingengine.jdbi.upgrade;
 import static io.orderingengine.jdbi.upgrade.CardShopDriver.PRICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.contract.SettableClock;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.SampleShopData;
 import io.orderingengine.jdbi.upgrade.FakeCardProvider.Webhook;
+import io.orderingengine.testing.SettableClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class MixedVersionsTest {
   private static final int STEPS = 8;
 
-  private final SettableClock clock = new SettableClock(SampleShopData.OPENED);
+  private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
   private final FakeCardProvider provider = new FakeCardProvider();
 
   @ParameterizedTest

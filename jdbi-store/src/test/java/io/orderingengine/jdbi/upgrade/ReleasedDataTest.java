@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.Conservation;
-import io.orderingengine.contract.SettableClock;
 import io.orderingengine.contract.books.Histories;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
@@ -28,6 +27,7 @@ import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventSubject;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
+import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
@@ -131,7 +131,7 @@ class ReleasedDataTest {
 
   private static void assertReportsAddUp(DataSource database) {
     try (OrderingEngine engine =
-        SampleShopData.engine(database, new SettableClock(SampleShopData.OPENED))) {
+        SampleShopData.engine(database, SettableClock.at(SampleShopData.OPENED))) {
       for (Order order :
           engine.orders().page(OrderQuery.all(), PageRequest.oldestFirst(ORDERS)).items()) {
         Histories.assertPlausible(order, engine.orders().history(order.id()));
@@ -146,7 +146,7 @@ class ReleasedDataTest {
   }
 
   private static void goOn(DataSource database) {
-    var clock = new SettableClock(SampleShopData.OPENED.plus(Duration.ofHours(1)));
+    var clock = SettableClock.at(SampleShopData.OPENED.plus(Duration.ofHours(1)));
     try (OrderingEngine engine = SampleShopData.engine(database, clock)) {
       User kim = engine.users().findByExternalId("kim").orElseThrow();
       assertThat(kim.name()).isEqualTo(SampleShopData.NAME);

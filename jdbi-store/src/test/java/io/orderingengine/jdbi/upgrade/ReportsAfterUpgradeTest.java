@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
-import io.orderingengine.contract.SettableClock;
 import io.orderingengine.contract.books.Api;
 import io.orderingengine.contract.books.BooksCheck;
 import io.orderingengine.contract.books.EngineShop;
@@ -17,6 +16,7 @@ import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.testing.SettableClock;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -47,7 +47,7 @@ class ReportsAfterUpgradeTest {
 
   @Test
   void cancellationAfterAFullRefundHasItsOwnTime() throws Exception {
-    var clock = new SettableClock(SampleShopData.OPENED);
+    var clock = SettableClock.at(SampleShopData.OPENED);
     DataSource database = H2Databases.inMemory();
     long order;
     try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_6.commit);

@@ -14,7 +14,6 @@ import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.SettableClock;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.SchemaTestSupport;
@@ -30,6 +29,7 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.payment.CloseResult;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Tag;
 class RollingUpgradeTest {
   private static final CompatibleRelease PREVIOUS = CompatibleRelease.VERSION_6;
 
-  private final SettableClock clock = new SettableClock(SampleShopData.OPENED);
+  private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
   private final FakeCardProvider provider = new FakeCardProvider();
   private final List<CardShopDriver> running = new ArrayList<>();
 

@@ -7,12 +7,12 @@ import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
 import static io.orderingengine.jdbi.upgrade.CardShopDriver.PRICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.contract.SettableClock;
 import io.orderingengine.jdbi.SqlDump;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.SampleShopData;
 import io.orderingengine.jdbi.upgrade.FakeCardProvider.Webhook;
+import io.orderingengine.testing.SettableClock;
 import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
@@ -48,7 +48,7 @@ class UntrackedRefundsTest {
       INSERT INTO payment SELECT 20 + id, id, 'REFUNDED', -200, '2025-04-04 10:00:00', CONCAT('card-', id) FROM orders;
       """;
 
-  private final SettableClock clock = new SettableClock(SampleShopData.OPENED);
+  private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
   private final FakeCardProvider provider = new FakeCardProvider();
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})

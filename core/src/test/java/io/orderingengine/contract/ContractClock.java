@@ -7,11 +7,16 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A clock that stands still until it is told to move. Thread-safe. */
-public final class SettableClock extends Clock {
+/**
+ * A clock whose time changes only when a test sets or advances it. Thread-safe.
+ *
+ * <p>The contract tests cannot use the public {@code SettableClock}, because its module depends on
+ * this module, and Maven does not allow the cycle. Other modules use the public clock.
+ */
+public final class ContractClock extends Clock {
   private final AtomicReference<Instant> now;
 
-  public SettableClock(Instant start) {
+  public ContractClock(Instant start) {
     now = new AtomicReference<>(start);
   }
 
