@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** The dependencies between packages, as drawn in ARCHITECTURE.md. */
+/** Enforces the dependencies between packages that ARCHITECTURE.md describes. */
 @AnalyzeClasses(
     packages = "io.orderingengine",
     importOptions = ImportOption.DoNotIncludeTests.class)
@@ -31,7 +31,7 @@ class ArchitectureTest {
   private static final String UNPREDICTABLE_METHODS =
       "java\\..*\\.(now|dateNow|nanoTime|currentTimeMillis|random|randomUUID|shuffle)\\(.*";
 
-  /** Each package with the packages it can depend on. */
+  /** Returns a rule that lets a package depend only on the listed packages and the common ones. */
   private static ArchRule knowsOnly(String name, String... known) {
     List<String> allowed =
         new ArrayList<>(

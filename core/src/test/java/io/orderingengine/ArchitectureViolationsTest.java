@@ -23,13 +23,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each architecture rule fails on a planted violation. The classes are compiled here, because as
- * test sources they would be published with the contract and break its rule.
+ * Checks that each architecture rule fails on a class that violates it. The test compiles those
+ * classes at run time, because as test sources they would be published with the contract tests and
+ * would fail {@link ContractArchitectureTest}.
  */
 class ArchitectureViolationsTest {
   /**
-   * Each line has a rule, a package, and an expression that a class of the package evaluates.
-   * {@code ~} stands for the root package. No class is final.
+   * One violation per line: the rule's name, a package, and an expression for a generated class in
+   * that package to evaluate. {@code ~} stands for the root package. The generated classes are not
+   * final.
    */
   private static final String VIOLATIONS =
       """
@@ -146,7 +148,7 @@ class ArchitectureViolationsTest {
   }
 
   @Test
-  void everyRuleHasAViolation() {
+  void everyRuleHasAViolatingExample() {
     assertThat(violations()).map(Violation::rule).hasSameElementsAs(RULES.keySet());
   }
 }

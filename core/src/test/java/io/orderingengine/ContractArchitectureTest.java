@@ -9,7 +9,9 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** The contract is published, so it depends only on the public API and the SPI. */
+/**
+ * Checks that the contract tests use only the public API and the SPI, because they are published.
+ */
 @AnalyzeClasses(
     packages = "io.orderingengine.contract",
     importOptions = ImportOption.OnlyIncludeTests.class)
@@ -23,7 +25,10 @@ class ContractArchitectureTest {
           .dependOnClassesThat()
           .resideInAnyPackage("io.orderingengine.internal..", "io.orderingengine.check..");
 
-  /** The model is exempt, because its random sequences mix current and deprecated calls. */
+  /**
+   * Allows deprecated payment calls only in classes named {@code Deprecated*}. The {@code model}
+   * package is exempt, because its random sequences mix current and deprecated calls.
+   */
   @ArchTest
   static final ArchRule deprecatedPaymentCallsStayInTheirSuite =
       noClasses()

@@ -9,62 +9,63 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class ChangesTest {
-  private static final Instant SOON = Instant.parse("2026-03-01T10:00:00Z");
-  private static final Instant LATER = SOON.plusSeconds(1);
+  private static final Instant EARLIER = Instant.parse("2026-03-01T10:00:00Z");
+  private static final Instant LATER = EARLIER.plusSeconds(1);
 
   private static ProductOptionRow option(long id) {
-    return new ProductOptionRow(id, 1, "red", 10, 5, true, null, SOON, SOON);
+    return new ProductOptionRow(id, 1, "red", 10, 5, true, null, EARLIER, EARLIER);
   }
 
   @Test
-  void updatesAreInAscendingOrder() {
+  void updatesAreSortedByRowId() {
     Changes.Builder changes = Changes.builder();
     for (long id : new long[] {9, 3, 7, 1}) {
-      changes.update(Table.PRODUCT_OPTIONS, option(id), option(id).plus(-1, SOON));
+      changes.update(Table.PRODUCT_OPTIONS, option(id), option(id).plus(-1, EARLIER));
     }
     assertThat(changes.build().updates(Table.PRODUCT_OPTIONS))
         .extracting(update -> update.before().id())
         .containsExactly(1L, 3L, 7L, 9L);
   }
 
-  /** Whether the second was decided on what the first had left, or on what that had seen. */
+  /** The second update may be based on the first update's result or on the original row. */
   @Test
-  void updatesOfOneRowBecomeOne() {
+  void updatesOfSameRowAreMerged() {
     ProductOptionRow seen = option(9);
-    ProductOptionRow sold = seen.plus(-2, SOON);
-    ProductOptionRow dearer = sold.withPrice(11, LATER);
+    ProductOptionRow sold = seen.plus(-2, EARLIER);
+    ProductOptionRow repriced = sold.withPrice(11, LATER);
     Changes changes =
         Changes.builder()
             .update(Table.PRODUCT_OPTIONS, seen, sold)
-            .update(Table.PRODUCT_OPTIONS, seen, seen.plus(-3, SOON))
+            .update(Table.PRODUCT_OPTIONS, seen, seen.plus(-3, EARLIER))
             .build();
     assertThat(changes.updates(Table.PRODUCT_OPTIONS))
-        .containsExactly(new Update<>(seen, seen.plus(-5, SOON)));
-    Changes second = Changes.builder().update(Table.PRODUCT_OPTIONS, sold, dearer).build();
+        .containsExactly(new Update<>(seen, seen.plus(-5, EARLIER)));
+    Changes second = Changes.builder().update(Table.PRODUCT_OPTIONS, sold, repriced).build();
     Changes both = Changes.builder().update(Table.PRODUCT_OPTIONS, seen, sold).add(second).build();
-    assertThat(both.updates(Table.PRODUCT_OPTIONS)).containsExactly(new Update<>(seen, dearer));
+    assertThat(both.updates(Table.PRODUCT_OPTIONS)).containsExactly(new Update<>(seen, repriced));
   }
 
   @Test
-  void anUpdateThatContradictsAnEarlierOneIsAnError() {
+  void contradictoryUpdatesOfSameRowThrow() {
     var order =
-        new OrderRow(3, 1, null, SOON, OrderStatus.PLACED, 5, 0, 5, null, LATER, 1, SOON, SOON);
+        new OrderRow(
+            3, 1, null, EARLIER, OrderStatus.PLACED, 5, 0, 5, null, LATER, 1, EARLIER, EARLIER);
     Changes.Builder paid =
-        Changes.builder().update(Table.ORDERS, order, order.next(OrderStatus.PAID, SOON));
+        Changes.builder().update(Table.ORDERS, order, order.next(OrderStatus.PAID, EARLIER));
     assertThatThrownBy(
-            () -> paid.update(Table.ORDERS, order, order.next(OrderStatus.CANCELLED, SOON)))
+            () -> paid.update(Table.ORDERS, order, order.next(OrderStatus.CANCELLED, EARLIER)))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("contradicts");
   }
 
   @Test
-  void aBuilderAddsAllOfOtherChanges() {
-    var adjustment = new StockAdjustmentRow(1, 2, 3, SOON);
-    var key = new CommandKeyRow(1, "order", "k", "", 5, SOON);
+  void addCopiesAllInsertsAndUpdates() {
+    var adjustment = new StockAdjustmentRow(1, 2, 3, EARLIER);
+    var key = new CommandKeyRow(1, "order", "k", "", 5, EARLIER);
     ProductOptionRow row = option(2);
     Changes changes =
         Changes.builder()
-            .update(Table.PRODUCT_OPTIONS, row, row.plus(3, SOON))
+            .update(Table.PRODUCT_OPTIONS, row, row.plus(3, EARLIER))
             .insert(Table.STOCK_ADJUSTMENTS, adjustment)
             .insert(Table.COMMAND_KEYS, key)
             .build();
@@ -75,9 +76,9 @@ class ChangesTest {
   }
 
   @Test
-  void aBuilderGoesOnAfterABuild() {
-    var first = new StockAdjustmentRow(1, 2, 3, SOON);
-    var second = new StockAdjustmentRow(2, 2, 4, SOON);
+  void builderIsReusableAfterBuild() {
+    var first = new StockAdjustmentRow(1, 2, 3, EARLIER);
+    var second = new StockAdjustmentRow(2, 2, 4, EARLIER);
     Changes.Builder changes = Changes.builder().insert(Table.STOCK_ADJUSTMENTS, first);
     assertThat(changes.build().inserts(Table.STOCK_ADJUSTMENTS)).containsExactly(first);
     changes.insert(Table.STOCK_ADJUSTMENTS, second);
@@ -85,9 +86,9 @@ class ChangesTest {
   }
 
   @Test
-  void addingARowDoesNotModifyTheOriginal() {
-    var first = new StockAdjustmentRow(1, 2, 3, SOON);
-    var second = new StockAdjustmentRow(2, 2, 4, SOON);
+  void withLeavesOriginalUnchanged() {
+    var first = new StockAdjustmentRow(1, 2, 3, EARLIER);
+    var second = new StockAdjustmentRow(2, 2, 4, EARLIER);
     Changes one = Changes.none().with(Table.STOCK_ADJUSTMENTS, first);
     assertThat(one.with(Table.STOCK_ADJUSTMENTS, second).inserts(Table.STOCK_ADJUSTMENTS))
         .containsExactly(first, second);
@@ -96,7 +97,7 @@ class ChangesTest {
   }
 
   @Test
-  void aGuardIsNotEmpty() {
+  void changesWithOnlyAGuardAreNotEmpty() {
     ProductOptionRow row = option(1);
     assertThat(Changes.builder().build().isEmpty()).isTrue();
     assertThat(Changes.builder().update(Table.PRODUCT_OPTIONS, row, row).build().isEmpty())

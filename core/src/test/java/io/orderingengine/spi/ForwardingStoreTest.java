@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ForwardingStoreTest {
-  /** A value for each type that the methods take or return. */
+  /** A sample value for each parameter type and return type of {@link OrderingStore}. */
   private static final Map<Class<?>, Object> VALUES =
       Map.ofEntries(
           Map.entry(RowKeys.class, RowKeys.builder().build()),
@@ -42,7 +42,7 @@ class ForwardingStoreTest {
     return Arrays.stream(OrderingStore.class.getMethods());
   }
 
-  /** Also those that a later version adds. */
+  /** Finds the methods by reflection, so that newly added methods are tested too. */
   @ParameterizedTest
   @MethodSource("methods")
   void everyMethodIsForwarded(Method method) throws ReflectiveOperationException {
@@ -54,7 +54,7 @@ class ForwardingStoreTest {
     assertThat(result).as("result").isEqualTo(VALUES.get(method.getReturnType()));
   }
 
-  /** Something that records its calls, with their arguments, and returns a value of the type. */
+  /** Returns a proxy that records each call with its arguments and returns a sample value. */
   private static <T> T recording(Class<T> type, List<Object> calls) {
     return type.cast(
         Proxy.newProxyInstance(

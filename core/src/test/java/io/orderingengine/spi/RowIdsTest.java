@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class RowIdsTest {
 
   @Test
-  void idsAreDistinctAndAscend() {
+  void idsAreDeduplicatedAndSorted() {
     assertThat(RowIds.of(3, 1, 2, 3, 1).toArray()).containsExactly(1, 2, 3);
     assertThat(RowIds.of(List.of("ccc", "a", "bb", "dd"), String::length).toArray())
         .containsExactly(1, 2, 3);
@@ -18,7 +18,7 @@ class RowIdsTest {
   }
 
   @Test
-  void anIdIsFound() {
+  void indexOfReturnsPositionOrNegativeValue() {
     RowIds ids = RowIds.of(10, 20);
     assertThat(ids.indexOf(10)).isZero();
     assertThat(ids.indexOf(20)).isEqualTo(1);
@@ -29,7 +29,7 @@ class RowIdsTest {
   }
 
   @Test
-  void anArrayGivenOrTakenIsACopy() {
+  void arraysAreDefensivelyCopied() {
     long[] given = {1, 2};
     RowIds ids = RowIds.of(given);
     given[0] = 9;

@@ -10,16 +10,17 @@ class RowKeysTest {
   private static final UniqueKey<?> NAME = Table.ORDERS.key("x");
   private static final UniqueKey<?> HELD = Table.ISSUED_COUPONS.key(1L, 2L);
 
-  /** Keys that name a row of each table. */
-  private static RowKeys each(long id) {
+  /** Returns keys for one row of each table, plus three unique keys. */
+  private static RowKeys keysOfEveryTable(long id) {
     RowKeys.Builder keys = RowKeys.builder().row(HELD).row(KEY).row(NAME);
     Table.WITH_ID.forEach(table -> keys.row(table, id + table.ordinal()));
     return keys.build();
   }
 
   @Test
-  void aUnionNamesTheRowsOfAllOnceAndInAscendingOrder() {
-    RowKeys union = RowKeys.union(List.of(each(200), each(100), each(200)));
+  void unionDeduplicatesAndSortsIds() {
+    RowKeys union =
+        RowKeys.union(List.of(keysOfEveryTable(200), keysOfEveryTable(100), keysOfEveryTable(200)));
     for (Table<?> table : Table.WITH_ID) {
       int ordinal = table.ordinal();
       assertThat(union.ids(table)).isEqualTo(RowIds.of(100 + ordinal, 200 + ordinal));
@@ -29,20 +30,20 @@ class RowKeysTest {
   }
 
   @Test
-  void uniqueKeysOfAUnionKeepTheirOrder() {
+  void unionKeepsOrderOfUniqueKeys() {
     RowKeys first = RowKeys.builder().row(KEY).build();
     RowKeys second = RowKeys.builder().row(NAME).row(KEY).build();
     assertThat(RowKeys.union(List.of(first, second)).uniqueKeys()).containsExactly(KEY, NAME);
   }
 
   @Test
-  void anEmptyUnionNamesNothing() {
+  void unionOfNoKeysIsEmpty() {
     assertThat(RowKeys.union(List.of()).size()).isZero();
     assertThat(RowKeys.union(List.of(RowKeys.builder().build())).size()).isZero();
   }
 
   @Test
-  void oneMoreKeyIsOneRowMore() {
+  void withAddsKeyAndLeavesOriginalUnchanged() {
     RowKeys keys = RowKeys.builder().row(Table.BALANCES, 1).build();
     assertThat(keys.with(KEY).uniqueKeys()).containsExactly(KEY);
     assertThat(keys.with(KEY).size()).isEqualTo(2);

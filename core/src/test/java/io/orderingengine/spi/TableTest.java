@@ -11,10 +11,10 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class TableTest {
-  private static final Instant SOON = Instant.parse("2026-03-01T10:00:00Z");
-  private static final Instant LATER = SOON.plusSeconds(1);
-  private static final ProductOptionRow SEEN =
-      new ProductOptionRow(7, 1, "red", 10, 5, true, null, SOON, SOON);
+  private static final Instant EARLIER = Instant.parse("2026-03-01T10:00:00Z");
+  private static final Instant LATER = EARLIER.plusSeconds(1);
+  private static final ProductOptionRow AS_READ =
+      new ProductOptionRow(7, 1, "red", 10, 5, true, null, EARLIER, EARLIER);
 
   @Test
   void tablesAreListedInOrderOfTheirOrdinals() {
@@ -24,7 +24,7 @@ class TableTest {
   }
 
   @Test
-  void columnsAreTheComponentsOfTheRecord() {
+  void columnsMatchRecordComponents() {
     assertThat(Table.ISSUED_COUPONS.columns())
         .extracting(TableColumn::name)
         .containsExactly(
@@ -36,16 +36,16 @@ class TableTest {
   }
 
   @Test
-  void aFixedColumnThatCanBeCorrectedIsTreatedAsAState() {
+  void correctableFixedColumnIsTreatedAsStateColumn() {
     assertThat(Table.ISSUED_COUPONS.columns())
         .filteredOn(column -> column.treatment() != column.kind())
         .extracting(column -> column + " " + column.treatment())
         .containsExactly("expired_at STATE");
   }
 
-  /** In a native image a class can only be looked into if it is listed. */
+  /** A GraalVM native image allows reflection only on the classes listed in that file. */
   @Test
-  void aNativeImageKnowsAllRows() throws IOException {
+  void reflectConfigListsEveryRowType() throws IOException {
     String listed;
     try (InputStream file =
         Table.class.getResourceAsStream(
@@ -57,40 +57,42 @@ class TableTest {
   }
 
   @Test
-  void aRowIsMadeOfItsValues() {
-    Object[] values = Table.PRODUCT_OPTIONS.columns().stream().map(c -> c.get(SEEN)).toArray();
-    assertThat(Table.PRODUCT_OPTIONS.row(values)).isEqualTo(SEEN);
+  void rowIsRebuiltFromColumnValues() {
+    Object[] values = Table.PRODUCT_OPTIONS.columns().stream().map(c -> c.get(AS_READ)).toArray();
+    assertThat(Table.PRODUCT_OPTIONS.row(values)).isEqualTo(AS_READ);
   }
 
   @Test
-  void aRowHasTheKeyThatNamesIt() {
-    var held = new IssuedCouponRow(5, 1, 2, IssuedCouponStatus.ISSUED, null, LATER, SOON);
+  void keyOfReturnsUniqueKeyOrNull() {
+    var held = new IssuedCouponRow(5, 1, 2, IssuedCouponStatus.ISSUED, null, LATER, EARLIER);
     assertThat(Table.ISSUED_COUPONS.keyOf(held)).isEqualTo(Table.ISSUED_COUPONS.key(1L, 2L));
-    assertThat(Table.PRODUCT_OPTIONS.keyOf(SEEN)).as("a row without external id").isNull();
+    assertThat(Table.PRODUCT_OPTIONS.keyOf(AS_READ)).as("a row without external id").isNull();
     assertThat(Table.EVENTS.keyColumns()).isEmpty();
   }
 
-  private static ProductOptionRow updated(ProductOptionRow present, ProductOptionRow after) {
-    return Table.PRODUCT_OPTIONS.updated(present, SEEN, after);
+  private static ProductOptionRow updated(ProductOptionRow current, ProductOptionRow after) {
+    return Table.PRODUCT_OPTIONS.updated(current, AS_READ, after);
   }
 
   @Test
-  void anUpdateAddsToWhatOthersHaveChanged() {
-    ProductOptionRow present = SEEN.plus(-2, LATER);
-    assertThat(updated(present, SEEN.plus(-3, SOON))).isEqualTo(SEEN.plus(-5, LATER));
-    assertThat(updated(present, SEEN.withPrice(11, SOON))).isEqualTo(present.withPrice(11, LATER));
+  void updateMergesWithConcurrentCounterChange() {
+    ProductOptionRow current = AS_READ.plus(-2, LATER);
+    assertThat(updated(current, AS_READ.plus(-3, EARLIER))).isEqualTo(AS_READ.plus(-5, LATER));
+    assertThat(updated(current, AS_READ.withPrice(11, EARLIER)))
+        .isEqualTo(current.withPrice(11, LATER));
   }
 
   @Test
-  void anUpdateIsRefusedForACounterThatWouldLeaveItsRange() {
-    assertThat(updated(SEEN, SEEN.plus(-6, SOON))).as("of a row as it was seen").isNull();
-    assertThat(updated(SEEN.plus(-2, SOON), SEEN.plus(-4, SOON))).isNull();
-    assertThat(updated(SEEN.plus(1, SOON), SEEN.plus(Long.MAX_VALUE - 5, SOON))).isNull();
+  void updateFailsIfCounterGoesOutOfRange() {
+    assertThat(updated(AS_READ, AS_READ.plus(-6, EARLIER))).as("of a row as it was seen").isNull();
+    assertThat(updated(AS_READ.plus(-2, EARLIER), AS_READ.plus(-4, EARLIER))).isNull();
+    assertThat(updated(AS_READ.plus(1, EARLIER), AS_READ.plus(Long.MAX_VALUE - 5, EARLIER)))
+        .isNull();
   }
 
   @Test
-  void anUpdateIsRefusedForAStateThatHasChanged() {
-    assertThat(updated(SEEN.withPrice(9, SOON), SEEN.plus(-1, SOON))).isNull();
-    assertThat(updated(SEEN.withOnSale(false, SOON), SEEN)).isNull();
+  void updateFailsIfStateColumnHasChanged() {
+    assertThat(updated(AS_READ.withPrice(9, EARLIER), AS_READ.plus(-1, EARLIER))).isNull();
+    assertThat(updated(AS_READ.withOnSale(false, EARLIER), AS_READ)).isNull();
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 
 class MoneyTest {
-  private static final Money MOST = Money.of(Long.MAX_VALUE);
+  private static final Money MAX = Money.of(Long.MAX_VALUE);
 
   @Test
   void arithmeticIsExact() {
@@ -19,10 +19,10 @@ class MoneyTest {
   }
 
   @Test
-  void overflowIsAnErrorAndNeverAWrap() {
-    assertThatThrownBy(() -> MOST.plus(Money.of(1))).isInstanceOf(ArithmeticException.class);
+  void overflowThrowsArithmeticException() {
+    assertThatThrownBy(() -> MAX.plus(Money.of(1))).isInstanceOf(ArithmeticException.class);
     assertThatThrownBy(() -> Money.of(Long.MIN_VALUE).minus(Money.of(1)))
         .isInstanceOf(ArithmeticException.class);
-    assertThatThrownBy(() -> MOST.times(2)).isInstanceOf(ArithmeticException.class);
+    assertThatThrownBy(() -> MAX.times(2)).isInstanceOf(ArithmeticException.class);
   }
 }

@@ -12,50 +12,50 @@ import org.junit.jupiter.api.Test;
 
 class OutcomeTest {
   private static final Rejection REASON = new AmountOutOfRange("balance", Money.of(1));
-  private final Outcome<Integer> yes = Outcome.accepted(7);
-  private final Outcome<Integer> no = Outcome.rejected(REASON);
+  private final Outcome<Integer> accepted = Outcome.accepted(7);
+  private final Outcome<Integer> rejected = Outcome.rejected(REASON);
 
   @Test
-  void foldTakesTheBranchOfTheOutcome() {
-    assertThat(yes.<String>fold(value -> "yes " + value, Rejection::code)).isEqualTo("yes 7");
-    assertThat(no.<String>fold(value -> "yes " + value, Rejection::code))
+  void foldAppliesMatchingFunction() {
+    assertThat(accepted.<String>fold(value -> "yes " + value, Rejection::code)).isEqualTo("yes 7");
+    assertThat(rejected.<String>fold(value -> "yes " + value, Rejection::code))
         .isEqualTo("AMOUNT_OUT_OF_RANGE");
   }
 
   /** Kotlin rejects {@code fold({ it }, { null })} unless the bound is nullable. */
   @Test
   void foldMayReturnNull() throws NoSuchMethodException {
-    assertThat(no.<@Nullable Integer>fold(value -> value, reason -> null)).isNull();
+    assertThat(rejected.<@Nullable Integer>fold(value -> value, reason -> null)).isNull();
     Method fold = Outcome.class.getMethod("fold", Function.class, Function.class);
     AnnotatedType bound = fold.getTypeParameters()[0].getAnnotatedBounds()[0];
     assertThat(bound.isAnnotationPresent(Nullable.class)).isTrue();
   }
 
   @Test
-  void mapChangesTheValueAndKeepsTheReason() {
-    assertThat(yes.map(value -> value + 1)).isEqualTo(Outcome.accepted(8));
-    assertThat(no.map(value -> value + 1)).isEqualTo(no);
+  void mapTransformsValueAndKeepsRejection() {
+    assertThat(accepted.map(value -> value + 1)).isEqualTo(Outcome.accepted(8));
+    assertThat(rejected.map(value -> value + 1)).isEqualTo(rejected);
   }
 
   @Test
-  void theReasonIsThereOnlyIfItWasRejected() {
-    assertThat(no.rejection()).contains(REASON);
-    assertThat(yes.rejection()).isEmpty();
+  void rejectionIsPresentOnlyIfRejected() {
+    assertThat(rejected.rejection()).contains(REASON);
+    assertThat(accepted.rejection()).isEmpty();
   }
 
   @Test
-  void orElseThrowThrowsTheReasonAndPointsAtTheCaller() {
-    assertThat(yes.orElseThrow()).isEqualTo(7);
-    RejectedException thrown = catchThrowableOfType(RejectedException.class, no::orElseThrow);
+  void orElseThrowReportsReasonAndCallerStackTrace() {
+    assertThat(accepted.orElseThrow()).isEqualTo(7);
+    RejectedException thrown = catchThrowableOfType(RejectedException.class, rejected::orElseThrow);
     assertThat(thrown.reason()).isEqualTo(REASON);
     assertThat(thrown).hasMessageContaining(REASON.code()).hasMessageContaining(REASON.message());
     assertThat(thrown.getStackTrace())
         .extracting(StackTraceElement::getMethodName)
-        .contains("orElseThrowThrowsTheReasonAndPointsAtTheCaller");
+        .contains("orElseThrowReportsReasonAndCallerStackTrace");
   }
 
   @Test
-  void anOutcomeRejectsNull() {
+  void nullValueOrReasonThrows() {
     assertThatThrownBy(() -> Outcome.accepted(null)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> Outcome.rejected(null)).isInstanceOf(IllegalArgumentException.class);
   }

@@ -14,10 +14,13 @@ import java.util.function.Function;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Texts come from URLs and forms: each is read as it is written, or refused by name. */
+/**
+ * Fuzzes the parsers for text from URLs and forms. Each input must either round-trip exactly or be
+ * rejected with the name of the invalid field.
+ */
 class ParsersTest {
   private static final int TEXTS = 20_000;
-  private static final String SPICE = "0123456789-+_. ,eExn\0\n٣９０x\uD83E";
+  private static final String MUTATION_CHARACTERS = "0123456789-+_. ,eExn\0\n٣９０x\uD83E";
   private static final Map<String, Function<String, Object>> PARSERS =
       Map.of(
           "money", Money::of,
@@ -36,12 +39,12 @@ class ParsersTest {
               .after(new Position(Instant.parse("2026-01-02T03:04:05.678901Z"), 77))
               .token());
 
-  /** A valid text with some characters changed, added or left out. */
-  private static String text(Random random) {
+  /** Returns a valid input with up to three characters replaced, inserted or deleted. */
+  private static String mutatedInput(Random random) {
     var text = new StringBuilder(VALID.get(random.nextInt(VALID.size())));
     for (int i = random.nextInt(4); i > 0; i--) {
       int at = random.nextInt(text.length() + 1);
-      char any = SPICE.charAt(random.nextInt(SPICE.length()));
+      char any = MUTATION_CHARACTERS.charAt(random.nextInt(MUTATION_CHARACTERS.length()));
       if (random.nextBoolean() || at == text.length()) {
         text.insert(at, any);
       } else if (random.nextBoolean()) {
@@ -55,16 +58,16 @@ class ParsersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"money", "user", "order", "option", "page"})
-  void aTextIsReadAsItIsWrittenOrRefused(String parser) {
+  void mutatedInputRoundTripsOrIsRejected(String parser) {
     var random = new Random(parser.hashCode());
     int read = 0;
     for (int i = 0; i < TEXTS; i++) {
-      String text = text(random);
+      String text = mutatedInput(random);
       try {
         assertThat(PARSERS.get(parser).apply(text)).hasToString(text);
         read++;
-      } catch (InvalidArgumentException refused) {
-        assertThat(refused.field()).isNotBlank();
+      } catch (InvalidArgumentException invalid) {
+        assertThat(invalid.field()).isNotBlank();
       }
     }
     assertThat(read).as("texts that were read").isBetween(TEXTS / 20, TEXTS - TEXTS / 20);

@@ -9,11 +9,11 @@ import java.util.Random;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** The number of lanes on calculated servers. */
+/** Tests how the number of commit threads adapts to simulated database servers. */
 class CommitThreadLimitTest {
   private static final int CALLERS = 256;
 
-  /** What a group costs besides its commands: trips, and the flush of the log. */
+  /** The fixed cost of a group commit: its round trips and the log flush. */
   private static final double GROUP_MICROS = 900;
 
   private static final double COMMAND_MICROS = 165;
@@ -23,9 +23,10 @@ class CommitThreadLimitTest {
   private double now;
 
   /**
-   * Lets callers order for so long.
+   * Simulates constant load for the given time.
    *
-   * @param cores how many groups the server can work on at the same time, with so many lanes
+   * @param cores maps the number of commit threads to the number of groups that the server can
+   *     process in parallel
    */
   private void run(Duration time, IntUnaryOperator cores) {
     double end = now + time.toNanos() / 1e3;
@@ -45,26 +46,26 @@ class CommitThreadLimitTest {
   }
 
   @Test
-  void aLargeServerSoonGetsAsManyLanesAsHelp() {
+  void limitRisesQuicklyOnLargeServer() {
     run(Duration.ofSeconds(10), lanes -> 32);
     assertThat(limit.lanes()).isGreaterThanOrEqualTo(16);
   }
 
   @Test
-  void aSmallServerGetsFew() {
+  void limitStaysLowOnSmallServer() {
     run(Duration.ofMinutes(1), lanes -> 2);
     assertThat(limit.lanes()).isLessThanOrEqualTo(4);
   }
 
-  /** As if each lane waited for the rows of the others. */
+  /** Simulates commit threads that wait for each other's row locks. */
   @Test
-  void lanesThatHinderEachOtherAreFew() {
+  void limitStaysLowUnderLockContention() {
     run(Duration.ofMinutes(1), lanes -> Math.max(1, 6 - lanes));
     assertThat(limit.lanes()).isLessThanOrEqualTo(4);
   }
 
   @Test
-  void itFollowsWhatChanges() {
+  void limitAdaptsToChangingServerCapacity() {
     run(Duration.ofSeconds(20), lanes -> 32);
     run(Duration.ofMinutes(2), lanes -> 2);
     assertThat(limit.lanes()).isLessThanOrEqualTo(4);
@@ -73,7 +74,7 @@ class CommitThreadLimitTest {
   }
 
   @Test
-  void whoeverNeedsNoMoreGetsNoMore() {
+  void limitStaysAtMinimumUnderLightLoad() {
     for (long at = 0; at < 60_000; at++) {
       limit.ended(1, at * 1_000_000);
     }

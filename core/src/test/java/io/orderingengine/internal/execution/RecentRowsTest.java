@@ -17,23 +17,23 @@ class RecentRowsTest {
         .forEach(id -> rows.add(new BalanceRow(id, id, 0, Instant.EPOCH, Instant.EPOCH)));
   }
 
-  private long known(long first, long last) {
+  private long countCached(long first, long last) {
     return LongStream.rangeClosed(first, last).filter(id -> rows.get(id) != null).count();
   }
 
   @Test
-  void forgetsTheOldestFirst() {
+  void evictsOldestRowsFirst() {
     for (long last = HALF / 2; last <= 6 * HALF; last += HALF / 2) {
       add(last - HALF / 2 + 1, last);
-      assertThat(known(Math.max(1, last - HALF + 1), last))
+      assertThat(countCached(Math.max(1, last - HALF + 1), last))
           .as("the last rows of %d", last)
           .isEqualTo(Math.min(last, HALF));
-      assertThat(known(1, last)).as("all of %d", last).isLessThanOrEqualTo(2 * HALF);
+      assertThat(countCached(1, last)).as("all of %d", last).isLessThanOrEqualTo(2 * HALF);
     }
   }
 
   @Test
-  void knowsARowAsItWasAddedLast() {
+  void returnsLatestVersionOfRowUntilRemoved() {
     add(1, HALF);
     rows.add(new BalanceRow(1, 1, 7, Instant.EPOCH, Instant.EPOCH));
     assertThat(rows.get(1)).extracting(row -> ((BalanceRow) row).balance()).isEqualTo(7L);

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 class RetryTest {
   private final AtomicInteger runs = new AtomicInteger();
 
-  /** The thread is woken before it sleeps: the pauses of a hundred runs take seconds. */
+  /**
+   * Throws a conflict on every attempt before the given one. Unparks the thread to skip the
+   * backoff, which would add up to seconds over 100 attempts.
+   */
   private String conflictUntil(int run) {
     if (runs.incrementAndGet() < run) {
       LockSupport.unpark(Thread.currentThread());
@@ -25,13 +28,13 @@ class RetryTest {
   }
 
   @Test
-  void aConflictIsRunAgain() {
+  void conflictIsRetried() {
     assertThat(new Retry(Duration.ofSeconds(10)).run(() -> conflictUntil(4)))
         .isEqualTo("done in run 4");
   }
 
   @Test
-  void theLastConflictCarriesTheEarlierOnes() {
+  void lastConflictHasEarlierConflictsAsSuppressed() {
     var retry = new Retry(Duration.ofSeconds(10));
     StoreConflictException last =
         catchThrowableOfType(
@@ -44,10 +47,10 @@ class RetryTest {
         .contains("conflict 1", "conflict 99");
   }
 
-  /** A server that restarts refuses connections at once, and so more than a hundred times. */
+  /** A restarting server refuses connections immediately, so an outage can exceed 100 attempts. */
   @Test
-  void whileTheStoreIsAwayOnlyTheDeadlineCounts() {
-    String told =
+  void outageDoesNotCountAgainstAttemptLimit() {
+    String result =
         new Retry(Duration.ofMinutes(1))
             .run(
                 () -> {
@@ -57,18 +60,18 @@ class RetryTest {
                   }
                   return conflictUntil(550);
                 });
-    assertThat(told).isEqualTo("done in run 550");
+    assertThat(result).isEqualTo("done in run 550");
   }
 
   @Test
-  void nothingRunsAgainPastTheDeadline() {
+  void conflictIsNotRetriedAfterDeadline() {
     assertThatThrownBy(() -> new Retry(Duration.ofNanos(1)).run(() -> conflictUntil(9)))
         .isInstanceOf(StoreConflictException.class);
     assertThat(runs).hasValue(1);
   }
 
-  /** A pool takes its time to find out that its database is away. */
-  private String unavailable() {
+  /** Fails after two seconds, like a connection pool whose database is down. */
+  private String failSlowly() {
     runs.incrementAndGet();
     long end = System.nanoTime() + Duration.ofSeconds(2).toNanos();
     while (System.nanoTime() < end) {
@@ -78,17 +81,17 @@ class RetryTest {
   }
 
   @Test
-  void aPageLearnsWithinSecondsThatTheDatabaseIsAway() {
+  void queryFailsWithinSecondsDuringOutage() {
     var retry = new Retry(Duration.ofMinutes(1));
     Deadline deadline = Deadline.ofQuery(Duration.ofMinutes(1));
-    assertThatThrownBy(() -> retry.run(deadline, this::unavailable))
+    assertThatThrownBy(() -> retry.run(deadline, this::failSlowly))
         .isInstanceOf(StoreUnavailableException.class);
     assertThat(runs).hasValue(1);
   }
 
-  /** The interrupt may have ended the caller's transaction. */
+  /** A retry is unsafe, because the interrupt may have ended the application's transaction. */
   @Test
-  void inACallersTransactionNothingIsRetriedAfterAnInterrupt() {
+  void interruptInJoinedTransactionIsNotRetried() {
     Retry retry = Retry.inTransactions(Duration.ofSeconds(10));
     assertThatThrownBy(() -> retry.run(this::interruptedInTheFirstRun)).hasMessage("interrupted");
     assertThat(Thread.interrupted()).as("the flag on return").isTrue();
@@ -96,7 +99,7 @@ class RetryTest {
   }
 
   @Test
-  void anotherFailureIsNotRunAgain() {
+  void nonTransientFailureIsNotRetried() {
     assertThatThrownBy(
             () ->
                 new Retry(Duration.ofSeconds(10))
@@ -110,7 +113,7 @@ class RetryTest {
   }
 
   @Test
-  void theWorkDoesNotSeeAnInterruptAndTheCallerKeepsIt() {
+  void interruptFlagIsClearedDuringWorkAndThenRestored() {
     Thread.currentThread().interrupt();
     boolean seen = new Retry(Duration.ofSeconds(10)).run(Thread::interrupted);
     assertThat(Thread.interrupted()).as("the flag on return").isTrue();
@@ -118,10 +121,10 @@ class RetryTest {
   }
 
   @Test
-  void workThatFailsWhenAnInterruptArrivesIsRetried() {
-    String told = new Retry(Duration.ofSeconds(10)).run(this::interruptedInTheFirstRun);
+  void failureCausedByInterruptIsRetried() {
+    String result = new Retry(Duration.ofSeconds(10)).run(this::interruptedInTheFirstRun);
     assertThat(Thread.interrupted()).as("the flag on return").isTrue();
-    assertThat(told).isEqualTo("done");
+    assertThat(result).isEqualTo("done");
   }
 
   private String interruptedInTheFirstRun() {
@@ -133,7 +136,7 @@ class RetryTest {
   }
 
   @Test
-  void aFailureAlsoKeepsTheFlag() {
+  void interruptFlagIsRestoredAfterFailure() {
     assertThatThrownBy(() -> new Retry(Duration.ofNanos(1)).run(this::interruptedInTheFirstRun))
         .hasMessage("interrupted");
     assertThat(Thread.interrupted()).as("the flag on return").isTrue();

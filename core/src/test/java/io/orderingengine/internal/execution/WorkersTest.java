@@ -24,39 +24,39 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class WorkersTest {
   private static final int CALLS = 100_000;
-  private static final int PATIENCE_SECONDS = 120;
+  private static final int TIMEOUT_SECONDS = 120;
 
-  /** Each piece is found by a worker, however it comes between another's last look and its rest. */
+  /** Covers the race in which a task arrives after a worker's last poll but before it parks. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void noCallIsLost(int most) throws InterruptedException {
-    Queue<Semaphore> pieces = new ConcurrentLinkedQueue<>();
+  void noWakeUpIsLost(int maxWorkers) throws InterruptedException {
+    Queue<Semaphore> tasks = new ConcurrentLinkedQueue<>();
     var workers =
         new Workers(
             "test",
-            most,
+            maxWorkers,
             () -> {
-              Semaphore piece = pieces.poll();
-              if (piece == null) {
+              Semaphore task = tasks.poll();
+              if (task == null) {
                 return Workers.NOTHING_TO_DO;
               }
-              piece.release();
+              task.release();
               return 0;
             });
     var done = new Semaphore(0);
     for (int i = 0; i < CALLS; i++) {
-      pieces.add(done);
+      tasks.add(done);
       assertThat(workers.wake()).as("a worker is there at call %d", i).isTrue();
-      assertThat(done.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)).as("call %d", i).isTrue();
+      assertThat(done.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)).as("call %d", i).isTrue();
     }
   }
 
   @Test
-  void theNumberOfWorkersIsLimited() throws InterruptedException {
+  void workerCountIsLimited() throws InterruptedException {
     var free = new Semaphore(0);
     var begun = new Semaphore(0);
     var working = new AtomicInteger();
-    var most = new AtomicInteger();
+    var maxWorkers = new AtomicInteger();
     var left = new AtomicInteger(10);
     var workers =
         new Workers(
@@ -66,7 +66,7 @@ class WorkersTest {
               if (left.getAndDecrement() <= 0) {
                 return Workers.NOTHING_TO_DO;
               }
-              most.accumulateAndGet(working.incrementAndGet(), Math::max);
+              maxWorkers.accumulateAndGet(working.incrementAndGet(), Math::max);
               begun.release();
               free.acquireUninterruptibly();
               working.decrementAndGet();
@@ -75,14 +75,14 @@ class WorkersTest {
     for (int i = 0; i < 10; i++) {
       workers.wake();
     }
-    assertThat(begun.tryAcquire(3, PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+    assertThat(begun.tryAcquire(3, TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
     free.release(10);
-    assertThat(begun.tryAcquire(7, PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
-    assertThat(most).hasValue(3);
+    assertThat(begun.tryAcquire(7, TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
+    assertThat(maxWorkers).hasValue(3);
   }
 
   @Test
-  void aWorkerSurvivesAFailureAndRunsAgain() throws InterruptedException {
+  void workerKeepsRunningAfterFailure() throws InterruptedException {
     var calls = new AtomicInteger();
     var threeCalls = new CountDownLatch(3);
     var workers =
@@ -97,10 +97,10 @@ class WorkersTest {
               return Duration.ofMillis(1).toNanos();
             });
     workers.wake();
-    assertThat(threeCalls.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+    assertThat(threeCalls.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
   }
 
-  /** Kotlin code can throw a checked exception anywhere. */
+  /** Includes a checked exception, because Kotlin code can throw one without declaring it. */
   @Test
   void eachKindOfFailureIsLoggedOnce() {
     var exception = new IllegalStateException("planted");
@@ -115,41 +115,41 @@ class WorkersTest {
             1,
             () -> {
               if (!failures.isEmpty()) {
-                WorkersTest.<RuntimeException>raise(failures.remove());
+                WorkersTest.<RuntimeException>sneakyThrow(failures.remove());
               }
               survived.complete(true);
               return Workers.NOTHING_TO_DO;
             });
     try (var log = new LoggedFailures()) {
       workers.wake();
-      assertThat(survived).succeedsWithin(Duration.ofSeconds(PATIENCE_SECONDS));
+      assertThat(survived).succeedsWithin(Duration.ofSeconds(TIMEOUT_SECONDS));
       assertThat(log.failures).containsOnlyOnce(exception, error, checked);
     }
   }
 
   @SuppressWarnings("unchecked")
-  private static <T extends Throwable> void raise(Throwable failure) throws T {
+  private static <T extends Throwable> void sneakyThrow(Throwable failure) throws T {
     throw (T) failure;
   }
 
   @Test
-  void aTaskThatTheExecutorRejectsIsLoggedAndRun() {
+  void taskRejectedByExecutorIsLoggedAndStillRuns() {
     var rejection = new RejectedExecutionException("planted");
     var executor =
         new ReliableExecutor(
             task -> {
               throw rejection;
             },
-            Duration.ofSeconds(PATIENCE_SECONDS));
+            Duration.ofSeconds(TIMEOUT_SECONDS));
     try (var log = new LoggedFailures()) {
       assertThat(CompletableFuture.runAsync(() -> {}, executor))
-          .succeedsWithin(Duration.ofSeconds(PATIENCE_SECONDS));
+          .succeedsWithin(Duration.ofSeconds(TIMEOUT_SECONDS));
       assertThat(log.failures).containsOnlyOnce(rejection);
     }
   }
 
   @Test
-  void closeEndsIdleThreadsAndLosesNoLaterWork() throws InterruptedException {
+  void closeStopsIdleThreadsButLaterWorkStillRuns() throws InterruptedException {
     var threads = new LinkedBlockingQueue<Thread>();
     var workers =
         new Workers(
@@ -162,9 +162,9 @@ class WorkersTest {
     for (int i = 0; i < 2; i++) {
       threads.clear();
       workers.wake();
-      Thread thread = threads.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      Thread thread = threads.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       workers.close();
-      thread.join(5_000); // an idle thread would stay for 10 s
+      thread.join(5_000); // without close(), an idle thread lives for 10 s
       assertThat(thread.isAlive()).isFalse();
     }
   }
@@ -209,7 +209,7 @@ class WorkersTest {
               return Workers.NOTHING_TO_DO;
             });
     workers[0].wake();
-    assertThat(asked.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+    assertThat(asked.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
     assertThat(calling).isTrue();
     assertThat(workers[0].isCalling()).isFalse();
   }

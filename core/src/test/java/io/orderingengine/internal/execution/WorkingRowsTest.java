@@ -39,7 +39,7 @@ class WorkingRowsTest {
   }
 
   @Test
-  void anUpdateIsSeenByTheNextAndInTheSum() {
+  void updatesAreVisibleToLaterReadsAndMerged() {
     read.add(Table.BALANCES, BALANCE);
     topUp(5);
     topUp(-3);
@@ -50,16 +50,15 @@ class WorkingRowsTest {
   }
 
   @Test
-  void withoutChangesThereIsNothingToWrite() {
+  void emptyChangesLeaveNothingToWrite() {
     read.add(Table.BALANCES, BALANCE);
     rows.apply(Changes.none());
     assertThat(rows.changes().isEmpty()).isTrue();
     assertThat(rows.find(Table.BALANCES, 1)).isSameAs(BALANCE);
   }
 
-  /** By its user and coupon as by its id. */
   @Test
-  void anUpdatedCouponIsSeenByEachOfItsKeys() {
+  void updatedRowIsVisibleByIdAndByUniqueKey() {
     read.add(Table.ISSUED_COUPONS, ISSUED);
     read.add(HELD, ISSUED);
     IssuedCouponRow used = ISSUED.with(IssuedCouponStatus.USED, NOW);
@@ -69,14 +68,14 @@ class WorkingRowsTest {
   }
 
   @Test
-  void aNewRowIsSeenByItsUniqueKey() {
+  void insertedRowIsVisibleByUniqueKey() {
     assertThat(rows.find(HELD)).isNull();
     rows.apply(Changes.builder().insert(Table.ISSUED_COUPONS, ISSUED).build());
     assertThat(rows.find(HELD)).isEqualTo(ISSUED);
   }
 
   @Test
-  void findingARowThatWasNotNamedIsAnError() {
+  void findingUnrequestedRowThrows() {
     assertThatThrownBy(() -> rows.find(Table.BALANCES, 2))
         .isInstanceOf(IllegalStateException.class);
   }

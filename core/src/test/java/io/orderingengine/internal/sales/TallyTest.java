@@ -17,7 +17,7 @@ class TallyTest {
   }
 
   @Test
-  void saysEachProductOnce() {
+  void serializesOneNetTotalPerProduct() {
     var tally = new Tally();
     tally.add(17, 3);
     tally.add(4, 9);
@@ -28,13 +28,13 @@ class TallyTest {
   }
 
   @Test
-  void ranksWhatWasSold() {
+  void topRanksProductsByUnitsSold() {
     assertThat(read(List.of("9:5 4:9 3:-7 8:5", "1:1 2:0")).top(3))
         .containsExactly(Map.entry(4L, 9L), Map.entry(8L, 5L), Map.entry(9L, 5L));
   }
 
   @Test
-  void knowsWhenRowsAreScattered() {
+  void detectsRowsThatNeedCompaction() {
     assertThat(read(List.of("1:1", "1:2")).isScattered()).isTrue();
     assertThat(read(List.of("1:1", "1:-1")).isScattered()).isTrue();
     assertThat(read(List.of("1:1", "2:2")).isScattered()).isTrue();
@@ -49,7 +49,7 @@ class TallyTest {
   }
 
   @Test
-  void textsFitIntoAColumnAndContainAllProducts() {
+  void serializedTotalsFitColumnAndRoundTrip() {
     var random = new SplittableRandom(7);
     for (int products = 0; products < 200; products++) {
       var tally = new Tally();

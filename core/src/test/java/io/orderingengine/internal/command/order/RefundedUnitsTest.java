@@ -19,7 +19,7 @@ class RefundedUnitsTest {
   }
 
   @Test
-  void eachUnitReturnsWhatWasPaidForIt() {
+  void unitsAreRefundedAtDiscountedPrice() {
     OrderItemRow three = item(10, 3, 10);
     assertThat(List.of(1, 2, 3))
         .extracting(units -> three.refundFor(units))
@@ -27,18 +27,18 @@ class RefundedUnitsTest {
   }
 
   @Test
-  void theLargestNumbersFit() {
-    OrderItemRow most = item(9_000_000_000L, 1_000_000_000, 8_999_999_999_999_999_999L);
-    assertThat(most.refundFor(1_000_000_000)).isEqualTo(1);
-    assertThat(most.refundFor(999_999_999)).isEqualTo(1);
+  void largestAmountsDoNotOverflow() {
+    OrderItemRow largest = item(9_000_000_000L, 1_000_000_000, 8_999_999_999_999_999_999L);
+    assertThat(largest.refundFor(1_000_000_000)).isEqualTo(1);
+    assertThat(largest.refundFor(999_999_999)).isEqualTo(1);
   }
 
   /**
-   * Orders with up to five items, the application's discount and a coupon, refunded unit by unit
-   * and by the handful.
+   * Generates orders with up to five items, an application discount and a coupon, and refunds their
+   * units in batches of random size.
    */
   @Test
-  void anySequenceOfRefundsAddsUpToWhatWasPaid() {
+  void partialRefundsAlwaysSumToAmountPaid() {
     var random = new Random(20_261_217);
     for (int order = 0; order < ORDERS; order++) {
       int lines = 1 + random.nextInt(5);
@@ -70,14 +70,14 @@ class RefundedUnitsTest {
 
   private static long refundAll(OrderItemRow item, Random random) {
     long sum = 0;
-    OrderItemRow present = item;
-    while (present.refunded() < item.quantity()) {
-      long units = 1 + random.nextLong(item.quantity() - present.refunded());
-      OrderItemRow after = present.refund(units, 0, Instant.EPOCH);
-      long amount = after.refundFor(after.refunded()) - present.refundFor(present.refunded());
+    OrderItemRow current = item;
+    while (current.refunded() < item.quantity()) {
+      long units = 1 + random.nextLong(item.quantity() - current.refunded());
+      OrderItemRow after = current.refund(units, 0, Instant.EPOCH);
+      long amount = after.refundFor(after.refunded()) - current.refundFor(current.refunded());
       assertThat(amount).isNotNegative();
       sum += amount;
-      present = after;
+      current = after;
     }
     return sum;
   }

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class ContentTest {
+class FingerprintTest {
   private static final ProductOptionId ONE = ProductOptionId.of(1);
   private static final ProductOptionId TWO = ProductOptionId.of(2);
   private static final Checkout CART = Checkout.by(UserId.of(7)).item(ONE, 2);
@@ -48,7 +48,7 @@ class ContentTest {
   }
 
   @Test
-  void theTimeToPayAndTheOrderOfItemsDoNotChangeTheDigest() {
+  void digestIgnoresPaymentDeadlineAndItemOrder() {
     assertThat(
             Fingerprint.digest(
                 new PlaceOrder(CART.item(TWO, 1), null, false, RefundTracking.OFF, null)))
@@ -69,7 +69,7 @@ class ContentTest {
   }
 
   @Test
-  void theCanonicalFormIsTheOneThatIsStored() throws Exception {
+  void digestIsSha256OfCanonicalForm() throws Exception {
     byte[] canonical = "s5:order;t;-;-;-;n1;n2;".getBytes(StandardCharsets.UTF_8);
     byte[] digest = MessageDigest.getInstance("SHA-256").digest(canonical);
     String stored = Fingerprint.digest(new PlaceOrder(CART, null, false, RefundTracking.OFF, null));
