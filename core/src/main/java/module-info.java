@@ -15,7 +15,8 @@ module io.orderingengine.core {
   exports io.orderingengine.check to
       io.orderingengine.imports,
       io.orderingengine.jdbi,
-      io.orderingengine.spring;
+      io.orderingengine.spring,
+      io.orderingengine.stripe;
   exports io.orderingengine.coupon;
   exports io.orderingengine.event;
   exports io.orderingengine.exception;

@@ -1,4 +1,7 @@
-/** Checks and copies of arguments, for all packages. */
+/**
+ * Argument checks and small utilities for all packages and for the other modules of this project.
+ * Not part of the public API.
+ */
 @NullMarked
 package io.orderingengine.check;
 

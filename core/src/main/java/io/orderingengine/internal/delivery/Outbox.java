@@ -1,5 +1,7 @@
 package io.orderingengine.internal.delivery;
 
+import io.orderingengine.check.ExponentialBackoff;
+import io.orderingengine.check.ThrottledLogger;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.internal.delivery.EventBatch.Progress;
@@ -26,7 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,13 +54,11 @@ public final class Outbox {
   /** The part of a lease that must be left when its use begins. */
   private static final Duration HALF_A_LEASE = LEASE.dividedBy(2);
 
-  private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-  private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
+  private static final ExponentialBackoff BACKOFF =
+      new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofHours(1));
 
   /** How many delayed events are looked through for those whose failure's cause is over. */
   private static final int MAX_EARLY = 5_000;
-
-  private static final long WARN_AGAIN = Duration.ofMinutes(1).toNanos();
 
   /** The lease end of a free bucket: in the past for every clock. */
   private static final Instant FREE = Instant.EPOCH;
@@ -72,7 +71,7 @@ public final class Outbox {
   private final Retry retry;
   private final FreshEvents fresh;
   private final Recoveries recoveries = new Recoveries();
-  private final AtomicLong lastWarning = new AtomicLong(System.nanoTime() - WARN_AGAIN);
+  private final ThrottledLogger throttledLogger = new ThrottledLogger(LOGGER);
 
   public Outbox(OrderingStore store, InstantSource clock, IdBlocks ids, Retry retry) {
     this.store = store;
@@ -194,7 +193,7 @@ public final class Outbox {
       return due;
     }
     List<EventDelayRow> early =
-        store.queries().dueEventDelays(now.plus(LONGEST_PAUSE), MAX_EARLY).stream()
+        store.queries().dueEventDelays(now.plus(BACKOFF.max()), MAX_EARLY).stream()
             .filter(delay -> isEarly(delay, now) && recoveries.include(delay.reason()))
             .limit((long) limit - due.size())
             .toList();
@@ -310,7 +309,7 @@ public final class Outbox {
     long failures = delay.failures() + 1;
     if (failures < delivery.attempts()) {
       warn(delay, reason);
-      return delay.failed(reason, now.plus(pause(failures)));
+      return delay.failed(reason, now.plus(BACKOFF.delay(failures)));
     }
     LOGGER.log(
         Level.WARNING,
@@ -324,20 +323,8 @@ public final class Outbox {
 
   /** Logs at most one line a minute, because many events tend to fail at once. */
   private void warn(EventDelayRow delay, String reason) {
-    long last = lastWarning.get();
-    long now = System.nanoTime();
-    if (now - last > WARN_AGAIN && lastWarning.compareAndSet(last, now)) {
-      LOGGER.log(
-          Level.WARNING,
-          "event {0} could not be delivered and will be retried: {1}",
-          String.valueOf(delay.eventId()),
-          reason);
-    }
-  }
-
-  private static Duration pause(long failures) {
-    long doublings = Math.min(failures - 1, 20);
-    Duration pause = FIRST_PAUSE.multipliedBy(1L << doublings);
-    return pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
+    throttledLogger.warn(
+        "event {0} could not be delivered and will be retried: {1}",
+        String.valueOf(delay.eventId()), reason);
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.execution;
 
+import io.orderingengine.check.ThrottledLogger;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RowIds;
@@ -26,8 +27,8 @@ final class LockedRows {
   private final Queue<QueuedCommand<?>> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicInteger size = new AtomicInteger();
   private final ReentrantLock asking = new ReentrantLock();
-  private final FailureLog failures =
-      new FailureLog("the store could not report locked rows; they are treated as free");
+  private final ThrottledLogger logger =
+      new ThrottledLogger(System.getLogger("io.orderingengine.execution"));
   private volatile RowKeys held = NONE;
   private volatile @Nullable StoreTimeoutException reason;
   private volatile long lastAsked = System.nanoTime();
@@ -69,7 +70,7 @@ final class LockedRows {
         held = all;
       }
     } catch (RuntimeException notKnown) {
-      failures.warn(notKnown);
+      warnProbeFailed(notKnown);
     } finally {
       asking.unlock();
     }
@@ -139,8 +140,13 @@ final class LockedRows {
       RowKeys still = held == NONE ? NONE : store.held(held);
       return still.size() == 0 ? NONE : still.size() < held.size() ? still : held;
     } catch (RuntimeException notKnown) {
-      failures.warn(notKnown);
+      warnProbeFailed(notKnown);
       return NONE;
     }
+  }
+
+  private void warnProbeFailed(Throwable failure) {
+    logger.warnPerExceptionClass(
+        "the store could not report locked rows; they are treated as free", failure);
   }
 }

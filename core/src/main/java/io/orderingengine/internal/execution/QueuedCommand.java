@@ -1,5 +1,6 @@
 package io.orderingengine.internal.execution;
 
+import io.orderingengine.check.ExponentialBackoff;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * times, but completes it once; that publishes the result to the caller.
  */
 final class QueuedCommand<T> {
-  private static final long SHORTEST_PAUSE = Duration.ofMillis(250).toNanos();
-  private static final int MAX_DOUBLINGS = 3;
+  private static final ExponentialBackoff BACKOFF =
+      new ExponentialBackoff(Duration.ofMillis(250), Duration.ofSeconds(2));
 
   private final Command<T> command;
   private final RowKeys keys;
@@ -107,7 +108,7 @@ final class QueuedCommand<T> {
    * random, so that two commands that have timed out together do not meet again.
    */
   void tryAlone() {
-    long pause = SHORTEST_PAUSE << Math.min(triesAlone++, MAX_DOUBLINGS);
+    long pause = BACKOFF.delay(++triesAlone).toNanos();
     nextTry = System.nanoTime() + ThreadLocalRandom.current().nextLong(pause / 2, 3 * pause / 2);
   }
 

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.execution;
 
+import io.orderingengine.check.ThrottledLogger;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -30,8 +31,8 @@ public final class ReliableExecutor implements Executor {
 
   private final Workers givers = new Workers("ordering-engine-async", THREADS, this::give);
   private final Workers rescuers = new Workers("ordering-engine-rescue", THREADS, this::rescue);
-  private final FailureLog refusals =
-      new FailureLog("the executor rejected a task; an engine thread runs it instead");
+  private final ThrottledLogger logger =
+      new ThrottledLogger(System.getLogger("io.orderingengine.execution"));
   private final Executor host;
   private final Duration patience;
 
@@ -70,7 +71,8 @@ public final class ReliableExecutor implements Executor {
     try {
       host.execute(task);
     } catch (RuntimeException | Error refusal) {
-      refusals.warn(refusal);
+      logger.warnPerExceptionClass(
+          "the executor rejected a task; an engine thread runs it instead", refusal);
       refused.add(task);
       rescuers.wake();
     }

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.execution;
 
+import io.orderingengine.check.ExponentialBackoff;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Retry {
   private static final int ATTEMPTS = 100;
-  private static final long SHORTEST_PAUSE = Duration.ofMillis(1).toNanos();
-  private static final int MAX_DOUBLINGS = 6;
+  private static final ExponentialBackoff BACKOFF =
+      new ExponentialBackoff(Duration.ofMillis(1), Duration.ofMillis(64));
 
   private final Duration timeout;
   private final boolean inTransactions;
@@ -134,7 +135,7 @@ public final class Retry {
 
   /** Returns how long it should take. In tests with faulty stores, it takes no time. */
   private static long pause(int attempt) {
-    long most = SHORTEST_PAUSE << Math.min(attempt - 1, MAX_DOUBLINGS);
+    long most = BACKOFF.delay(attempt).toNanos();
     long nanos = ThreadLocalRandom.current().nextLong(most);
     LockSupport.parkNanos(nanos);
     return nanos;

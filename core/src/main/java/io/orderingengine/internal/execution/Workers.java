@@ -1,5 +1,6 @@
 package io.orderingengine.internal.execution;
 
+import io.orderingengine.check.ThrottledLogger;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -43,8 +44,13 @@ final class Workers {
   private final IntSupplier limit;
   private final Worker[] workers;
   private final AtomicLong calls = new AtomicLong();
-  private final FailureLog failures;
-  private final FailureLog failedStarts;
+  private final ThrottledLogger logger =
+      new ThrottledLogger(System.getLogger("io.orderingengine.execution"));
+
+  // Built in advance, because the logged failure may be an OutOfMemoryError.
+  private final String taskFailedMessage;
+  private final String startFailedMessage;
+
   private volatile boolean closed;
 
   /** The application's class loader, because its code may run on these threads. */
@@ -67,8 +73,8 @@ final class Workers {
     this.name = name;
     this.work = work;
     this.limit = limit;
-    failures = new FailureLog("a task on thread " + name + " failed; the thread continues");
-    failedStarts = new FailureLog("thread " + name + " could not be started");
+    taskFailedMessage = "a task on thread " + name + " failed; the thread continues";
+    startFailedMessage = "thread " + name + " could not be started";
     workers = IntStream.range(0, most).mapToObj(Worker::new).toArray(Worker[]::new);
   }
 
@@ -181,7 +187,7 @@ final class Workers {
         return true;
       } catch (OutOfMemoryError | StackOverflowError noThread) {
         state.set(State.ABSENT);
-        failedStarts.warn(noThread);
+        logger.warnPerExceptionClass(startFailedMessage, noThread);
         return false;
       }
     }
@@ -201,7 +207,7 @@ final class Workers {
       try {
         return work.getAsLong();
       } catch (Throwable failure) {
-        failures.warn(failure);
+        logger.warnPerExceptionClass(taskFailedMessage, failure);
         return AFTER_FAILURE;
       }
     }

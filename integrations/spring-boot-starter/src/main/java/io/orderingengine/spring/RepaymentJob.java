@@ -1,6 +1,7 @@
 package io.orderingengine.spring;
 
 import io.orderingengine.check.Echo;
+import io.orderingengine.check.ExponentialBackoff;
 import io.orderingengine.order.Repayment;
 import io.orderingengine.order.Repayments;
 import io.orderingengine.value.Page;
@@ -27,8 +28,9 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("deprecation") // runs the deprecated RepaymentHandler
 final class RepaymentJob {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.spring");
-  private static final Duration FIRST_PAUSE = Duration.ofMinutes(1);
-  private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
+  private static final ExponentialBackoff BACKOFF =
+      new ExponentialBackoff(Duration.ofMinutes(1), Duration.ofDays(1));
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   /**
@@ -56,8 +58,7 @@ final class RepaymentJob {
       if (count == 0) {
         return true;
       }
-      Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(count - 1, 20));
-      return !now.isBefore(last.plus(pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE));
+      return !now.isBefore(last.plus(BACKOFF.delay(count)));
     }
   }
 
@@ -81,7 +82,7 @@ final class RepaymentJob {
         LOGGER.log(Level.WARNING, "the repayment job failed and will run again", failure);
       }
       try {
-        var unused = wakeUps.tryAcquire(FIRST_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        var unused = wakeUps.tryAcquire(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         wakeUps.drainPermits();
       } catch (InterruptedException byHandler) {
         // Only stop() ends the job.

@@ -11,6 +11,7 @@ import com.stripe.model.Refund;
 import com.stripe.model.StripeCollection;
 import com.stripe.param.DisputeListParams;
 import com.stripe.param.RefundListParams;
+import io.orderingengine.check.ThrottledLogger;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
@@ -22,7 +23,8 @@ record StripeEvents(StripeClient client, StripeCurrency currency) {
   static final String REFUND_KEY = "ordering_engine_refund";
   private static final long PAGE = 100;
   private static final int MAX_ITEMS = 10_000;
-  private static final ThrottledWarning NO_DISPUTES = new ThrottledWarning();
+  private static final ThrottledLogger NO_DISPUTES =
+      new ThrottledLogger(System.getLogger("io.orderingengine.stripe"));
 
   /** A payment's events, and the reason if its disputes are missing from them. */
   record Report(List<PaymentEvent> events, @Nullable Exception disputeFailure) {
@@ -65,7 +67,7 @@ record StripeEvents(StripeClient client, StripeCurrency currency) {
       }
       return new Report(events, null);
     } catch (StripeException | RuntimeException e) {
-      NO_DISPUTES.log("cannot list the disputes of payment " + intent.getId() + ": " + e);
+      NO_DISPUTES.warnOrDebug("cannot list the disputes of payment " + intent.getId() + ": " + e);
       return new Report(events, e);
     }
   }

@@ -10,6 +10,7 @@ import com.stripe.exception.StripeException;
 import com.stripe.model.PaymentIntent;
 import com.stripe.net.Webhook;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.check.ThrottledLogger;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
@@ -50,7 +51,8 @@ final class StripeWebhook {
   private final String secret;
   private final String shop;
   private final boolean isLive;
-  private final ThrottledWarning refused = new ThrottledWarning();
+  private final ThrottledLogger refused =
+      new ThrottledLogger(System.getLogger("io.orderingengine.stripe"));
 
   StripeWebhook(
       OrderingEngine engine, StripeEvents events, String secret, String shop, boolean isLive) {
@@ -78,7 +80,7 @@ final class StripeWebhook {
           payload, Objects.requireNonNullElse(signature, ""), secret, Webhook.DEFAULT_TOLERANCE);
       subject = subject(JsonParser.parseString(payload).getAsJsonObject());
     } catch (SignatureVerificationException | RuntimeException e) { // such as for the header "t=x"
-      refused.log("refused a Stripe webhook; check the webhook secret and the clock: " + e);
+      refused.warnOrDebug("refused a Stripe webhook; check the webhook secret and the clock: " + e);
       return 400;
     }
     return subject.map(this::update).orElse(200);

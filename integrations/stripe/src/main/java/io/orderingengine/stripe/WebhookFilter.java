@@ -2,6 +2,7 @@ package io.orderingengine.stripe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orderingengine.check.ThrottledLogger;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ReadListener;
@@ -26,7 +27,8 @@ import java.util.function.Supplier;
  */
 record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndpoint)
     implements Filter {
-  private static final ThrottledWarning BLOCKED = new ThrottledWarning();
+  private static final ThrottledLogger BLOCKED =
+      new ThrottledLogger(System.getLogger("io.orderingengine.stripe"));
 
   @Override
   public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
@@ -125,7 +127,7 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
       if (status != SC_UNAUTHORIZED && status != SC_FORBIDDEN && status != SC_FOUND) {
         return true;
       }
-      BLOCKED.log(
+      BLOCKED.warnOrDebug(
           "your own Stripe webhook endpoint missed an event (status "
               + status
               + "): permit its path in Spring Security, and exempt it from CSRF protection");

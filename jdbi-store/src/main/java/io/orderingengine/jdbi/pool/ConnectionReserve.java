@@ -1,12 +1,11 @@
 package io.orderingengine.jdbi.pool;
 
+import io.orderingengine.check.ThrottledLogger;
 import io.orderingengine.jdbi.pool.PoolMonitor.State;
 import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,7 +14,6 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
@@ -45,14 +43,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectionReserve {
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
-  private static final long WARN_AGAIN = Duration.ofMinutes(1).toNanos();
 
   private static final Map<Object, WeakReference<ConnectionReserve>> BY_POOL = new WeakHashMap<>();
 
   private final DataSource pool;
   private final PoolMonitor monitor;
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
-  private final Map<String, Long> lastWarnings = new ConcurrentHashMap<>();
+  private final ThrottledLogger logger = new ThrottledLogger(LOG);
 
   /** Guards all that follows. */
   private final ReentrantLock lock = new ReentrantLock();
@@ -191,7 +188,7 @@ final class ConnectionReserve {
     } catch (OutOfMemoryError noThread) {
       loans.fail(loans.lastRequest(), noThread);
       loans.drain(ended);
-      warn("the connection reserve cannot start its timer", noThread);
+      logger.warnPerMessage("the connection reserve cannot start its timer", noThread);
       return;
     }
     if (state == State.SUSPENDED) {
@@ -220,7 +217,8 @@ final class ConnectionReserve {
             return true;
           });
     } catch (RuntimeException | Error failure) {
-      warn("the connection reserve could not check the pool and will try again", failure);
+      logger.warnPerMessage(
+          "the connection reserve could not check the pool and will try again", failure);
     }
   }
 
@@ -247,7 +245,8 @@ final class ConnectionReserve {
     } catch (SQLException | RuntimeException | Error refusal) {
       boolean isExplained = change(() -> loans.refused(last, refusal) || threads == null);
       if (!isExplained && monitor.state() == State.OPEN) {
-        warn("the connection reserve got no connection from the pool and will try again", refusal);
+        logger.warnPerMessage(
+            "the connection reserve got no connection from the pool and will try again", refusal);
       }
       return;
     }
@@ -290,21 +289,8 @@ final class ConnectionReserve {
       loan.connection.close();
     } catch (SQLException | RuntimeException failure) {
       if (!isBroken) {
-        warn("a connection could not be returned to the pool", failure);
+        logger.warnPerMessage("a connection could not be returned to the pool", failure);
       }
-    }
-  }
-
-  /** Logs a failure that no caller sees, each message at most once a minute. */
-  private void warn(String message, Throwable failure) {
-    try {
-      long now = System.nanoTime();
-      if (lastWarnings.merge(message, now, (last, next) -> next - last < WARN_AGAIN ? last : next)
-          == now) {
-        LOG.log(Level.WARNING, message, failure);
-      }
-    } catch (RuntimeException | Error unlogged) {
-      // The reserve continues even if logging fails.
     }
   }
 }

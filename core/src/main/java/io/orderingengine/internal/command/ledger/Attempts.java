@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command.ledger;
 
+import io.orderingengine.check.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class Attempts {
   public static final int MAX = 10;
   private static final int MAX_ERROR = 255;
+  private static final ExponentialBackoff BACKOFF =
+      new ExponentialBackoff(Duration.ofMinutes(1), Duration.ofMinutes(512));
 
   private long count;
   private @Nullable Instant unresolvedSince;
@@ -127,7 +130,7 @@ public final class Attempts {
    * the end of the lease.
    */
   void backOff(String error, Instant now) {
-    Instant next = now.plus(Duration.ofMinutes(1L << (Math.min(count, MAX) - 1)));
+    Instant next = now.plus(BACKOFF.delay(count));
     retryAt = leasedUntil != null && leasedUntil.isAfter(next) ? leasedUntil : next;
     setError(error);
   }
