@@ -33,8 +33,8 @@ public final class MaintenanceSettings {
    * OrderingEngine#maintenance}.
    */
   public static MaintenanceSettings of(Maintenance maintenance) {
-    if (Require.present("maintenance", maintenance) instanceof MaintenanceRunner runner) {
-      return runner.settings();
+    if (Require.present("maintenance", maintenance) instanceof EngineMaintenance implementation) {
+      return implementation.settings();
     }
     throw new InvalidArgumentException(
         "maintenance", maintenance, "must be the result of engine.maintenance()");

@@ -129,7 +129,7 @@ public interface OrderingEngine extends AutoCloseable {
    * </ul>
    */
   default Maintenance maintenance() {
-    return new MaintenanceRunner(new LegacyMaintenanceWork(this), new MaintenanceSettings());
+    return EngineMaintenance.forCustomEngine(this);
   }
 
   /**

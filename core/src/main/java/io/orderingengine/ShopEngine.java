@@ -37,6 +37,7 @@ import io.orderingengine.internal.execution.ReliableExecutor;
 import io.orderingengine.internal.execution.Retry;
 import io.orderingengine.internal.legacy.LegacyConfirmations;
 import io.orderingengine.internal.legacy.LegacyRepayments;
+import io.orderingengine.internal.maintenance.ShopMaintenanceWork;
 import io.orderingengine.internal.sales.SalesLedger;
 import io.orderingengine.internal.sales.SoldUnits;
 import io.orderingengine.order.Orders;
@@ -72,7 +73,7 @@ final class ShopEngine implements OrderingEngine {
   private final EngineEvents events;
   private final boolean hasEvents;
   private final IdempotencyKeys keys;
-  private final MaintenanceRunner maintenance;
+  private final EngineMaintenance maintenance;
 
   ShopEngine(OrderingEngineBuilder settings, OrderingStore store) {
     this.store = store;
@@ -117,7 +118,7 @@ final class ShopEngine implements OrderingEngine {
           }
         };
     maintenance =
-        new MaintenanceRunner(
+        new EngineMaintenance(
             new ShopMaintenanceWork(
                 gateway,
                 new OrderExpiry(calls, settings.openPaymentGracePeriod),

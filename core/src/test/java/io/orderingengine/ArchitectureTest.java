@@ -159,7 +159,7 @@ class ArchitectureTest {
           .and()
           .doNotHaveFullyQualifiedName(ROOT + ".ShopEngine")
           .and()
-          .doNotHaveFullyQualifiedName(ROOT + ".ShopMaintenanceWork")
+          .doNotHaveFullyQualifiedName(ROOT + ".EngineMaintenance")
           .should()
           .dependOnClassesThat(resideInAPackage(ROOT + ".internal.."));
 }

@@ -7,12 +7,19 @@ import static io.orderingengine.MaintenanceTask.KEY_PURGE;
 import static io.orderingengine.MaintenanceTask.REFUNDS;
 import static java.util.Objects.requireNonNull;
 
+import io.orderingengine.MaintenanceReport.Failure;
 import io.orderingengine.check.Require;
 import io.orderingengine.event.Delivery;
+import io.orderingengine.internal.maintenance.LegacyMaintenanceWork;
+import io.orderingengine.internal.maintenance.MaintenanceRunner;
+import io.orderingengine.internal.maintenance.MaintenanceWork;
+import io.orderingengine.internal.maintenance.PeriodicTask;
+import io.orderingengine.internal.maintenance.TaskRun;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -20,20 +27,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Maintenance} implementation. In the background, events have a relay and every other
- * task has a {@link TaskLoop}, so a blocked task delays no other. The expiry has a second one,
- * which calls the payment provider. Tasks need no coordination between threads or processes,
- * because their commits are guarded.
- *
- * <p>Thread-safe. The monitor guards the threads, the relay and {@code closed}; it is never held
- * while waiting, because a handler may stop the maintenance.
+ * The {@link Maintenance} implementation. Selects the tasks that the settings enable, and either
+ * runs them once or passes them to a {@link MaintenanceRunner}. This class is in the root package
+ * because it uses package-private members of the public maintenance types. Thread-safe.
  */
-final class MaintenanceRunner implements Maintenance {
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+final class EngineMaintenance implements Maintenance {
   private static final Map<MaintenanceTask, String> ENABLED_BY =
       Map.of(
           REFUNDS, "refundHandler(...)",
@@ -43,15 +43,21 @@ final class MaintenanceRunner implements Maintenance {
 
   private final MaintenanceWork work;
   private final MaintenanceSettings settings;
-  private final RunningMaintenance handle = new RunningMaintenance(this::stop);
-  private final Map<MaintenanceTask, TaskLoop> threads = new EnumMap<>(MaintenanceTask.class);
-  private @Nullable TaskLoop paymentClosing;
-  private @Nullable Runnable closeRelay;
-  private boolean closed;
+  private final MaintenanceRunner runner = new MaintenanceRunner();
+  private final RunningMaintenance handle = new RunningMaintenance(runner::stop);
 
-  MaintenanceRunner(MaintenanceWork work, MaintenanceSettings settings) {
+  EngineMaintenance(MaintenanceWork work, MaintenanceSettings settings) {
     this.work = work;
     this.settings = settings;
+  }
+
+  /** Returns the maintenance for an application's own implementation of {@link OrderingEngine}. */
+  @SuppressWarnings("deprecation") // such an engine can purge keys only with forgetKeys
+  static Maintenance forCustomEngine(OrderingEngine engine) {
+    var work =
+        new LegacyMaintenanceWork(
+            engine::orders, engine::payments, engine::events, engine::catalog, engine::forgetKeys);
+    return new EngineMaintenance(work, new MaintenanceSettings());
   }
 
   MaintenanceSettings settings() {
@@ -59,10 +65,8 @@ final class MaintenanceRunner implements Maintenance {
   }
 
   @Override
-  public synchronized RunningMaintenance start(MaintenanceTask... only) {
-    if (closed) {
-      throw new IllegalStateException("the engine is closed");
-    }
+  public RunningMaintenance start(MaintenanceTask... only) {
+    runner.requireOpen();
     Map<MaintenanceTask, TaskRun.Batch> tasks = select(only);
     if (only.length == 0 && work.writesEvents() && !tasks.containsKey(EVENTS)) {
       TaskRun.LOGGER.log(
@@ -70,28 +74,32 @@ final class MaintenanceRunner implements Maintenance {
           "events are on, but this engine has no eventDelivery: they stay in the store until"
               + " another process delivers them");
     }
-    if (tasks.remove(EVENTS) != null && closeRelay == null) {
-      closeRelay = work.startRelay(requireNonNull(settings.delivery));
-    }
-    tasks.forEach(this::startThread);
-    PaymentCloser closer = settings.paymentCloser;
-    if (tasks.containsKey(EXPIRY) && closer != null && paymentClosing == null) {
-      paymentClosing = new TaskLoop("open-payments", EXPIRY, closing(closer), pause(EXPIRY));
-      paymentClosing.start();
-    }
+    boolean deliversEvents = tasks.remove(EVENTS) != null;
+    runner.start(
+        periodic(tasks),
+        deliversEvents ? () -> work.startRelay(requireNonNull(settings.delivery)) : null);
     return handle;
   }
 
-  private void startThread(MaintenanceTask task, TaskRun.Batch batch) {
-    if (!threads.containsKey(task)) {
-      String name = task.name().toLowerCase(Locale.ROOT).replace('_', '-');
-      var thread = new TaskLoop(name, task, batch, pause(task));
-      thread.start();
-      threads.put(task, thread);
+  /** Returns the tasks with their threads. Expiry gets a second thread to call the provider. */
+  private List<PeriodicTask> periodic(Map<MaintenanceTask, TaskRun.Batch> tasks) {
+    List<PeriodicTask> periodic = new ArrayList<>();
+    tasks.forEach(
+        (task, batch) ->
+            periodic.add(new PeriodicTask(task.name(), threadName(task), interval(task), batch)));
+    PaymentCloser closer = settings.paymentCloser;
+    if (tasks.containsKey(EXPIRY) && closer != null) {
+      periodic.add(
+          new PeriodicTask(EXPIRY.name(), "open-payments", interval(EXPIRY), closing(closer)));
     }
+    return periodic;
   }
 
-  private static Duration pause(MaintenanceTask task) {
+  private static String threadName(MaintenanceTask task) {
+    return task.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private static Duration interval(MaintenanceTask task) {
     return task == EXPIRY ? Duration.ofSeconds(10) : Duration.ofMinutes(task == REFUNDS ? 1 : 10);
   }
 
@@ -105,12 +113,15 @@ final class MaintenanceRunner implements Maintenance {
     return work.outsideTransaction(() -> run(tasks));
   }
 
-  /** Orders without open payments expire before the provider is called, and the others after. */
+  /** Returns a batch that expires orders without open payments before it calls the provider. */
   private TaskRun.Batch withClosing(TaskRun.Batch expiry, PaymentCloser closer) {
     return run -> expiry.handle(run) || closing(closer).handle(run);
   }
 
-  /** The grace period ends only after a try, because maintenance itself may have been down. */
+  /**
+   * Returns a batch that closes open payments and then expires orders. Closing comes first even if
+   * the grace period is over, because maintenance may have been down during that period.
+   */
   private TaskRun.Batch closing(PaymentCloser closer) {
     return run -> work.closePayments(closer, run) || (!run.isStopped() && work.expireOrders(run));
   }
@@ -119,10 +130,13 @@ final class MaintenanceRunner implements Maintenance {
     Map<MaintenanceTask, TaskRun> runs = new EnumMap<>(MaintenanceTask.class);
     boolean hasMore = false;
     for (var task : tasks.entrySet()) {
-      var run = new TaskRun(task.getKey(), Thread.currentThread()::isInterrupted);
+      var run = new TaskRun(task.getKey().name(), Thread.currentThread()::isInterrupted);
       runs.put(task.getKey(), run);
       hasMore |= run.execute(task.getValue());
     }
+    List<Failure> failures = new ArrayList<>();
+    runs.forEach(
+        (task, run) -> run.failures().forEach(cause -> failures.add(new Failure(task, cause))));
     ToIntFunction<MaintenanceTask> total =
         task -> runs.containsKey(task) ? runs.get(task).total() : 0;
     return new MaintenanceReport(
@@ -132,7 +146,7 @@ final class MaintenanceRunner implements Maintenance {
         total.applyAsInt(KEY_PURGE),
         total.applyAsInt(BEST_SELLER_COMPACTION),
         hasMore,
-        runs.values().stream().flatMap(run -> run.failures().stream()).toList());
+        failures);
   }
 
   /** Returns the named tasks, or all enabled tasks if none is named. */
@@ -177,53 +191,13 @@ final class MaintenanceRunner implements Maintenance {
     return tasks;
   }
 
-  /** Runs a task now, if it was started. */
-  synchronized void wake(MaintenanceTask task) {
-    TaskLoop thread = threads.get(task);
-    if (thread != null) {
-      thread.wake();
-    }
+  /** Runs a task without waiting for its interval. Does nothing if the task was not started. */
+  void wake(MaintenanceTask task) {
+    runner.wake(threadName(task));
   }
 
-  private void stop() {
-    Runnable relay;
-    List<TaskLoop> stopped;
-    synchronized (this) {
-      relay = closeRelay;
-      closeRelay = null;
-      stopped = stopThreads();
-    }
-    await(stopped, relay == null ? () -> {} : relay, STOP_TIMEOUT);
-  }
-
-  /**
-   * Stops all tasks for good.
-   *
-   * @param closeRelays closes all relays of the engine
-   */
+  /** See {@link MaintenanceRunner#close}. */
   void close(Duration timeout, Runnable closeRelays) {
-    List<TaskLoop> stopped;
-    synchronized (this) {
-      closed = true;
-      closeRelay = null;
-      stopped = stopThreads();
-    }
-    await(stopped, closeRelays, timeout.compareTo(STOP_TIMEOUT) < 0 ? timeout : STOP_TIMEOUT);
-  }
-
-  private List<TaskLoop> stopThreads() {
-    List<TaskLoop> all =
-        Stream.concat(threads.values().stream(), Stream.ofNullable(paymentClosing)).toList();
-    threads.clear();
-    paymentClosing = null;
-    all.forEach(TaskLoop::stop);
-    return all;
-  }
-
-  /** Waits, so that a refund which the provider has just accepted is still recorded. */
-  private static void await(List<TaskLoop> stopped, Runnable closeRelay, Duration timeout) {
-    long deadline = System.nanoTime() + timeout.toNanos();
-    closeRelay.run();
-    stopped.forEach(thread -> thread.await(deadline));
+    runner.close(timeout, closeRelays);
   }
 }

@@ -1,4 +1,4 @@
-package io.orderingengine;
+package io.orderingengine.internal.maintenance;
 
 import io.orderingengine.event.Delivery;
 import io.orderingengine.payment.PaymentCloser;
@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * The calls that a {@link MaintenanceRunner} makes on an engine. Each method with a {@link TaskRun}
- * handles one batch, counts it there, and returns whether more may be waiting.
+ * The calls that maintenance makes on an engine. Each method with a {@link TaskRun} handles one
+ * batch, counts it there, and returns whether more may be waiting.
  */
-interface MaintenanceWork {
+public interface MaintenanceWork {
   int ORDERS = 1_000;
   int REFUNDS = 1_000;
   int EVENTS = 10_000;
@@ -42,5 +42,5 @@ interface MaintenanceWork {
   Runnable startRelay(Delivery delivery);
 
   /** Makes a call, unless the engine is closed or the calling thread has a transaction open. */
-  MaintenanceReport outsideTransaction(Supplier<MaintenanceReport> call);
+  <R> R outsideTransaction(Supplier<R> call);
 }

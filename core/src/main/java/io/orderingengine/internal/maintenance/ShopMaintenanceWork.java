@@ -1,4 +1,4 @@
-package io.orderingengine;
+package io.orderingengine.internal.maintenance;
 
 import io.orderingengine.check.Echo;
 import io.orderingengine.event.Delivery;
@@ -22,12 +22,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The maintenance work of a {@link ShopEngine}.
+ * The maintenance work of a {@code ShopEngine}.
  *
  * @param checkUnsentRefunds runs with the expiry, the only task that every engine has
  * @param events throws if events are off
  */
-record ShopMaintenanceWork(
+public record ShopMaintenanceWork(
     CommandGateway gateway,
     OrderExpiry expiry,
     EnginePayments payments,
@@ -116,7 +116,7 @@ record ShopMaintenanceWork(
   }
 
   @Override
-  public MaintenanceReport outsideTransaction(Supplier<MaintenanceReport> call) {
+  public <R> R outsideTransaction(Supplier<R> call) {
     return gateway.outside("maintenance", call);
   }
 }

@@ -1,24 +1,19 @@
-package io.orderingengine;
+package io.orderingengine.internal.maintenance;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
 /** Repeats one maintenance task on a daemon thread until it is stopped. Thread-safe. */
 final class TaskLoop {
-  private final MaintenanceTask task;
-  private final TaskRun.Batch batch;
-  private final Duration pause;
+  private final PeriodicTask task;
   private final Thread thread;
   private final Semaphore wakeUps = new Semaphore(0);
   private volatile boolean stopped;
 
-  TaskLoop(String name, MaintenanceTask task, TaskRun.Batch batch, Duration pause) {
+  TaskLoop(PeriodicTask task) {
     this.task = task;
-    this.batch = batch;
-    this.pause = pause;
-    thread = new Thread(null, this::repeat, "ordering-engine-" + name, 0, false);
+    thread = new Thread(null, this::repeat, "ordering-engine-" + task.threadName(), 0, false);
     thread.setDaemon(true);
   }
 
@@ -29,8 +24,8 @@ final class TaskLoop {
   private void repeat() {
     while (!stopped) {
       try {
-        if (!new TaskRun(task, () -> stopped).execute(batch)) {
-          var unused = wakeUps.tryAcquire(pause.toNanos(), NANOSECONDS);
+        if (!new TaskRun(task.name(), () -> stopped).execute(task.batch())) {
+          var unused = wakeUps.tryAcquire(task.interval().toNanos(), NANOSECONDS);
           wakeUps.drainPermits();
         }
       } catch (InterruptedException | OutOfMemoryError survived) {

@@ -1,6 +1,5 @@
-package io.orderingengine;
+package io.orderingengine.internal.maintenance;
 
-import io.orderingengine.MaintenanceReport.Failure;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -8,29 +7,29 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** One run of a maintenance task, with its count and its failures. Thread-safe. */
-final class TaskRun {
-  static final Logger LOGGER = System.getLogger("io.orderingengine.maintenance");
+public final class TaskRun {
+  public static final Logger LOGGER = System.getLogger("io.orderingengine.maintenance");
   private static final int MAX_BATCHES = 10;
   private static final int MAX_FAILURES = 100;
 
-  private final MaintenanceTask task;
+  private final String taskName;
   private final BooleanSupplier isStopped;
-  private final List<Failure> failures = new ArrayList<>();
+  private final List<Throwable> failures = new ArrayList<>();
   private int count;
 
   /** A task's work. */
-  interface Batch {
+  public interface Batch {
     /** Handles one batch, and returns whether more may be waiting. */
     boolean handle(TaskRun run);
   }
 
-  TaskRun(MaintenanceTask task, BooleanSupplier isStopped) {
-    this.task = task;
+  public TaskRun(String taskName, BooleanSupplier isStopped) {
+    this.taskName = taskName;
     this.isStopped = isStopped;
   }
 
   /** Handles a limited number of batches, and returns whether more may be waiting. Never throws. */
-  boolean execute(Batch batch) {
+  public boolean execute(Batch batch) {
     try {
       boolean hasMore = true;
       for (int i = 0; i < MAX_BATCHES && hasMore && !isStopped(); i++) {
@@ -47,13 +46,13 @@ final class TaskRun {
   private void log(Throwable failure) {
     try {
       Level level = isStopped() ? Level.DEBUG : Level.WARNING;
-      LOGGER.log(level, "maintenance task " + task + " failed and will run again", failure);
+      LOGGER.log(level, "maintenance task " + taskName + " failed and will run again", failure);
     } catch (Throwable unlogged) {
       // Maintenance continues even if logging fails.
     }
   }
 
-  boolean isStopped() {
+  public boolean isStopped() {
     return isStopped.getAsBoolean();
   }
 
@@ -63,18 +62,18 @@ final class TaskRun {
     return handled;
   }
 
-  synchronized int total() {
+  public synchronized int total() {
     return count;
   }
 
   /** Records a failure for the report. The caller logs it. */
   synchronized void failed(Throwable failure) {
     if (failures.size() < MAX_FAILURES) {
-      failures.add(new Failure(task, failure));
+      failures.add(failure);
     }
   }
 
-  synchronized List<Failure> failures() {
+  public synchronized List<Throwable> failures() {
     return List.copyOf(failures);
   }
 }

@@ -1,0 +1,13 @@
+package io.orderingengine.internal.maintenance;
+
+import java.time.Duration;
+
+/**
+ * A maintenance task that repeats on a background thread.
+ *
+ * @param name the task's name in log messages
+ * @param threadName the end of the thread's name, which identifies the running task
+ * @param interval the pause after a run that failed or left no work
+ */
+public record PeriodicTask(
+    String name, String threadName, Duration interval, TaskRun.Batch batch) {}
