@@ -17,7 +17,10 @@ import io.orderingengine.value.Money;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Returns before the payment, and payments from the balance that change the amount due. */
+/**
+ * Tests how the amount due changes when items are returned before payment, or when the balance pays
+ * part of an order.
+ */
 public abstract class AmountDueContract extends LedgerShopContract {
   private void shipOnInvoice(long points) {
     order = place(points);
@@ -54,7 +57,7 @@ public abstract class AmountDueContract extends LedgerShopContract {
   }
 
   @Test
-  void balancePaysOnlyWhatWasKept() {
+  void balancePaysOnlyForUnreturnedUnits() {
     shipOnInvoice(100);
     returnMugs(1);
     assertThat(engine.orders().pay(order).orElseThrow().balanceAmount()).isEqualTo(Money.of(500));
@@ -64,7 +67,7 @@ public abstract class AmountDueContract extends LedgerShopContract {
   }
 
   @Test
-  void returnBeyondTheAmountDueGoesToTheBalanceAndPaysTheOrder() {
+  void returnAboveAmountDueCreditsBalanceAndMarksOrderPaid() {
     shipOnInvoice(600);
     Refund refund = returnMugs(1);
     assertThat(List.of(refund.deducted(), refund.toBalance()))
@@ -74,7 +77,7 @@ public abstract class AmountDueContract extends LedgerShopContract {
   }
 
   @Test
-  void returnMakesAPartialPaymentTooMuch() {
+  void returnAfterPartialPaymentRefundsTheExcess() {
     shipOnInvoice(0);
     received("c", 700);
     Refund refund = returnMugs(1);
@@ -85,7 +88,7 @@ public abstract class AmountDueContract extends LedgerShopContract {
   }
 
   @Test
-  void refusedRestGivesAllPointsAndUnitsBack() {
+  void returnUnpaidAfterPartialReturnRestoresStockAndBalance() {
     long stock = stock(mug);
     shipOnInvoice(300);
     returnMugs(1);
@@ -94,14 +97,14 @@ public abstract class AmountDueContract extends LedgerShopContract {
   }
 
   @Test
-  void orderThatWasNotAcceptedIsNotRefundable() {
+  void unacceptedUnpaidOrderIsNotRefundable() {
     assertRejected(
         () -> engine.orders().refund(order, Money.of(1)),
         new NotRefundable(order, OrderStatus.PLACED));
   }
 
   @Test
-  void customerCannotTakeBackThePointsOfAnAcceptedOrder() {
+  void customerCannotLowerBalancePaymentOfAcceptedOrder() {
     shipOnInvoice(600);
     UserOrders own = engine.orders().forUser(ada);
     assertRejected(
@@ -126,7 +129,7 @@ public abstract class AmountDueContract extends LedgerShopContract {
   }
 
   @Test
-  void balanceGetsBackFirstWhatItHasSettled() {
+  void refundGoesToBalanceFirstAfterBalanceSettledChargeback() {
     received("c", 1_000);
     reversed("dp", 1_000);
     engine.orders().pay(order).orElseThrow();
@@ -139,7 +142,7 @@ public abstract class AmountDueContract extends LedgerShopContract {
   }
 
   @Test
-  void keptAmountIsLimitedToItsOwnLine() {
+  void amountKeptByShopIsCappedAtItsLineTotal() {
     ProductOptionId socks = option(100, 1);
     OrderId both = engine.orders().checkout(cart(ada, mug, 2).item(socks, 1)).orElseThrow().id();
     List<ReturnedItem> all =

@@ -22,13 +22,16 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Invalid arguments are rejected with the field and the value, before anything changes. */
-@SuppressWarnings({"NullAway", "DataFlowIssue"}) // null is what is tested
+/**
+ * Tests that an invalid argument throws an exception that names the field and the value, and
+ * changes no row.
+ */
+@SuppressWarnings({"NullAway", "DataFlowIssue"}) // the tests pass null on purpose
 public abstract class ArgumentsContract extends StoreContract {
   private static final String LONG = "x".repeat(256);
 
   @Test
-  void texts() {
+  void invalidTextsAreRejected() {
     assertBadArgument(() -> NewUser.named(null), "name", "null");
     assertBadArgument(() -> NewUser.named(" "), "name", "' '");
     assertBadArgument(() -> NewUser.named(LONG), "name", "255", "256", "'xxx");
@@ -46,7 +49,7 @@ public abstract class ArgumentsContract extends StoreContract {
 
   @Test
   @SuppressWarnings("deprecation")
-  void amounts() {
+  void invalidAmountsAreRejected() {
     UserId ada = user(5);
     ProductOptionId red = option(1, 1);
     assertBadArgument(() -> engine.balances().topUp(ada, Money.ZERO), "amount", "0");
@@ -63,7 +66,7 @@ public abstract class ArgumentsContract extends StoreContract {
   }
 
   @Test
-  void quantities() {
+  void outOfRangeQuantitiesAndPeriodsAreRejected() {
     UserId ada = user(5);
     ProductOptionId red = option(1, 1);
     assertBadArgument(() -> cart(ada, red, 0), "quantity", "0");
@@ -97,7 +100,7 @@ public abstract class ArgumentsContract extends StoreContract {
   }
 
   @Test
-  void items() {
+  void emptyOversizedOrDuplicateItemListsAreRejected() {
     UserId ada = user(5);
     assertBadArgument(() -> engine.orders().checkout(Checkout.by(ada)), "items", "0");
     assertBadArgument(() -> engine.orders().place(Checkout.by(ada)), "items", "0");
@@ -123,7 +126,7 @@ public abstract class ArgumentsContract extends StoreContract {
   }
 
   @Test
-  void times() {
+  void invalidInstantsAndDurationsAreRejected() {
     assertBadArgument(
         () -> NewCoupon.of(Money.of(1), 1).validFor(Duration.ZERO), "validity", "PT0S");
     assertBadArgument(
@@ -143,7 +146,7 @@ public abstract class ArgumentsContract extends StoreContract {
   }
 
   @Test
-  void pages() {
+  void invalidPageSizesAndTokensAreRejected() {
     assertBadArgument(() -> PageRequest.oldestFirst(0), "size", "0");
     assertBadArgument(() -> PageRequest.newestFirst(1_001), "size", "1001");
     assertBadArgument(() -> PageRequest.of("n10_x_1"), "token", "n10_x_1");
@@ -157,7 +160,7 @@ public abstract class ArgumentsContract extends StoreContract {
   }
 
   @Test
-  void nulls() {
+  void nullArgumentsAreRejected() {
     UserId ada = user(5);
     ProductOptionId red = option(1, 1);
     OrderId order = engine.orders().place(cart(ada, red, 1)).orElseThrow().id();
@@ -184,7 +187,7 @@ public abstract class ArgumentsContract extends StoreContract {
   }
 
   @Test
-  void aClosedEngineRefusesCalls() {
+  void closedEngineThrowsOnCommandsAndQueries() {
     UserId ada = user(5);
     engine.close();
     engine.close();

@@ -30,9 +30,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The audit reports each row that was modified without the engine, and nothing else. */
+/**
+ * Tests that the audit reports exactly the inconsistencies caused by writing directly to the store.
+ */
 public abstract class AuditContract {
-  /** A fresh set of rows. */
+  /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();
 
   private Shop shop;
@@ -43,7 +45,10 @@ public abstract class AuditContract {
   private Order placed;
   private Order paid;
 
-  /** The engine and helpers of a store contract, without its final check. */
+  /**
+   * Gives access to the engine and helpers of {@link StoreContract} without its final consistency
+   * check, which these tests would fail.
+   */
   private static final class Shop extends StoreContract {
     private final StoreFixture rows;
 
@@ -57,7 +62,10 @@ public abstract class AuditContract {
     }
   }
 
-  /** A shop in which every kind of command has run once. */
+  /**
+   * Fills the store with placed, paid, refunded and cancelled orders, and checks that the audit
+   * starts clean.
+   */
   @BeforeEach
   void open() {
     shop = new Shop(newFixture());
@@ -108,7 +116,7 @@ public abstract class AuditContract {
     return Changes.builder();
   }
 
-  /** Updates a row without the engine. */
+  /** Returns changes that update one row directly, bypassing the engine. */
   private <R extends Row> Changes.Builder bent(Table<R> table, long id, UnaryOperator<R> change) {
     R row = shop.store.queries().find(table, id);
     return changes().update(table, row, change.apply(row));
@@ -119,7 +127,7 @@ public abstract class AuditContract {
   }
 
   @Test
-  void aBalanceThatMoved() {
+  void detectsBalanceChangeWithoutHistoryEntry() {
     assertNamed(
         bent(Table.BALANCES, ada, row -> row.plus(1, StoreContract.START)),
         drift("balance of user", ada, 974, 973));
@@ -130,14 +138,14 @@ public abstract class AuditContract {
   }
 
   @Test
-  void anEntryThatMovedNoBalance() {
+  void detectsHistoryEntryWithoutBalanceChange() {
     assertNamed(
         changes().insert(Table.BALANCE_HISTORIES, entry(5, BalanceEntryType.TOP_UP)),
         drift("balance of user", ada, 973, 978));
   }
 
   @Test
-  void moneyThatCameBackForNothing() {
+  void detectsBalanceCreditWithoutMatchingRefund() {
     assertNamed(
         bent(Table.BALANCES, ada, row -> row.plus(5, StoreContract.START))
             .insert(Table.BALANCE_HISTORIES, entry(5, BalanceEntryType.REFUND)),
@@ -145,7 +153,7 @@ public abstract class AuditContract {
   }
 
   @Test
-  void aUserWithoutABalance() {
+  void detectsUserWithoutBalanceRow() {
     long bob = id();
     var row = new UserRow(bob, "Bob", null, null, StoreContract.START, StoreContract.START);
     assertNamed(changes().insert(Table.USERS, row), drift("number of balances of user", bob, 0, 1));
@@ -156,19 +164,19 @@ public abstract class AuditContract {
   }
 
   @Test
-  void aStockThatMoved() {
+  void detectsStockChangeWithoutAdjustment() {
     assertNamed(stock(-1), drift("stock of option", red, 42, 43));
   }
 
   @Test
-  void anAdjustmentThatMovedNoStock() {
+  void detectsAdjustmentWithoutStockChange() {
     var row = new StockAdjustmentRow(id(), red, 7, StoreContract.START);
     assertNamed(
         changes().insert(Table.STOCK_ADJUSTMENTS, row), drift("stock of option", red, 43, 50));
   }
 
   @Test
-  void aCouponThatWentToNobody() {
+  void detectsCouponQuantityDecreaseWithoutIssuedCoupon() {
     long other = shop.coupon(1, 5).value();
     assertNamed(
         bent(Table.COUPONS, other, row -> row.plus(-1, StoreContract.START)),
@@ -176,7 +184,7 @@ public abstract class AuditContract {
   }
 
   @Test
-  void aCouponTooMany() {
+  void detectsCouponIssuedBeyondItsQuantity() {
     UserId bob = shop.user(0);
     var row =
         new IssuedCouponRow(
@@ -192,7 +200,7 @@ public abstract class AuditContract {
   }
 
   @Test
-  void aCouponUsedByNoOrder() {
+  void detectsUsedCouponWithoutOrder() {
     assertNamed(
         bent(
             Table.ISSUED_COUPONS,
@@ -202,7 +210,7 @@ public abstract class AuditContract {
   }
 
   @Test
-  void aCouponThatCanBeUsedTwice() {
+  void detectsSpentCouponMarkedAsUnused() {
     long used = paid.issuedCouponId().value();
     assertNamed(
         bent(Table.ISSUED_COUPONS, used, row -> row.with(IssuedCouponStatus.ISSUED, null)),
@@ -210,7 +218,7 @@ public abstract class AuditContract {
   }
 
   @Test
-  void aCouponWithoutItsTimeOfUse() {
+  void detectsUsedCouponWithoutUsageTime() {
     long used = paid.issuedCouponId().value();
     assertNamed(
         bent(Table.ISSUED_COUPONS, used, row -> row.with(IssuedCouponStatus.USED, null)),
@@ -235,12 +243,12 @@ public abstract class AuditContract {
   }
 
   @Test
-  void anItemThatNobodyPaysFor() {
+  void detectsItemMissingFromOrderTotal() {
     assertNamed(item(10, 0), drift("total of order", placed.id().value(), 20, 30));
   }
 
   @Test
-  void aDiscountThatNobodyGot() {
+  void detectsItemDiscountMissingFromOrderDiscount() {
     assertNamed(
         item(0, 0).add(item(4, 4).build()),
         drift("total of order", placed.id().value(), 20, 24),
@@ -248,7 +256,7 @@ public abstract class AuditContract {
   }
 
   @Test
-  void anOrderWithoutItsPayment() {
+  void detectsOrderWithoutPaymentRow() {
     long id = id();
     var row =
         new OrderRow(
@@ -271,7 +279,7 @@ public abstract class AuditContract {
   }
 
   @Test
-  void aPaidPaymentOfAnUnpaidOrder() {
+  void detectsPaidPaymentOnUnpaidOrder() {
     long order = placed.id().value();
     assertNamed(
         bent(Table.PAYMENTS, placed.payment().id(), row -> row.paid("card", StoreContract.START)),
@@ -280,7 +288,7 @@ public abstract class AuditContract {
   }
 
   @Test
-  void aPaymentWithoutItsTime() {
+  void detectsPaidPaymentWithoutPaymentTime() {
     assertNamed(
         bent(
             Table.PAYMENTS,
@@ -290,14 +298,14 @@ public abstract class AuditContract {
   }
 
   @Test
-  void aRefundOfNoItem() {
+  void detectsRefundRowMissingFromOrderAmounts() {
     var row = new RefundRow(id(), paid.id().value(), 4, StoreContract.START);
     assertNamed(
         changes().insert(Table.REFUNDS, row), drift("refunds of order", paid.id().value(), 4, 0));
   }
 
   @Test
-  void returnedUnitsThatAreMissingFromTheStock() {
+  void detectsRestockedUnitsMissingFromStock() {
     assertNamed(
         bent(
             Table.ORDER_ITEMS,
@@ -306,9 +314,12 @@ public abstract class AuditContract {
         drift("stock of option", red, 43, 44));
   }
 
-  /** More groups differ than the second pass covers. */
+  /**
+   * The audit rechecks only a limited number of mismatches in its second pass, and 2,000 broken
+   * users exceed that limit.
+   */
   @Test
-  void widespreadDamageIsReportedInPart() {
+  void driftListIsTruncatedWhenManyRowsAreInconsistent() {
     Changes.Builder all = changes();
     long first = shop.store.reserveIds(2_000);
     for (int i = 0; i < 2_000; i++) {
@@ -327,9 +338,9 @@ public abstract class AuditContract {
     assertThat(shares).isSorted().allMatch(share -> share >= 0).endsWith(1.0);
   }
 
-  /** Without a common snapshot, the sums would differ. */
+  /** The audit would report false mismatches if it did not read its sums from a single snapshot. */
   @Test
-  void anOpenShopGivesNoFalseAlarm() {
+  void concurrentOrdersCauseNoFalseDrifts() {
     UserId user = UserId.of(ada);
     ProductOptionId option = ProductOptionId.of(red);
     CompletableFuture<?> sales =

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The audit reports each amount of an order that differs in a copy of a shop, and nothing in a copy
- * without a difference.
+ * Tests that the audit detects a wrong amount in an order. Each test audits a copy of the store in
+ * which at most one column value was increased by one.
  */
 public abstract class AuditMoneyContract extends StoreContract {
   private static final String SPENT = "money spent from the balance of user";
@@ -26,10 +26,13 @@ public abstract class AuditMoneyContract extends StoreContract {
   private UserId ada;
   private Order placed;
 
-  /** Its fee of 5 and its mug for 10 were paid with 6 from the balance, and 9 by card. */
+  /**
+   * The id of an order that costs 15 (a mug for 10 and a fee of 5), of which the balance paid 6 and
+   * a card paid 9.
+   */
   private long paid;
 
-  /** The last refund, of which 5 went back to the card, and 2 to the balance. */
+  /** The id of the paid order's last refund, which returned 5 to the card and 2 to the balance. */
   private long refund;
 
   @BeforeEach
@@ -45,7 +48,10 @@ public abstract class AuditMoneyContract extends StoreContract {
     paid = order.value();
   }
 
-  /** The drifts of a copy in which an amount of a row is one more. */
+  /**
+   * Copies all rows to a new store, adds one to the given column of one row, and returns the drifts
+   * that the audit finds in the copy.
+   */
   private <R extends Row> List<Drift> driftsWithOneMore(Table<R> table, long id, String column) {
     Changes.Builder rows = Changes.builder();
     Table.WITH_ID.forEach(each -> copy(each, rows, each == table ? id : 0, column));
@@ -58,7 +64,9 @@ public abstract class AuditMoneyContract extends StoreContract {
     return drifts;
   }
 
-  /** Leaves the rows, which need not add up. */
+  /**
+   * Switches to a new, empty store without checking the old store, whose rows may be inconsistent.
+   */
   private void openEmpty() {
     engine.close();
     fixture.close();
@@ -84,37 +92,37 @@ public abstract class AuditMoneyContract extends StoreContract {
   }
 
   @Test
-  void aCopyWithoutADifference() {
+  void unmodifiedCopyHasNoDrifts() {
     assertThat(driftsWithOneMore(Table.ORDERS, 0, "")).isEmpty();
   }
 
   @Test
-  void aFeeThatNobodyPaysFor() {
+  void detectsFeeMissingFromOrderTotal() {
     assertThat(driftsWithOneMore(Table.ORDERS, placed.id().value(), "fee_amount"))
         .containsExactly(drift("total of order", placed.id().value(), 19, 20));
   }
 
   @Test
-  void aChargeThatNobodyPaysFor() {
+  void detectsItemChargeMissingFromOrderTotal() {
     assertThat(driftsWithOneMore(Table.ORDER_ITEMS, placed.items().get(0).id(), "charge"))
         .containsExactly(drift("total of order", placed.id().value(), 19, 20));
   }
 
   @Test
-  void aPartThatTheBalanceHasNotPaid() {
+  void detectsWrongBalanceAmountOfPlacedOrder() {
     assertThat(driftsWithOneMore(Table.ORDERS, placed.id().value(), "balance_amount"))
         .containsExactly(drift(SPENT, ada.value(), 10, 11));
   }
 
-  /** More of the refunds should have gone to the balance, which has paid more. */
+  /** The balance appears to have paid more, so the audit expects a larger refund to the balance. */
   @Test
-  void aPartThatTheBalanceHasNotPaidOfARefundedOrder() {
+  void detectsWrongBalanceAmountOfRefundedOrder() {
     assertThat(driftsWithOneMore(Table.ORDERS, paid, "balance_amount"))
         .containsExactly(drift("amount refunded to the balance for order", paid, 2, 3));
   }
 
   @Test
-  void moneyThatWasNotRefunded() {
+  void detectsRefundedAmountWithoutRefundRow() {
     assertThat(driftsWithOneMore(Table.ORDERS, paid, "other_refunds"))
         .containsExactlyInAnyOrder(
             drift("refunds of order", paid, 11, 12),
@@ -123,7 +131,7 @@ public abstract class AuditMoneyContract extends StoreContract {
   }
 
   @Test
-  void aRefundThatWentElsewhere() {
+  void detectsWrongBalanceShareOfRefund() {
     assertThat(driftsWithOneMore(Table.REFUNDS, refund, "balance_amount"))
         .containsExactly(drift("amount refunded to the balance for order", paid, 3, 2));
   }

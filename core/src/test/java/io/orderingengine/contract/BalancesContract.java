@@ -23,11 +23,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Topping up balances, and their history. */
+/** Tests top-ups, withdrawals and the balance history. */
 public abstract class BalancesContract extends StoreContract {
 
   @Test
-  void aTopUpChangesTheBalanceAndItsHistory() {
+  void topUpIncreasesBalanceAndAddsHistoryEntry() {
     UserId user = user(100);
     clock.advance(Duration.ofSeconds(1));
     Balance after = engine.balances().topUp(user, Money.of(50)).orElseThrow();
@@ -42,7 +42,7 @@ public abstract class BalancesContract extends StoreContract {
   }
 
   @Test
-  void anEntryNamesItsOrder() {
+  void historyEntriesReferenceTheirOrders() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 9);
     OrderId checkout = engine.orders().checkout(cart(ada, red, 2)).orElseThrow().id();
@@ -56,7 +56,7 @@ public abstract class BalancesContract extends StoreContract {
   }
 
   @Test
-  void aTopUpIsRejected() {
+  void topUpIsRejectedForUnknownUserOrOverflow() {
     UserId nobody = UserId.of(Long.MAX_VALUE);
     assertRejected(() -> engine.balances().topUp(nobody, Money.of(1)), new UserNotFound(nobody));
     UserId full = user(Long.MAX_VALUE);
@@ -66,7 +66,7 @@ public abstract class BalancesContract extends StoreContract {
   }
 
   @Test
-  void aWithdrawalReducesTheBalance() {
+  void withdrawalReducesBalanceAndCannotOverdraw() {
     UserId user = user(100);
     Balance after = engine.balances().withdraw(user, Money.of(60), "payout-1").orElseThrow();
     assertThat(after.amount()).isEqualTo(Money.of(40));
@@ -84,7 +84,7 @@ public abstract class BalancesContract extends StoreContract {
   }
 
   @Test
-  void aRepeatedKeyTopsUpOnceAndReturnsTheCurrentBalance() {
+  void replayedTopUpAppliesOnceAndReturnsCurrentBalance() {
     UserId user = user(0);
     String key = "topup-1";
     engine.balances().topUp(user, Money.of(10), key).orElseThrow();
@@ -107,7 +107,7 @@ public abstract class BalancesContract extends StoreContract {
   }
 
   @Test
-  void aRejectionIsNotRemembered() {
+  void keyOfRejectedTopUpCanBeReused() {
     UserId user = user(Long.MAX_VALUE);
     String key = "k";
     assertThat(engine.balances().topUp(user, Money.of(1), key).isAccepted()).isFalse();
@@ -148,9 +148,12 @@ public abstract class BalancesContract extends StoreContract {
     return amounts;
   }
 
-  /** Rows are written with the clock's time; only their modification time never goes back. */
+  /**
+   * New rows get the clock's current time even after the clock is set back. Only a row's
+   * modification time never decreases.
+   */
   @Test
-  void aClockThatWasAheadDoesNotAffectLaterRows() {
+  void historyEntryUsesCurrentTimeAfterClockIsSetBack() {
     UserId user = user(0);
     clock.advance(Duration.ofHours(-2));
     Balance after = engine.balances().topUp(user, Money.of(1)).orElseThrow();

@@ -5,7 +5,7 @@ import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 
-/** Rows of which some are replaced. */
+/** A {@link Rows} decorator that lets a test replace each row as it is looked up. */
 public abstract class BentRows implements Rows {
   private final Rows rows;
 
@@ -14,10 +14,10 @@ public abstract class BentRows implements Rows {
   }
 
   /**
-   * The replacement for a row.
+   * Returns the row that the caller should get instead of {@code row}.
    *
-   * @param key its id or its {@link UniqueKey}
-   * @param row null if it does not exist
+   * @param key the row's id or {@link UniqueKey}
+   * @param row the stored row, or null if it does not exist
    */
   protected abstract <R> R seen(Table<R> table, Object key, R row);
 

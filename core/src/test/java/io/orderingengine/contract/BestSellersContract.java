@@ -22,7 +22,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The products that sell best. */
+/** Tests the ranking of products by units sold. */
 public abstract class BestSellersContract extends StoreContract {
   private static final Duration WINDOW = Duration.ofDays(3);
   private static final Instant HOUR = Instant.parse("2026-03-01T10:00:00Z");
@@ -53,7 +53,7 @@ public abstract class BestSellersContract extends StoreContract {
   }
 
   @Test
-  void bestSellersComeFirst() {
+  void productsAreRankedByUnitsSold() {
     UserId ada = user(1_000);
     Product mug = product("mug");
     Product cup = product("cup");
@@ -70,9 +70,12 @@ public abstract class BestSellersContract extends StoreContract {
     assertThat(engine.catalog().bestSellers(WINDOW, 1)).containsExactly(new BestSeller(now, 6));
   }
 
-  /** Only units that were counted are subtracted when they come back. */
+  /**
+   * Cancelling or refunding an order that was placed before counting began must not subtract its
+   * units.
+   */
   @Test
-  void countingMayBeginInARunningShop() {
+  void ordersPlacedBeforeCountingWasEnabledAreIgnored() {
     UserId ada = user(1_000);
     Product mug = product("mug");
     engine.close();
@@ -97,7 +100,7 @@ public abstract class BestSellersContract extends StoreContract {
   }
 
   @Test
-  void returnedUnitsDoNotCount() {
+  void refundedCancelledAndExpiredUnitsAreSubtracted() {
     UserId ada = user(1_000);
     Product mug = product("mug");
     Product cup = product("cup");
@@ -117,9 +120,9 @@ public abstract class BestSellersContract extends StoreContract {
     assertThat(top(5)).isEmpty();
   }
 
-  /** Both have begun to count before anything was sold. */
+  /** Both engines start counting sales before the first order is placed. */
   @Test
-  void unitsComeBackThroughAProcessWhoseClockIsAhead() {
+  void cancellationByEngineWithFasterClockSubtractsUnits() {
     UserId ada = user(1_000);
     Product mug = product("mug");
     OrderingEngine ahead = engine(store, new ContractClock(START.plusSeconds(5)));
@@ -130,9 +133,9 @@ public abstract class BestSellersContract extends StoreContract {
     assertThat(top(1)).isEmpty();
   }
 
-  /** Returned units count on the day of their order, not on the day of their return. */
+  /** Returned units are subtracted at the time of their order, not at the time of the return. */
   @Test
-  void olderOrdersDoNotCount() {
+  void ordersOlderThanTheWindowAreExcluded() {
     UserId ada = user(1_000);
     Product mug = product("mug");
     OrderId old = sell(ada, mug, 5);
@@ -150,7 +153,7 @@ public abstract class BestSellersContract extends StoreContract {
   }
 
   @Test
-  void aPeriodHasItsOwn() {
+  void periodQueryCountsOnlySalesWithinThePeriod() {
     UserId ada = user(1_000);
     Product mug = product("mug");
     Product cup = product("cup");
@@ -183,9 +186,12 @@ public abstract class BestSellersContract extends StoreContract {
     store.commit(changes.build());
   }
 
-  /** The slower process must fail, or each unit would count twice. */
+  /**
+   * The slower engine's merge must fail its guard, because otherwise each unit would be counted
+   * twice.
+   */
   @Test
-  void twoProcessesReplaceRowsOnce() {
+  void concurrentMergesOfSalesRowsCountUnitsOnce() {
     write(30, HOUR, product("mug"));
     var overtaken = new OvertakingStore(store);
     OrderingEngine slow = engine(overtaken, clock);
@@ -196,9 +202,12 @@ public abstract class BestSellersContract extends StoreContract {
     assertThat(top(1)).containsExactly("mug 30");
   }
 
-  /** Some callers request best sellers, which merges rows, while others sell. */
+  /**
+   * Half of the callers query the best sellers, which merges sales rows, while the other half place
+   * orders.
+   */
   @Test
-  void noUnitIsLostOrDoubledWhileRowsAreReplaced() {
+  void mergingSalesRowsDuringCheckoutsKeepsTheTotal() {
     UserId ada = user(1_000);
     Product mug = product("mug");
     write(3_000, HOUR, mug);

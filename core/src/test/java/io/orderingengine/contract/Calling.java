@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** A call of the engine on its own thread, and its result. */
+/** An engine call that runs on its own thread, so that a test can observe it while it blocks. */
 public final class Calling<R> {
   private static final int PATIENCE_SECONDS = 120;
   private static final long PAUSE = 20_000;
@@ -47,12 +47,15 @@ public final class Calling<R> {
     return answer.isDone();
   }
 
-  /** Whether the thread's interrupt flag was set when the call returned. */
+  /** Returns whether the thread's interrupt flag was set when the call returned. */
   boolean isInterrupted() {
     return interrupted;
   }
 
-  /** Whether it waits in the engine, not in the store or for a lock. */
+  /**
+   * Returns whether the call is parked inside the engine, as opposed to blocked in the store or on
+   * a lock.
+   */
   boolean isQueued() {
     return isQueued(thread);
   }
@@ -69,12 +72,12 @@ public final class Calling<R> {
     await("waits in the engine or returns", () -> isQueued() || answer.isDone());
   }
 
-  /** Waits until a thread waits in the engine. */
+  /** Waits until {@code thread} is parked inside the engine. */
   static void awaitQueued(Thread thread) {
     await("waits in the engine", () -> isQueued(thread));
   }
 
-  /** Waits until a condition is true for a call. */
+  /** Polls until the condition is true, and fails the test on timeout. */
   static void await(String what, BooleanSupplier holds) {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
     while (!holds.getAsBoolean()) {
@@ -85,7 +88,7 @@ public final class Calling<R> {
     }
   }
 
-  /** Waits until the thread has taken notice of an interrupt, or has returned. */
+  /** Waits until the call has consumed its interrupt and is parked again, or has returned. */
   void awaitInterruptSeen() {
     await("notices its interrupt", () -> !thread.isInterrupted() || answer.isDone());
     awaitQueuedOrDone();
@@ -95,7 +98,7 @@ public final class Calling<R> {
     return answer;
   }
 
-  /** The engine's result. */
+  /** Waits for the call and returns its result, or rethrows its exception. */
   public R told() {
     try {
       return answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
@@ -107,7 +110,7 @@ public final class Calling<R> {
     }
   }
 
-  /** The failure, or null if there is a result. */
+  /** Waits for the call and returns its exception, or null if it returned normally. */
   Throwable failure() {
     try {
       return answer.handle((told, thrown) -> thrown).get(PATIENCE_SECONDS, TimeUnit.SECONDS);

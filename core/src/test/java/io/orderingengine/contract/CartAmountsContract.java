@@ -14,7 +14,10 @@ import io.orderingengine.value.Money;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Nothing that a cart specifies is silently ignored. */
+/**
+ * Tests that a checkout either applies or rejects each amount in the cart, and never silently
+ * ignores one.
+ */
 public abstract class CartAmountsContract extends StoreContract {
   private static final Money ENGRAVING = Money.of(500);
   private static final Money TAX = Money.of(320);
@@ -35,7 +38,7 @@ public abstract class CartAmountsContract extends StoreContract {
   }
 
   @Test
-  void checkoutTakesNoMoreThanFromBalance() {
+  void checkoutIsRejectedIfFromBalanceIsBelowTotal() {
     for (long part : new long[] {500, 3_999, 0}) {
       Checkout points = cart.fromBalance(Money.of(part));
       assertThat(engine.orders().checkout(points).rejection())
@@ -49,7 +52,7 @@ public abstract class CartAmountsContract extends StoreContract {
   }
 
   @Test
-  void amountsAddUp() {
+  void repeatedChargesDiscountsAndFeesAreSummed() {
     Checkout all =
         Checkout.by(ada)
             .item(mug, 1, ENGRAVING)
@@ -74,7 +77,7 @@ public abstract class CartAmountsContract extends StoreContract {
 
   @Test
   @SuppressWarnings("deprecation")
-  void chargeDoesNotDropTheChargeOfALine() {
+  void deprecatedChargeSetterCannotOverwriteLineCharge() {
     Checkout engraved = Checkout.by(ada).item(mug, 1, ENGRAVING).charge(mug, TAX);
     assertBadArgument(() -> buy(engraved), "charge", "addCharge");
     assertBadArgument(
@@ -85,7 +88,7 @@ public abstract class CartAmountsContract extends StoreContract {
 
   @Test
   @SuppressWarnings("deprecation")
-  void theDeprecatedSettersReplaceTheirAmounts() {
+  void deprecatedSettersReplaceEarlierAmounts() {
     Money one = Money.of(1);
     Checkout first = cart.charge(mug, TAX).discount(mug, TAX).discount(TAX).fee(TAX);
     Order order = buy(first.charge(mug, one).discount(mug, one).discount(one).fee(one));
@@ -101,10 +104,13 @@ public abstract class CartAmountsContract extends StoreContract {
     assertThat(buy(cart.coupon(first).coupon(first)).discountAmount()).isEqualTo(Money.of(5));
   }
 
-  /** Older versions accepted these carts, and stored the key of the cart that they ordered. */
+  /**
+   * Older versions accepted such a cart, ignored its conflicting amounts, and stored the
+   * idempotency key for the cart without them.
+   */
   @Test
   @SuppressWarnings("deprecation")
-  void aRetryOfACartThatOlderVersionsAcceptedReturnsItsOrder() {
+  void retryOfCartAcceptedByOlderVersionReturnsItsOrder() {
     IssuedCouponId dropped = issued(ada, 5);
     IssuedCouponId used = issued(ada, 7);
     Order order = engine.orders().checkout(cart.charge(mug, TAX).coupon(used), "k").orElseThrow();

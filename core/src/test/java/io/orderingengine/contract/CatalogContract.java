@@ -30,7 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Products, options, prices and stocks. */
+/** Tests products, options, prices and stock adjustments. */
 public abstract class CatalogContract extends StoreContract {
   private static final ProductOptionId UNKNOWN = ProductOptionId.of(Long.MAX_VALUE);
 
@@ -46,7 +46,7 @@ public abstract class CatalogContract extends StoreContract {
   }
 
   @Test
-  void aProductIsFoundAsAdded() {
+  void addedProductIsFoundByIdAndExternalId() {
     Product mug = mug();
     reopen();
     assertThat(engine.catalog().find(mug.id())).contains(mug);
@@ -62,7 +62,7 @@ public abstract class CatalogContract extends StoreContract {
   }
 
   @Test
-  void aProductNeedsNoBrandAndNoChoice() {
+  void productWithoutBrandOrVariantsCanBeOrdered() {
     Product card =
         engine.catalog().add(NewProduct.named("Gift card", Money.of(9), 4)).orElseThrow();
     reopen();
@@ -77,9 +77,12 @@ public abstract class CatalogContract extends StoreContract {
         .hasMessage("Mug has 2 options: choose one");
   }
 
-  /** The only option can have what others have, and orders do not name it. */
+  /**
+   * A product's only option can have an external id like any other option. Order items then show
+   * only the product's name.
+   */
   @Test
-  void aProductWithoutAChoiceMayHaveAnSku() {
+  void singleOptionProductCanHaveSku() {
     NewProductOption only = NewProductOption.only(Money.of(9), 4).externalId("sku-1");
     engine.catalog().add(NewProduct.named("Mug").option(only)).orElseThrow();
     ProductOptionId mug = engine.catalog().findOptionByExternalId("sku-1").orElseThrow().id();
@@ -96,7 +99,7 @@ public abstract class CatalogContract extends StoreContract {
   }
 
   @Test
-  void anOptionIsAdded() {
+  void optionCanBeAddedToExistingProduct() {
     Product mug = mug();
     NewProductOption green = NewProductOption.of("green", Money.of(1), 2).externalId("sku-green");
     ProductOption added = engine.catalog().addOption(mug.id(), green, "k").orElseThrow();
@@ -110,7 +113,7 @@ public abstract class CatalogContract extends StoreContract {
   }
 
   @Test
-  void ordersKeepTheNameOfTheirTime() {
+  void renamingProductAffectsOnlyNewOrders() {
     UserId ada = user(100);
     Product mug =
         engine
@@ -147,7 +150,7 @@ public abstract class CatalogContract extends StoreContract {
   }
 
   @Test
-  void typingErrorsAreCorrected() {
+  void changingBrandOrOptionNameAffectsOnlyNewOrders() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 9);
     ProductId mug = engine.catalog().findOption(red).orElseThrow().productId();
@@ -174,7 +177,7 @@ public abstract class CatalogContract extends StoreContract {
   }
 
   @Test
-  void anExternalIdIsTakenOnce() {
+  void duplicateExternalIdIsRejected() {
     Product mug = mug();
     long red = mug.options().get(0).id().value();
     assertRejected(
@@ -193,7 +196,7 @@ public abstract class CatalogContract extends StoreContract {
   }
 
   @Test
-  void aPriceChanges() {
+  void priceChangeIsStoredAndIdempotent() {
     ProductOptionId red = mug().options().get(0).id();
     clock.advance(Duration.ofSeconds(5));
     ProductOption changed = engine.catalog().changePrice(red, Money.of(450)).orElseThrow();
@@ -209,7 +212,7 @@ public abstract class CatalogContract extends StoreContract {
   }
 
   @Test
-  void aStockIsAdjusted() {
+  void stockAdjustmentIsAppliedOnlyWithinRange() {
     ProductOptionId red = mug().options().get(0).id();
     assertThat(engine.catalog().adjustStock(red, 7).orElseThrow().stock()).isEqualTo(12);
     assertThat(engine.catalog().adjustStock(red, -12).orElseThrow().stock()).isZero();
@@ -236,7 +239,7 @@ public abstract class CatalogContract extends StoreContract {
   }
 
   @Test
-  void aKeyChangesOnce() {
+  void keyedCatalogChangesApplyOnce() {
     ProductOptionId red = option(10, 5);
     String key = "delivery-9";
     engine.catalog().adjustStock(red, 3, key).orElseThrow();
@@ -250,7 +253,7 @@ public abstract class CatalogContract extends StoreContract {
   }
 
   @Test
-  void productsComeInPages() {
+  void productsArePaginated() {
     List<Product> added = List.of(mug(), soap("soap"), soap("more soap"));
     Page<Product> first = engine.catalog().page(PageRequest.oldestFirst(2));
     assertThat(first.items()).isEqualTo(added.subList(0, 2));

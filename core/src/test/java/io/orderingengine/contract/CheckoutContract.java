@@ -41,12 +41,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checkout: an order placed and paid in one step. */
+/** Tests {@code checkout}, which places and pays an order in one step. */
 public abstract class CheckoutContract extends StoreContract {
 
   @Test
   @SuppressWarnings("deprecation")
-  void aCheckoutDoesEverythingAtOnce() {
+  void checkoutCreatesPaidOrderAndConsumesStockBalanceAndCoupon() {
     UserId ada = user(50_000);
     ProductOptionId red = option(4_000, 5);
     ProductOptionId blue = option(1_000, 5);
@@ -125,7 +125,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  void aDiscountNeverExceedsTheTotal() {
+  void discountIsCappedAtOrderTotal() {
     UserId ada = user(5);
     Checkout cart = cart(ada, option(10, 5), 1).coupon(issued(ada, 500));
     Order order = engine.orders().checkout(cart).orElseThrow();
@@ -137,7 +137,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  void anOrderMayHaveAThousandLines() {
+  void orderCanHaveMaximumNumberOfLines() {
     Checkout cart = Checkout.by(user(1_000_000));
     for (ProductOption detail : beads(Checkout.MAX_ITEMS).options()) {
       cart = cart.item(detail.id(), 1);
@@ -156,9 +156,12 @@ public abstract class CheckoutContract extends StoreContract {
     return engine.catalog().add(bead).orElseThrow();
   }
 
-  /** It adds up with a coupon, and comes back with the units, like one. */
+  /**
+   * The application's discount is added to the coupon's discount, and is spread over the units in
+   * the same way when they are refunded.
+   */
   @Test
-  void theApplicationMayGiveADiscountOfItsOwn() {
+  void applicationDiscountIsAddedToCouponDiscount() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 9);
     ProductOptionId blue = option(7, 9);
@@ -179,7 +182,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  void aCheckoutIsRejectedForItsLines() {
+  void checkoutIsRejectedForUnknownUserOrUnavailableOption() {
     UserId ada = user(100);
     UserId nobody = UserId.of(Long.MAX_VALUE);
     ProductOptionId red = option(10, 5);
@@ -200,7 +203,7 @@ public abstract class CheckoutContract extends StoreContract {
 
   @Test
   @SuppressWarnings("deprecation")
-  void aCheckoutIsRejectedForItsMoney() {
+  void checkoutIsRejectedForLowBalanceChangedTotalOrOverflow() {
     UserId ada = user(100);
     ProductOptionId red = option(60, 5);
     assertRejected(
@@ -219,7 +222,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  void aCheckoutIsRejectedForItsCoupon() {
+  void checkoutIsRejectedForUnknownUsedOrExpiredCoupon() {
     UserId ada = user(100);
     UserId bob = user(100);
     ProductOptionId red = option(10, 5);
@@ -243,7 +246,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  void anExternalIdIsTakenOnce() {
+  void duplicateExternalIdIsRejected() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     Order first = engine.orders().checkout(cart(ada, red, 1).externalId("x")).orElseThrow();
@@ -253,7 +256,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  void aKeyOrdersOnce() {
+  void sameKeyCreatesOneOrderPerUser() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     String key = "cart-17";
@@ -274,7 +277,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  void aRepeatedKeyReturnsTheCurrentOrder() {
+  void replayReturnsCurrentStateOfOrder() {
     UserId ada = user(100);
     Checkout cart = cart(ada, option(10, 5), 2);
     Order first = engine.orders().checkout(cart, "k").orElseThrow();
@@ -283,7 +286,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  void ordersComeInPages() {
+  void ordersOfUserArePaginated() {
     UserId ada = user(1_000);
     ProductOptionId red = option(1, 50);
     for (int i = 0; i < 5; i++) {
@@ -303,7 +306,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  void aCheckoutCanRunAsynchronously() {
+  void asyncCheckoutCreatesOrder() {
     UserId ada = user(100);
     Checkout cart = cart(ada, option(10, 5), 1);
     Order order = engine.orders().checkoutAsync(cart).toCompletableFuture().join().orElseThrow();
@@ -312,7 +315,7 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  void anInterruptedCallerGetsItsOrderAndStaysInterrupted() {
+  void interruptedCallerGetsOrderAndKeepsInterruptFlag() {
     Checkout cart = cart(user(100), option(10, 5), 1);
     Thread.currentThread().interrupt();
     boolean accepted = engine.orders().checkout(cart).isAccepted();

@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Ids that the application chooses, because it has tables of its own. */
+/** Tests ids that the application assigns, for example to match the ids in its own tables. */
 public abstract class ChosenIdsContract extends StoreContract {
-  /** Ids that contain a time, such as those of Snowflake, take 61 bits. */
+  /** Includes a 61-bit id, the size of time-based ids such as Snowflake's. */
   private static final List<Long> IDS = List.of(2L, 70_000L, 1L << 60);
 
   private static final Money PRICE = Money.of(10);
@@ -33,7 +33,7 @@ public abstract class ChosenIdsContract extends StoreContract {
   }
 
   @Test
-  void rowsOfDifferentTablesCanHaveTheSame() {
+  void rowsInDifferentTablesCanShareAnId() {
     for (long id : IDS) {
       UserId ada = UserId.of(id);
       NewUser user = NewUser.named("Ada").id(ada).openingBalance(Money.of(100));
@@ -56,7 +56,7 @@ public abstract class ChosenIdsContract extends StoreContract {
   }
 
   @Test
-  void manyRegistrationsOfOneIdMakeOneUser() {
+  void concurrentRegistrationsWithSameIdCreateOneUser() {
     NewUser user = NewUser.named("Ada").id(UserId.of(17)).openingBalance(Money.of(5));
     List<User> users = Crowd.of(16, i -> engine.users().register(user).orElseThrow());
     assertThat(users).containsOnly(users.get(0));
@@ -64,7 +64,7 @@ public abstract class ChosenIdsContract extends StoreContract {
   }
 
   @Test
-  void oneThatIsTakenIsRejected() {
+  void duplicateIdIsRejected() {
     engine.catalog().add(mug(17, 18)).orElseThrow();
     NewCoupon coupon = NewCoupon.of(Money.of(1), 1).id(CouponId.of(17));
     engine.coupons().create(coupon).orElseThrow();
@@ -85,16 +85,16 @@ public abstract class ChosenIdsContract extends StoreContract {
   }
 
   @Test
-  void itBelongsToWhatAKeyStandsFor() {
+  void sameKeyWithDifferentUserIdIsRejected() {
     NewUser ada = NewUser.named("Ada");
     engine.users().register(ada.id(UserId.of(17)), "form-1").orElseThrow();
     assertRejected(
         () -> engine.users().register(ada.id(UserId.of(18)), "form-1"), new KeyReused("form-1"));
   }
 
-  /** A few are in the way of those that the engine gives out. */
+  /** The application registers the 60 ids that the engine would generate next. */
   @Test
-  void theEngineFindsOthers() {
+  void generatedIdsSkipIdsAssignedByApplication() {
     long next = user(0).value() + 1;
     LongStream.range(next, next + 60)
         .mapToObj(id -> NewUser.named("Ada").id(UserId.of(id)))

@@ -5,19 +5,25 @@ import io.orderingengine.contract.model.ModelContract;
 import org.junit.jupiter.api.Nested;
 
 /**
- * The contract of a store for single commands, without groups. For stores that never group
- * commands, such as those that join transactions of the application.
+ * The store contract without the group commit tests. Extend this class for a store that never
+ * groups commands, such as a store that joins the application's transactions.
  */
 public abstract class CommandContractSuite {
-  /** A fresh set of rows. */
+  /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();
 
-  /** How many people ask for 100 coupons in a race; fewer where registering them takes long. */
+  /**
+   * Returns the number of users who race for 100 coupons. Override with a smaller number if
+   * registering users is slow.
+   */
   protected int people() {
     return 10_000;
   }
 
-  /** How many sequences run against the model; fewer where a fresh store takes long. */
+  /**
+   * Returns the number of random call sequences to compare with the model. Override with a smaller
+   * number if creating a store is slow.
+   */
   protected int sequences() {
     return 2_000;
   }
@@ -453,7 +459,6 @@ public abstract class CommandContractSuite {
     }
   }
 
-  /** They prove the races above, which are the same on each store. */
   @Nested
   class Audited extends AuditContract {
     @Override

@@ -44,11 +44,11 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The store itself, below the engine: commits, unique keys, reads, ids and chunks. */
+/** Tests the store SPI directly: commits, unique keys, reads, id reservation and chunked scans. */
 public abstract class CommitContract extends StoreContract {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** The SHA-256 of nothing. */
+  /** The Base64-encoded SHA-256 of an empty input. */
   private static final String DIGEST = "47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU";
 
   private static Changes.Builder changes() {
@@ -71,7 +71,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void noCounterFallsBelowZero() {
+  void commitFailsIfCounterWouldBecomeNegative() {
     BalanceRow balance = store.queries().find(Table.BALANCES, user(5).value());
     CouponRow coupon = store.queries().find(Table.COUPONS, coupon(1, 5).value());
     assertRefused(changes().update(Table.BALANCES, balance, balance.plus(-6, START)));
@@ -87,7 +87,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void aFailedCommitWritesNothing() {
+  void failedCommitWritesNothing() {
     ProductOptionId red = option(10, 5);
     ProductOptionId blue = option(10, 5);
     EventRow event = event(store.reserveIds(1));
@@ -98,9 +98,9 @@ public abstract class CommitContract extends StoreContract {
     return EventRow.about(id, EventType.STOCK_ADJUSTED, 1, 0, 0, 0, START);
   }
 
-  /** Neither a read nor a failed commit blocks another thread. */
+  /** Another thread must be able to update the row after this thread's read and failed commit. */
   @Test
-  void noRowStaysLocked() {
+  void readAndFailedCommitLeaveNoLocks() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     store.read(RowKeys.builder().row(Table.PRODUCT_OPTIONS, red.value()).build());
@@ -111,15 +111,15 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void anIdIsTakenOnce() {
+  void insertWithExistingIdFails() {
     EventRow event = event(store.reserveIds(1));
     commit(changes().insert(Table.EVENTS, event));
     assertRefused(changes().insert(Table.EVENTS, event));
   }
 
-  /** Twice, because two processes may have delivered it. */
+  /** Two processes may both deliver an event, and then both delete it. */
   @Test
-  void anEventCanBeDeletedTwice() {
+  void deletingAnEventTwiceSucceeds() {
     EventRow event = event(store.reserveIds(1));
     EventRow other = event(store.reserveIds(1));
     commit(changes().insert(Table.EVENTS, event).insert(Table.EVENTS, other));
@@ -131,7 +131,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void aCommandKeyIsTakenOnce() {
+  void insertOfDuplicateCommandKeyFails() {
     CommandKeyRow row = keyRow("k");
     assertRefused(changes().insert(Table.COMMAND_KEYS, row).insert(Table.COMMAND_KEYS, row));
     commit(changes().insert(Table.COMMAND_KEYS, row));
@@ -150,7 +150,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void oldKeysAreDeleted() {
+  void purgeDeletesOnlyKeysOlderThanRetention() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     for (String key : List.of("a", "b", "c")) {
@@ -174,7 +174,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void anExternalIdIsTakenOnce() {
+  void insertWithDuplicateExternalIdFails() {
     engine.users().register(NewUser.named("Ada").externalId("u-1")).orElseThrow();
     long id = store.reserveIds(1);
     assertRefused(
@@ -184,7 +184,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void aUserHoldsOneCouponOfAKind() {
+  void insertOfSecondIssuedCouponForSameUserFails() {
     UserId ada = user(0);
     CouponId coupon = coupon(1, 5);
     engine.coupons().issue(coupon, ada).orElseThrow();
@@ -200,7 +200,9 @@ public abstract class CommitContract extends StoreContract {
     assertRefused(changes().insert(Table.ISSUED_COUPONS, second));
   }
 
-  /** Makes rows in all tables, with unique keys wherever there may be some. */
+  /**
+   * Inserts rows into every table, and sets their optional unique keys. Returns the id of the user.
+   */
   private UserId fillAllTables() {
     UserId ada = engine.users().register(NewUser.named("Ada").externalId("u")).orElseThrow().id();
     NewProductOption red =
@@ -241,7 +243,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void aReadFindsEveryRowThatIsNamed() {
+  void readReturnsEveryRequestedRow() {
     UserId ada = fillAllTables();
     RowKeys.Builder named = RowKeys.builder();
     Table.WITH_ID.forEach(table -> nameAll(table, named));
@@ -264,7 +266,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void anIssuedCouponIsReadWithItsCoupon() {
+  void readOfIssuedCouponIncludesItsCampaign() {
     long issued = issued(user(0), 3).value();
     Rows rows = store.read(RowKeys.builder().row(Table.ISSUED_COUPONS, issued).build());
     long coupon = rows.find(Table.ISSUED_COUPONS, issued).couponId();
@@ -274,7 +276,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void aMissingRowIsNull() {
+  void readReturnsNullForMissingRows() {
     long none = Long.MAX_VALUE;
     List<UniqueKey<?>> unknown =
         List.of(keyOf("none"), Table.ISSUED_COUPONS.key(none, none), Table.ORDERS.key("none"));
@@ -287,7 +289,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void aRowThatWasNotNamedIsAnError() {
+  void lookupOfUnrequestedRowThrows() {
     long ada = user(0).value();
     Rows rows = store.read(RowKeys.builder().row(Table.USERS, ada).build());
     assertThatThrownBy(() -> rows.find(Table.BALANCES, ada))
@@ -298,7 +300,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void anIdIsTakenOnceInACommitToo() {
+  void duplicateIdWithinOneCommitFails() {
     long id = store.reserveIds(1);
     EventRow event = event(id);
     Changes twice =
@@ -308,7 +310,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void idsAreReservedOnce() {
+  void concurrentIdReservationsDoNotOverlap() {
     List<Long> firsts =
         Crowd.of(8, i -> Stream.generate(() -> store.reserveIds(3)).limit(100).toList()).stream()
             .flatMap(List::stream)
@@ -319,7 +321,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void twoStoresOverTheSameRowsReserveDifferentIds() {
+  void twoStoresOnSameDataReserveDifferentIds() {
     OrderingStore other = fixture.open();
     Set<Long> ids = new HashSet<>();
     for (int i = 0; i < 50; i++) {
@@ -331,7 +333,7 @@ public abstract class CommitContract extends StoreContract {
   }
 
   @Test
-  void chunksCoverAWholeTable() {
+  void chunkedScanReturnsEveryRowInOrder() {
     ProductOptionId red = option(10, 5);
     long first = store.reserveIds(7);
     List<StockAdjustmentRow> seven =

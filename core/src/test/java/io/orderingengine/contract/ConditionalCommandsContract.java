@@ -30,14 +30,17 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Commands that depend on what their caller saw, their reasons, and the subtypes of events. */
+/**
+ * Tests conditional commands ({@code ifVersion} and compare-and-set), the reasons stored with order
+ * changes, and event subtypes.
+ */
 public abstract class ConditionalCommandsContract extends LedgerShopContract {
   private OrderChanged changedSince(long version) {
     return new OrderChanged(order, version, current().version());
   }
 
   @Test
-  void commandsOnAnOlderVersionAreRejected() {
+  void commandsWithStaleVersionAreRejected() {
     long shown = current().version();
     long paid = received("c", 1_000).version();
     Orders stale = engine.orders().ifVersion(shown);
@@ -69,7 +72,7 @@ public abstract class ConditionalCommandsContract extends LedgerShopContract {
   }
 
   @Test
-  void paymentBetweenDecisionAndCommitStopsTheCancellation() {
+  void concurrentPaymentRejectsConditionalCancellation() {
     var overtaking = new OvertakingStore(store);
     overtaking.beforeTheNextCommit(() -> received("c", 1_000));
     assertThat(engine(overtaking, clock).orders().ifVersion(1).cancel(order))
@@ -77,7 +80,7 @@ public abstract class ConditionalCommandsContract extends LedgerShopContract {
   }
 
   @Test
-  void ofManyRefundsOfOneVersionOneIsMade() {
+  void concurrentRefundsOnSameVersionCreateOneRefund() {
     Orders shown = engine.orders().ifVersion(engine.orders().pay(order).orElseThrow().version());
     List<Outcome<Refund>> outcomes = Crowd.of(8, i -> shown.refund(order, Money.of(10)));
     reopen();
@@ -93,9 +96,9 @@ public abstract class ConditionalCommandsContract extends LedgerShopContract {
     var transfer = PaymentEvent.received("bank", Money.of(900));
     engine.payments().withReason("statement 7").record(order, transfer).orElseThrow();
     byKim.ship(order).orElseThrow();
-    byKim.ship(order).orElseThrow(); // changes nothing
+    byKim.ship(order).orElseThrow(); // already shipped, so no reason is stored
     assertThat(byKim.cancel(order).isAccepted()).isFalse();
-    refund(1); // has no reason
+    refund(1); // creates version 5, without a reason
     byKim.refundItems(order, List.of(ReturnedItem.toStock(mug, 2))).orElseThrow();
     byKim.returnCoupon(order).orElseThrow();
     OrderId other = engine.orders().withReason("fraud").cancel(place(0)).orElseThrow().id();
@@ -115,7 +118,7 @@ public abstract class ConditionalCommandsContract extends LedgerShopContract {
   }
 
   @Test
-  void priceIsSetOnlyIfItIsAsSeen() {
+  void compareAndSetPriceIsRejectedAfterConcurrentChange() {
     Money seen = Money.of(500);
     var overtaking = new OvertakingStore(store);
     overtaking.beforeTheNextCommit(
@@ -126,7 +129,7 @@ public abstract class ConditionalCommandsContract extends LedgerShopContract {
   }
 
   @Test
-  void stockIsSetOnlyIfItIsAsSeen() {
+  void compareAndSetStockIsRejectedAfterConcurrentChange() {
     ProductOptionId cup = option(1, 10);
     var overtaking = new OvertakingStore(store);
     Catalog slow = engine(overtaking, clock).catalog();
@@ -141,7 +144,7 @@ public abstract class ConditionalCommandsContract extends LedgerShopContract {
   }
 
   @Test
-  void eventsOfOneTypeAreToldApartByTheirSubtype() {
+  void subtypeDistinguishesEventsOfSameType() {
     CouponId coupon = coupon(100, 5);
     IssuedCouponId mine = engine.coupons().issue(coupon, ada).orElseThrow().id();
     order = engine.orders().checkout(cart(ada, mug, 1).coupon(mine)).orElseThrow().id();

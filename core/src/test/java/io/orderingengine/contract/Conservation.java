@@ -22,13 +22,13 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** What must be true of the rows of every idle store. */
+/** Assertions on the invariants that a store's rows must satisfy whenever no command is running. */
 public final class Conservation {
   private static final int CHUNK = 1_000;
 
   private Conservation() {}
 
-  /** Asserts that the audit finds nothing, and that no order's event is missing. */
+  /** Asserts that the audit finds no drift, and that no order event is missing. */
   public static void assertHolds(OrderingStore store) {
     assertThat(OrderingEngine.builder().store(store).build().audit().drifts())
         .as("inconsistent rows")
@@ -36,7 +36,7 @@ public final class Conservation {
     assertEvents(store.queries());
   }
 
-  /** Every row of a table. */
+  /** Returns all rows of a table. */
   static <R extends Row> List<R> rows(StoreQueries queries, Table<R> table) {
     List<R> rows = new ArrayList<>();
     long after = 0;
@@ -50,9 +50,12 @@ public final class Conservation {
   }
 
   /**
-   * An order's events number its versions, up to the present one; the first may be delivered. An
-   * engine may have written none at all. A change of the refunds that an order owes, or a deadline
-   * that an open payment has moved, may have no event.
+   * Asserts that each order has one event per version, up to its current version.
+   *
+   * <p>There are three exceptions. The oldest events may have been delivered and deleted. An engine
+   * with events disabled writes none. An order with provider refunds or open payments may have
+   * versions without an event, because a change to its pending refunds or its deadline need not
+   * write one.
    */
   private static void assertEvents(StoreQueries queries) {
     List<EventRow> events = rows(queries, Table.EVENTS);

@@ -5,12 +5,12 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Shows that the contract finds what is wrong. That is a matter of the contract and not of a
- * database, so a few stores are enough for it.
+ * Verifies that the contract tests detect seeded bugs. This checks the tests rather than a
+ * database, so it runs on only a few stores.
  */
 @Tag("everything")
 public abstract class ContractChecksSuite {
-  /** A fresh set of rows. */
+  /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();
 
   @Nested

@@ -39,9 +39,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rows as older shops have them, which the engine would not write itself. */
+/**
+ * Tests that the engine handles rows imported from an existing shop, in forms that the engine
+ * itself never writes.
+ */
 public abstract class CopiedRowsContract extends StoreContract {
-  /** Sells each unit as an item of its own. */
+  /** A store that splits each new order item into one row per unit. */
   private final class SingleUnits extends ForwardingStore {
     SingleUnits() {
       super(store);
@@ -74,7 +77,7 @@ public abstract class CopiedRowsContract extends StoreContract {
   }
 
   @Test
-  void unitsBelongToAnItem() {
+  void refundCanSpanSeveralItemsOfSameOption() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderingEngine older = engine(new SingleUnits(), clock);
@@ -92,10 +95,10 @@ public abstract class CopiedRowsContract extends StoreContract {
     assertThat(stock(red)).as("units in stock").isEqualTo(4);
   }
 
-  /** Snowflake ids, as some shops have them, take 61 bits. */
+  /** The largest value is the size of the Snowflake ids that some shops use. */
   @ParameterizedTest
   @ValueSource(longs = {3, 1_000_000, 1L << 61})
-  void rowsMayShareTheirIds(long id) {
+  void importedRowsInDifferentTablesCanShareAnId(long id) {
     store.reserveIdsUpTo(id);
     store.reserveIdsUpTo(id);
     Instant then = START.minus(400, ChronoUnit.DAYS);
@@ -140,7 +143,7 @@ public abstract class CopiedRowsContract extends StoreContract {
   }
 
   @Test
-  void subjectsMayShareTheirNumbers() {
+  void failedUserEventDoesNotBlockOtherSubjectsWithSameId() {
     List<EventType> types =
         List.of(EventType.USER_REGISTERED, EventType.PRODUCT_ADDED, EventType.ORDER_PAID);
     Changes.Builder copied = Changes.builder();

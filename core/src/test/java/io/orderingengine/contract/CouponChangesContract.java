@@ -33,7 +33,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** The coupon of an order can change until the order is paid. */
+/** Tests applying, replacing and removing the coupon of an unpaid order. */
 public abstract class CouponChangesContract extends LedgerShopContract {
   private Order apply(IssuedCouponId coupon) {
     return engine.orders().forUser(ada).applyCoupon(order, coupon).orElseThrow();
@@ -62,7 +62,7 @@ public abstract class CouponChangesContract extends LedgerShopContract {
   }
 
   @Test
-  void amountsBecomeWhatPlaceWouldHaveCalculated() {
+  void changedCouponGivesSameAmountsAsPlacingWithIt() {
     ProductOptionId plate = option(333, 1_000);
     var random = new Random(73);
     for (int round = 0; round < 6; round++) {
@@ -89,7 +89,7 @@ public abstract class CouponChangesContract extends LedgerShopContract {
   }
 
   @Test
-  void replacedCouponGoesBackAndTheNewOneFollowsTheOrder() {
+  void replacedCouponIsReleasedAndNewCouponIsUsed() {
     IssuedCouponId first = issued(ada, 100);
     CouponId campaign = coupon(200, 1);
     IssuedCouponId second = engine.coupons().issue(campaign, ada).orElseThrow().id();
@@ -111,7 +111,7 @@ public abstract class CouponChangesContract extends LedgerShopContract {
   }
 
   @Test
-  void pointsAboveTheNewAmountGoBackAndPayTheOrder() {
+  void couponRefundsExcessBalancePaymentAndMarksOrderPaid() {
     order = place(900);
     IssuedCouponId coupon = issued(ada, 300);
 
@@ -125,7 +125,7 @@ public abstract class CouponChangesContract extends LedgerShopContract {
   }
 
   @Test
-  void storedPointsNeverExceedTheNewAmount() {
+  void storedBalanceAmountIsCappedAtDiscountedPrice() {
     order = place(900);
 
     apply(issued(ada, 300));
@@ -144,7 +144,7 @@ public abstract class CouponChangesContract extends LedgerShopContract {
   }
 
   @Test
-  void onlyAnOrderThatAwaitsItsWholePaymentCanChange() {
+  void couponChangeIsRejectedForPartlyPaidAcceptedOrOverdueOrder() {
     IssuedCouponId coupon = issued(ada, 100);
     Supplier<Outcome<Order>> change = () -> engine.orders().applyCoupon(order, coupon);
 
@@ -159,7 +159,7 @@ public abstract class CouponChangesContract extends LedgerShopContract {
   }
 
   @Test
-  void rejectedCouponLeavesTheOldOne() {
+  void rejectedChangeKeepsPreviousCoupon() {
     apply(issued(ada, 100));
     UserId bob = user(0);
     IssuedCouponId foreign = issued(bob, 500);
@@ -171,7 +171,7 @@ public abstract class CouponChangesContract extends LedgerShopContract {
   }
 
   @Test
-  void olderOrderCanChangeOnlyIfItHasNoDiscount() {
+  void orderFromOlderVersionCanChangeCouponOnlyWithoutDiscount() {
     IssuedCouponId coupon = issued(ada, 100);
     forgetOwnDiscount();
     assertThat(apply(coupon).toPay()).isEqualTo(Money.of(900));
@@ -191,7 +191,7 @@ public abstract class CouponChangesContract extends LedgerShopContract {
     store.commit(Changes.builder().update(Table.ORDERS, row, Table.ORDERS.row(values)).build());
   }
 
-  /** Runs both calls at once, each on an engine of its own. */
+  /** Runs both calls concurrently on separate engines, and returns whether each was accepted. */
   private List<Boolean> race(
       Supplier<Outcome<Order>> first, Function<OrderingEngine, Boolean> second) {
     try (OrderingEngine other = anotherEngine().build()) {
@@ -200,7 +200,7 @@ public abstract class CouponChangesContract extends LedgerShopContract {
   }
 
   @Test
-  void twoOrdersThatWantOneCouponDoNotBothGetIt() {
+  void twoOrdersRacingForOneCouponHaveOneWinner() {
     for (int round = 0; round < 5; round++) {
       IssuedCouponId coupon = issued(ada, 100);
       order = place(0);
@@ -214,7 +214,7 @@ public abstract class CouponChangesContract extends LedgerShopContract {
   }
 
   @Test
-  void changeThatRacesWithThePaymentOwesExactlyTheDiscount() {
+  void couponChangeRacingWithPaymentRefundsDiscountIfApplied() {
     for (int round = 0; round < 5; round++) {
       IssuedCouponId coupon = issued(ada, 100);
       order = place(0);
@@ -231,7 +231,7 @@ public abstract class CouponChangesContract extends LedgerShopContract {
   }
 
   @Test
-  void changeThatRacesWithTheExpiryLeavesBothCouponsFree() {
+  void couponChangeRacingWithExpiryReleasesBothCoupons() {
     var later = new ContractClock(START.plus(UNPAID_FOR));
     try (OrderingEngine other = anotherEngine().clock(later).build()) {
       for (int round = 0; round < 5; round++) {

@@ -29,7 +29,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Campaigns that are extended, or end earlier. */
+/** Tests extending and shortening a coupon campaign with {@code changeEnd}. */
 public abstract class CouponEndsContract extends StoreContract {
   private static final NewCoupon SALE = NewCoupon.of(Money.of(5), 9);
 
@@ -60,9 +60,12 @@ public abstract class CouponEndsContract extends StoreContract {
         .toList();
   }
 
-  /** The row pads a validity that equals the campaign's length by a microsecond. */
+  /**
+   * A validity that equals the campaign's length is stored with one extra microsecond, which must
+   * not show in the expiry time.
+   */
   @Test
-  void validityOfTheCampaignsLengthIsExactOnASlowClock() {
+  void validityEqualToCampaignLengthStaysExactWhenClockIsBehind() {
     clock.set(day(1));
     CouponId sale = created(SALE.validFor(Duration.ofDays(9)).usableUntil(day(10)));
     clock.set(day(0));
@@ -70,7 +73,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   @Test
-  void aCampaignIsExtended() {
+  void extendingCampaignExtendsIssuedCoupons() {
     CouponId sale = created(SALE.usableUntil(day(10)));
     IssuedCouponId first = issue(sale);
     clock.set(day(8));
@@ -101,7 +104,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   @Test
-  void nobodyGetsMoreThanTheValidity() {
+  void extensionIsCappedByValidityPeriod() {
     CouponId sale = created(SALE.validFor(Duration.ofDays(5)).usableUntil(day(10)));
     IssuedCouponId first = issue(sale);
     clock.set(day(8));
@@ -115,7 +118,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   @Test
-  void withoutValidForIssuedCouponsLastUntilTheEnd() {
+  void couponsWithoutValidityPeriodExpireWithCampaign() {
     CouponId sale = created(SALE.usableUntil(day(730)));
     IssuedCouponId first = issue(sale);
     assertExpires(first, 730);
@@ -128,7 +131,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   @Test
-  void validForOutlastsChangesOfTheEnd() {
+  void validityPeriodSurvivesEndDateChanges() {
     for (int firstEnd : new int[] {10, 30, 40}) {
       CouponId sale = created(SALE.validFor(Duration.ofDays(30)).usableUntil(day(firstEnd)));
       IssuedCouponId first = issue(sale);
@@ -141,9 +144,12 @@ public abstract class CouponEndsContract extends StoreContract {
     }
   }
 
-  /** Older versions cut the validity to the campaign, so the intended one is unknown. */
+  /**
+   * Older versions capped the stored validity at the campaign's length, so the intended validity is
+   * unknown.
+   */
   @Test
-  void aStoredValidityThatEqualsTheCampaignFollowsTheEnd() {
+  void legacyValidityEqualToCampaignLengthFollowsNewEndDate() {
     long id = store.reserveIds(1);
     long tenDays = Duration.ofDays(10).toMillis() * 1_000;
     var row =
@@ -156,7 +162,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   @Test
-  void aCampaignEndsEarlier() {
+  void shorteningCampaignShortensIssuedCoupons() {
     CouponId sale = created(SALE.validFor(Duration.ofDays(5)));
     IssuedCouponId first = issue(sale);
     IssuedCouponId used = issue(sale);
@@ -174,7 +180,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   @Test
-  void issuingEndsWhenItWasToEnd() {
+  void issueDeadlineIsKeptUnlessNewEndIsEarlier() {
     CouponId sale = created(SALE.issueUntil(day(4)).usableUntil(day(10)));
     assertThat(engine.coupons().changeEnd(sale, day(20)).orElseThrow().issueUntil())
         .isEqualTo(day(4));
@@ -182,9 +188,9 @@ public abstract class CouponEndsContract extends StoreContract {
         .isEqualTo(day(2));
   }
 
-  /** Such as those that were copied from another shop. */
+  /** Issued coupons that were imported from another shop can have their own expiry time. */
   @Test
-  void aCouponWithAnEndOfItsOwnKeepsIt() {
+  void individualExpiryIsShortenedButNeverExtended() {
     CouponId sale = created(SALE.usableUntil(day(10)));
     var copied =
         new IssuedCouponRow(
@@ -208,7 +214,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   @Test
-  void aStoppedCouponIsOpenedAgain() {
+  void futureEndDateReopensStoppedCampaign() {
     CouponId sale = created(SALE.validFor(Duration.ofDays(5)));
     IssuedCouponId first = issue(sale);
     clock.set(day(1));
@@ -233,9 +239,12 @@ public abstract class CouponEndsContract extends StoreContract {
     assertRejected(() -> engine.coupons().changeEnd(unknown, day(9)), new CouponNotFound(unknown));
   }
 
-  /** It comes too late for the first walk, and too early for the new end. */
+  /**
+   * The coupon is issued after {@code changeEnd} has read the issued coupons, but before it commits
+   * the new end.
+   */
   @Test
-  void aCouponThatIsIssuedMeanwhileHasTheNewEnd() {
+  void concurrentlyIssuedCouponGetsNewEndDate() {
     for (int end : new int[] {20, 5}) {
       CouponId sale = created(SALE.usableUntil(day(10)));
       issue(sale);
@@ -249,9 +258,9 @@ public abstract class CouponEndsContract extends StoreContract {
     }
   }
 
-  /** The last change holds, for the coupon and for those that were issued. */
+  /** The last change must win, both for the campaign and for its issued coupons. */
   @Test
-  void anotherChangeComesBetween() {
+  void lastOfTwoInterleavedEndDateChangesWins() {
     CouponId sale = created(SALE.usableUntil(day(10)));
     IssuedCouponId first = issue(sale);
     var overtaking = new OvertakingStore(store);
@@ -265,7 +274,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   @Test
-  void theNextChangeEndsWhatAnotherHasBegun() {
+  void nextEndDateChangeRecoversFromCrashedChange() {
     CouponId sale = created(SALE.usableUntil(day(10)));
     IssuedCouponId first = issue(sale);
     engine.coupons().changeEnd(sale, day(5)).orElseThrow();
@@ -277,7 +286,9 @@ public abstract class CouponEndsContract extends StoreContract {
     assertExpires(first, 30);
   }
 
-  /** Dies instead of its next commit, once it has made some. */
+  /**
+   * A store that simulates a process crash: after a given number of commits, every commit throws.
+   */
   private static final class DyingStore extends PlantedStore {
     private int commits;
 
@@ -296,7 +307,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   @Test
-  void aRepeatedCallEndsWhatAnotherHasBegun() {
+  void retryCompletesEndDateChangeAfterCrash() {
     for (int end : new int[] {20, 5}) {
       for (int commits = 0; commits < 2; commits++) {
         CouponId sale = created(SALE.usableUntil(day(10)));

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Coupons that are given back after a return. The clock stands still, so that no time tells which
- * order has used a coupon.
+ * Tests {@code returnCoupon}, which restores the coupon of a fully returned order. The clock is
+ * frozen, so that the engine cannot use timestamps to determine which order used a coupon.
  */
 public abstract class CouponReturnsContract extends StoreContract {
   private UserId ada;
@@ -53,7 +53,7 @@ public abstract class CouponReturnsContract extends StoreContract {
     engine.orders().refundItems(order, items).orElseThrow();
   }
 
-  /** An order that was shipped and came back. */
+  /** Creates an order with the coupon, ships it, and refunds all its units. */
   private OrderId returned() {
     OrderId order = checkout();
     engine.orders().ship(order).orElseThrow();
@@ -66,7 +66,7 @@ public abstract class CouponReturnsContract extends StoreContract {
   }
 
   @Test
-  void theCouponOfAReturnedOrderIsUsedAgain() {
+  void couponOfReturnedOrderCanBeUsedAgain() {
     OrderId order = returned();
     assertThat(present().status()).isEqualTo(IssuedCouponStatus.USED);
     Order after = engine.orders().returnCoupon(order).orElseThrow();
@@ -89,7 +89,7 @@ public abstract class CouponReturnsContract extends StoreContract {
   }
 
   @Test
-  void aCouponThatIsOverStaysSo() {
+  void expiredCouponStaysExpiredWhenReturned() {
     OrderId order = returned();
     clock.advance(Duration.ofDays(366));
     engine.orders().returnCoupon(order).orElseThrow();
@@ -97,7 +97,7 @@ public abstract class CouponReturnsContract extends StoreContract {
   }
 
   @Test
-  void onlyAShippedOrderThatCameBackWholeReturnsItsCoupon() {
+  void couponReturnRequiresShippedAndFullyRefundedOrder() {
     OrderId order = checkout();
     assertRejected(() -> engine.orders().returnCoupon(order), new NotReturned(order, null, 2));
     engine.orders().ship(order).orElseThrow();
@@ -120,7 +120,7 @@ public abstract class CouponReturnsContract extends StoreContract {
   }
 
   @Test
-  void anOrderWithoutACouponStaysAsItIs() {
+  void returnCouponLeavesOrderWithoutCouponUnchanged() {
     OrderId order = engine.orders().checkout(cart(ada, red, 1)).orElseThrow().id();
     engine.orders().ship(order).orElseThrow();
     refund(order, 1);
@@ -128,9 +128,12 @@ public abstract class CouponReturnsContract extends StoreContract {
     assertThat(engine.orders().returnCoupon(order).orElseThrow()).isEqualTo(before);
   }
 
-  /** As the first version did, which knew no shipments. */
+  /**
+   * Simulates the first version of the library, which had no shipments and could therefore cancel a
+   * shipped order.
+   */
   @Test
-  void anOrderThatWasCancelledAfterAllLeavesTheNextOrderItsCoupon() {
+  void returnCouponOnCancelledOrderDoesNotReleaseReusedCoupon() {
     OrderId order = returned();
     OrderRow shipped = store.queries().find(Table.ORDERS, order.value());
     IssuedCouponRow used = store.queries().find(Table.ISSUED_COUPONS, coupon.value());
@@ -157,9 +160,12 @@ public abstract class CouponReturnsContract extends StoreContract {
     assertThat(present().status()).isEqualTo(IssuedCouponStatus.USED);
   }
 
-  /** The second has read the order before the first gives the coupon back, and Ada spends it. */
+  /**
+   * After the slow caller has read the order, another caller returns the coupon and the user spends
+   * it again.
+   */
   @Test
-  void aSlowCallerLeavesTheNextOrderItsCoupon() {
+  void staleReturnDoesNotReleaseReusedCoupon() {
     OrderId order = returned();
     var overtaking = new OvertakingStore(store);
     overtaking.beforeTheNextCommit(
@@ -172,9 +178,9 @@ public abstract class CouponReturnsContract extends StoreContract {
     assertThat(present().status()).isEqualTo(IssuedCouponStatus.USED);
   }
 
-  /** Several give it back, while Ada spends it as often as she can. */
+  /** Four callers return the coupon while four other callers try to spend it. */
   @Test
-  void aRaceReturnsTheCouponOnce() {
+  void concurrentReturnsReleaseCouponOnce() {
     for (int i = 0; i < 10; i++) {
       OrderId order = returned();
       List<Outcome<Order>> told =

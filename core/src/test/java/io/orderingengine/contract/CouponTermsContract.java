@@ -26,7 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** What coupons take off, when they end, and how many there are. */
+/** Tests a coupon's discount, minimum order amount, end date and quantity. */
 public abstract class CouponTermsContract extends StoreContract {
   private IssuedCouponId issued(NewCoupon coupon, UserId user) {
     CouponId id = engine.coupons().create(coupon).orElseThrow().id();
@@ -48,7 +48,7 @@ public abstract class CouponTermsContract extends StoreContract {
   }
 
   @Test
-  void aPercentageIsRoundedDown() {
+  void percentageDiscountIsRoundedDownAndCapped() {
     assertThat(discount(NewCoupon.percent(15, 1), 1_009, 0)).isEqualTo(Money.of(151));
     assertThat(discount(NewCoupon.percent(15, 1).atMost(Money.of(100)), 1_009, 0))
         .isEqualTo(Money.of(100));
@@ -57,12 +57,12 @@ public abstract class CouponTermsContract extends StoreContract {
   }
 
   @Test
-  void theApplicationsOwnDiscountComesFirst() {
+  void applicationDiscountIsAppliedBeforePercentageCoupon() {
     assertThat(discount(NewCoupon.percent(10, 1), 1_000, 500)).isEqualTo(Money.of(500 + 50));
   }
 
   @Test
-  void theDiscountIsSharedAmongTheItems() {
+  void discountIsSplitProportionallyAcrossItems() {
     UserId ada = user(1_000);
     IssuedCouponId tenth = issued(NewCoupon.percent(10, 1), ada);
     Order order =
@@ -77,7 +77,7 @@ public abstract class CouponTermsContract extends StoreContract {
   }
 
   @Test
-  void anOrderMustReachTheMinimum() {
+  void orderBelowMinimumAmountIsRejected() {
     UserId ada = user(1_000);
     var red = option(100, 9);
     IssuedCouponId five = issued(NewCoupon.of(Money.of(5), 1).minimumOrder(Money.of(300)), ada);
@@ -92,7 +92,7 @@ public abstract class CouponTermsContract extends StoreContract {
   }
 
   @Test
-  void aCouponIsFoundWithItsTerms() {
+  void couponTermsArePersisted() {
     Instant end = START.plusSeconds(600);
     NewCoupon sale =
         NewCoupon.percent(20, 5)
@@ -113,9 +113,12 @@ public abstract class CouponTermsContract extends StoreContract {
     assertThat(created.terms().discountOn(Money.of(29_999))).isEqualTo(Money.ZERO);
   }
 
-  /** They look at the discount price alone, and so give nothing away. */
+  /**
+   * Older versions read only the discount price. It is stored as zero, so that they grant no
+   * discount under terms that they cannot check.
+   */
   @Test
-  void processesThatDoNotKnowTermsGiveNoDiscount() {
+  void couponWithTermsStoresZeroDiscountForOlderVersions() {
     for (NewCoupon coupon :
         new NewCoupon[] {
           NewCoupon.percent(20, 5), NewCoupon.of(Money.of(5), 1).minimumOrder(Money.of(9))
@@ -128,7 +131,7 @@ public abstract class CouponTermsContract extends StoreContract {
   }
 
   @Test
-  void aCouponEndsOnADate() {
+  void couponCannotBeIssuedOrUsedAfterEndDate() {
     Instant end = START.plusSeconds(600);
     UserId ada = user(100);
     CouponId coupon =
@@ -144,7 +147,7 @@ public abstract class CouponTermsContract extends StoreContract {
   }
 
   @Test
-  void theQuantityChanges() {
+  void addQuantityRaisesAndLowersRemainingCoupons() {
     CouponId coupon = coupon(5, 1);
     engine.coupons().issue(coupon, user(0)).orElseThrow();
     Coupon more = engine.coupons().addQuantity(coupon, 3, "k").orElseThrow();
@@ -166,7 +169,7 @@ public abstract class CouponTermsContract extends StoreContract {
   }
 
   @Test
-  void aStoppedCouponIsNeitherIssuedNorUsed() {
+  void stoppedCouponCannotBeIssuedOrUsed() {
     UserId ada = user(100);
     UserId bob = user(100);
     var red = option(10, 9);

@@ -30,11 +30,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Creating coupons and issuing them. */
+/** Tests creating and issuing coupons. */
 public abstract class CouponsContract extends StoreContract {
 
   @Test
-  void aCouponIsFoundAsCreated() {
+  void createdCouponIsFoundByIdAndExternalId() {
     NewCoupon launch =
         NewCoupon.of(Money.of(500), 100)
             .validFor(Duration.ofDays(7))
@@ -65,7 +65,7 @@ public abstract class CouponsContract extends StoreContract {
   }
 
   @Test
-  void aCouponMayNeverRunOut() {
+  void unlimitedCouponNeverRunsOut() {
     NewCoupon endless = NewCoupon.of(Money.of(5), NewCoupon.UNLIMITED);
     CouponId id = engine.coupons().create(endless).orElseThrow().id();
     engine.coupons().issue(id, user(0)).orElseThrow();
@@ -77,7 +77,7 @@ public abstract class CouponsContract extends StoreContract {
   }
 
   @Test
-  void aUserHoldsOneOfAKind() {
+  void couponIsIssuedOncePerUser() {
     CouponId coupon = coupon(500, 2);
     UserId user = user(0);
     IssuedCoupon first = engine.coupons().issue(coupon, user).orElseThrow();
@@ -103,7 +103,7 @@ public abstract class CouponsContract extends StoreContract {
   }
 
   @Test
-  void aCouponSellsOut() {
+  void soldOutCouponCannotBeIssued() {
     CouponId coupon = coupon(500, 1);
     UserId first = user(0);
     IssuedCoupon held = engine.coupons().issue(coupon, first).orElseThrow();
@@ -113,7 +113,7 @@ public abstract class CouponsContract extends StoreContract {
   }
 
   @Test
-  void issuingIsRejected() {
+  void issueIsRejectedForUnknownCouponOrUser() {
     CouponId unknown = CouponId.of(Long.MAX_VALUE);
     UserId nobody = UserId.of(Long.MAX_VALUE);
     assertRejected(() -> engine.coupons().issue(unknown, nobody), new CouponNotFound(unknown));
@@ -122,7 +122,7 @@ public abstract class CouponsContract extends StoreContract {
   }
 
   @Test
-  void aCouponIsIssuedWithinItsWindow() {
+  void couponIsIssuedOnlyWithinItsIssuePeriod() {
     Instant from = START.plusSeconds(10);
     Instant until = START.plusSeconds(20);
     CouponId coupon =
@@ -146,7 +146,7 @@ public abstract class CouponsContract extends StoreContract {
   }
 
   @Test
-  void aCouponExpires() {
+  void issuedCouponExpiresAfterItsValidityPeriod() {
     CouponId coupon =
         engine
             .coupons()
@@ -165,7 +165,7 @@ public abstract class CouponsContract extends StoreContract {
   }
 
   @Test
-  void aKeyIssuesOnce() {
+  void sameKeyIssuesOneCoupon() {
     CouponId coupon = coupon(1, 5);
     UserId user = user(0);
     String key = "k";
@@ -176,7 +176,7 @@ public abstract class CouponsContract extends StoreContract {
   }
 
   @Test
-  void couponsComeInPages() {
+  void campaignsAndIssuedCouponsArePaginated() {
     UserId user = user(0);
     List<CouponId> kinds = List.of(coupon(1, 5), coupon(2, 5), coupon(3, 5));
     kinds.forEach(kind -> engine.coupons().issue(kind, user).orElseThrow());
@@ -190,9 +190,12 @@ public abstract class CouponsContract extends StoreContract {
     assertThat(engine.coupons().issuedTo(user(0), PageRequest.oldestFirst(2)).items()).isEmpty();
   }
 
-  /** Whichever way it is looked up, and in one more read for a whole page. */
+  /**
+   * Every lookup must return the campaign's name and terms. For a page, that may cost only one
+   * additional query.
+   */
   @Test
-  void anIssuedCouponSaysWhatItIsWorth() {
+  void issuedCouponIncludesCampaignNameAndTerms() {
     UserId user = user(0);
     NewCoupon winter = NewCoupon.percent(20, 5).named("Winter").minimumOrder(Money.of(300));
     CouponId coupon = engine.coupons().create(winter).orElseThrow().id();
@@ -222,7 +225,7 @@ public abstract class CouponsContract extends StoreContract {
   }
 
   @Test
-  void aCouponIsRenamedForItsHoldersToo() {
+  void renamingCampaignRenamesIssuedCoupons() {
     UserId user = user(0);
     CouponId coupon = coupon(5, 5);
     IssuedCouponId issued = engine.coupons().issue(coupon, user).orElseThrow().id();

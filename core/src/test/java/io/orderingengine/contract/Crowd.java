@@ -16,16 +16,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 
-/** Many callers that start at the same moment. */
+/** Runs a call on many threads that all start at the same moment. */
 public final class Crowd {
   private static final int PATIENCE_SECONDS = 120;
 
-  /** The threads that wait for a crowd. */
+  /** The test threads that are currently waiting for their callers to finish. */
   private static final Set<Thread> WAITING = ConcurrentHashMap.newKeySet();
 
   private Crowd() {}
 
-  /** The results in the order of the callers. Asserts that none has failed. */
+  /**
+   * Runs {@code call} once per caller, passing the caller's index, and returns the results in index
+   * order. Fails the test if any call throws.
+   */
   public static <R> List<R> of(int callers, IntFunction<R> call) {
     ExecutorService threads =
         Executors.newFixedThreadPool(callers, work -> new Thread(work, "caller"));
@@ -48,7 +51,7 @@ public final class Crowd {
     }
   }
 
-  /** Whether the test on this thread has a crowd at this moment. */
+  /** Returns whether the given test thread is currently running concurrent callers. */
   static boolean isCallingFor(Thread test) {
     return WAITING.contains(test);
   }

@@ -21,7 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Options of which each customer can buy only some units, and options that orders learn about. */
+/** Tests per-customer purchase limits on product options. */
 public abstract class CustomerLimitsContract extends StoreContract {
   private ProductOptionId limited(long perCustomer) {
     NewProductOption option =
@@ -57,7 +57,7 @@ public abstract class CustomerLimitsContract extends StoreContract {
   }
 
   @Test
-  void whatComesBackCanBeBoughtAgain() {
+  void refundedCancelledAndExpiredUnitsCanBeBoughtAgain() {
     UserId ada = user(1_000);
     ProductOptionId red = limited(3);
     Order paid = engine.orders().checkout(cart(ada, red, 3)).orElseThrow();
@@ -73,7 +73,7 @@ public abstract class CustomerLimitsContract extends StoreContract {
   }
 
   @Test
-  void anAsyncCheckoutKnowsTheLimit() {
+  void asyncCheckoutCountsTowardsTheLimit() {
     UserId ada = user(1_000);
     ProductOptionId red = limited(1);
     assertThat(engine.orders().checkoutAsync(cart(ada, red, 1), "k"))
@@ -83,7 +83,7 @@ public abstract class CustomerLimitsContract extends StoreContract {
   }
 
   @Test
-  void aLimitedOptionIsTakenOffSale() {
+  void limitedOptionCanBeTakenOffSaleAndBack() {
     UserId ada = user(1_000);
     ProductOptionId red = limited(2);
     ProductOption option = engine.catalog().findOption(red).orElseThrow();
@@ -96,10 +96,13 @@ public abstract class CustomerLimitsContract extends StoreContract {
   }
 
   @Test
-  void aLimitCanBeSetChangedAndLifted() {
+  void limitCanBeSetChangedAndLifted() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 100);
-    engine.orders().checkout(cart(ada, red, 5)).orElseThrow(); // does not count
+    engine
+        .orders()
+        .checkout(cart(ada, red, 5))
+        .orElseThrow(); // bought before the limit, so not counted
     assertThat(engine.catalog().limitPerCustomer(List.of(red), 2).orElseThrow())
         .extracting(ProductOption::perCustomer, ProductOption::forSale)
         .containsExactly(tuple(2L, true));
@@ -117,7 +120,7 @@ public abstract class CustomerLimitsContract extends StoreContract {
   }
 
   @Test
-  void sizesShareALimit() {
+  void severalOptionsCanShareOneLimit() {
     UserId ada = user(1_000);
     ProductOptionId small = option(10, 5);
     ProductOptionId large = option(10, 5);
@@ -141,7 +144,7 @@ public abstract class CustomerLimitsContract extends StoreContract {
   }
 
   @Test
-  void optionsThatAreOffSaleStayOffSale() {
+  void changingLimitKeepsOptionOffSale() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 5);
     engine.catalog().setForSale(red, false).orElseThrow();
@@ -152,7 +155,7 @@ public abstract class CustomerLimitsContract extends StoreContract {
   }
 
   @Test
-  void aLimitIsForAllOptionsOrNone() {
+  void limitIsNotAppliedIfAnyOptionIsUnknown() {
     ProductOptionId red = option(10, 5);
     ProductOptionId unknown = ProductOptionId.of(99);
     assertRejected(

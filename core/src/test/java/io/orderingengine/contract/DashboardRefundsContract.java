@@ -21,7 +21,10 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A refund that the engine did not ask for is no debt, and a payment's events have no order. */
+/**
+ * Tests that a refund made in the provider's dashboard creates no amount due, and that a payment's
+ * events may arrive in any order.
+ */
 public abstract class DashboardRefundsContract extends LedgerShopContract {
   private Order dashboardRefund(long amount) {
     return record(PaymentEvent.refunded("c", "re_" + amount, Money.of(amount)));
@@ -39,7 +42,7 @@ public abstract class DashboardRefundsContract extends LedgerShopContract {
   }
 
   @Test
-  void goodwillLeavesTheOrderReadyToShip() {
+  void partialDashboardRefundLeavesOrderReadyToShip() {
     received("c", 1_000);
 
     Order after = dashboardRefund(300);
@@ -53,7 +56,7 @@ public abstract class DashboardRefundsContract extends LedgerShopContract {
   }
 
   @Test
-  void refundOfAllMoneyLeavesThePackingList() {
+  void fullDashboardRefundMarksOrderRefunded() {
     received("c", 1_000);
 
     Order after = dashboardRefund(1_000);
@@ -64,7 +67,7 @@ public abstract class DashboardRefundsContract extends LedgerShopContract {
   }
 
   @Test
-  void orderThatStillHoldsPointsIsNotRefunded() {
+  void orderPartlyPaidFromBalanceStillShipsAfterFullCardRefund() {
     order = place(600);
     received("c", 400);
 
@@ -72,7 +75,7 @@ public abstract class DashboardRefundsContract extends LedgerShopContract {
   }
 
   @Test
-  void onlyTheReversalIsDue() {
+  void amountDueIncludesChargebackButNotDashboardRefund() {
     received("c", 1_000);
     dashboardRefund(300);
 
@@ -87,7 +90,7 @@ public abstract class DashboardRefundsContract extends LedgerShopContract {
   }
 
   @Test
-  void laterRefundSaysWhatTheCustomerAlreadyHas() {
+  void laterRefundIsReducedByDashboardRefund() {
     received("c", 1_000);
     assertThat(dashboardRefund(300).toPay()).isEqualTo(Money.ZERO);
     List<ReturnedItem> oneMug = List.of(ReturnedItem.toStock(mug, 1));
@@ -103,7 +106,7 @@ public abstract class DashboardRefundsContract extends LedgerShopContract {
   }
 
   @Test
-  void reversalBeforeItsPaymentChangesNothingYet() {
+  void earlyChargebackTakesEffectWhenItsPaymentArrives() {
     assertThat(describe(reversed("dp", 1_000))).isEqualTo("AWAITING_PAYMENT 1000");
     assertThat(describe(received("c", 1_000))).isEqualTo("PAYMENT_REVERSED 1000");
 
@@ -112,7 +115,7 @@ public abstract class DashboardRefundsContract extends LedgerShopContract {
   }
 
   @Test
-  void eventsOfOnePaymentGiveOneStateInAnyOrder() {
+  void paymentEventsGiveSameStateInAnySequence() {
     for (int seed = 1; seed <= Integer.getInteger("ledger.seeds", 12); seed++) {
       var random = new Random(seed);
       long[] amounts = random.longs(5, 1, 5).map(steps -> 250 * steps).toArray();
@@ -130,7 +133,7 @@ public abstract class DashboardRefundsContract extends LedgerShopContract {
         List<PaymentEvent> all = List.copyOf(events);
         events.removeIf(event -> (omitted >> all.indexOf(event) & 1) == 1);
         Collections.shuffle(events, random);
-        // The receipt comes first, in the middle, and last.
+        // The RECEIVED event comes first in round 0, in the middle in round 1, and last in round 2.
         events.add(round * events.size() / 2, PaymentEvent.received(id, Money.of(total)));
         events.forEach(this::record);
         long owed = pending().stream().mapToLong(refund -> refund.amount().amount()).sum();
@@ -141,7 +144,7 @@ public abstract class DashboardRefundsContract extends LedgerShopContract {
   }
 
   @Test
-  void paymentIdThatEndsWithTheOrdersIdStaysWhole() {
+  void paymentIdEndingInOrderIdIsNotTruncated() {
     receive(engine, place(0), "Invoice", 1_000);
     String id = "Invoice #" + order;
     received(id, 400);
@@ -158,7 +161,7 @@ public abstract class DashboardRefundsContract extends LedgerShopContract {
   }
 
   @Test
-  void amountDuePlusTheBalancePartPaysTheRest() {
+  void raisingBalanceAmountByAmountDuePaysOrder() {
     order = place(600);
     Order unpaid = received("c", 100);
 

@@ -11,9 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Planted bug: returns rows as the last commit has decided them, not as they are stored. */
+/**
+ * Seeded bug: queries return the row that the last command computed, instead of the stored row,
+ * which also includes concurrent changes.
+ */
 final class DecidedResultsStore extends PlantedStore {
-  /** The rows that were updated last, by the arguments of the query that finds them. */
+  /**
+   * The last computed version of each updated row, keyed by table and id (the arguments of {@code
+   * find}).
+   */
   private final Map<List<Object>, Row> decided = new ConcurrentHashMap<>();
 
   DecidedResultsStore(OrderingStore store) {

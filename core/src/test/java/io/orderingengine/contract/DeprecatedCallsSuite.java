@@ -2,9 +2,12 @@ package io.orderingengine.contract;
 
 import org.junit.jupiter.api.Nested;
 
-/** The tests of the deprecated payment and maintenance calls, which no other suite uses. */
+/**
+ * Groups the tests of the deprecated payment and maintenance methods, so that the other suites need
+ * not call them.
+ */
 public abstract class DeprecatedCallsSuite {
-  /** Returns a fresh set of rows. */
+  /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();
 
   @Nested

@@ -19,7 +19,9 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The deprecated {@code confirmPayment} and {@code toReturn()}, without refund tracking. */
+/**
+ * Tests the deprecated {@code confirmPayment} and {@code toReturn()} with refund tracking disabled.
+ */
 abstract class DeprecatedConfirmationsContract extends StoreContract {
   private static final String CARD = "card-1";
 
@@ -27,9 +29,9 @@ abstract class DeprecatedConfirmationsContract extends StoreContract {
     return engine.orders().place(cart(user, option, quantity)).orElseThrow().id();
   }
 
-  /** Payment providers repeat themselves. */
+  /** Payment providers may send the same webhook more than once. */
   @Test
-  void aReferencePaysOneOrderOnce() {
+  void paymentReferencePaysOnlyOneOrderOnce() {
     UserId ada = user(0);
     ProductOptionId red = option(10, 5);
     OrderId order = placed(ada, red, 1);
@@ -45,7 +47,7 @@ abstract class DeprecatedConfirmationsContract extends StoreContract {
   }
 
   @Test
-  void aPaymentThatComesTooLateMustBeReturned() {
+  void latePaymentIsRejectedWithAmountToRefund() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId unknown = OrderId.of(Long.MAX_VALUE);
@@ -63,9 +65,9 @@ abstract class DeprecatedConfirmationsContract extends StoreContract {
     assertThat(no.message()).endsWith("The 10 that was paid must go back to the payer.");
   }
 
-  /** A provider may collect an amount in parts, and report each time how much it has. */
+  /** A provider may collect a payment in parts, and send the running total after each part. */
   @Test
-  void onlyTheWholeAmountPays() {
+  void confirmationRequiresExactAmountDue() {
     OrderId order = placed(user(5), option(10, 5), 2);
     Money due = Money.of(20);
     for (Money wrong : List.of(Money.ZERO, Money.of(19), Money.of(21))) {
@@ -83,7 +85,7 @@ abstract class DeprecatedConfirmationsContract extends StoreContract {
   }
 
   @Test
-  void theApplicationReturnsTheMoney() {
+  void cancellationReportsAmountThatApplicationMustRefund() {
     UserId ada = user(5);
     ProductOptionId red = option(10, 5);
     OrderId order = placed(ada, red, 3);
@@ -100,9 +102,9 @@ abstract class DeprecatedConfirmationsContract extends StoreContract {
     assertThat(stock(red)).isEqualTo(5);
   }
 
-  /** The card that comes too late goes back, also if nobody says how much it was. */
+  /** A late card payment must be refunded even if the caller does not pass its amount. */
   @Test
-  void aCancelledOrderThatWasAcceptedKeepsNoMoney() {
+  void paymentForAcceptedThenCancelledOrderMustBeRefunded() {
     OrderId order = placed(user(0), option(10, 5), 2);
     engine.orders().acceptUnpaid(order).orElseThrow();
     engine.orders().cancel(order).orElseThrow();

@@ -13,10 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The deprecated calls that cancel unpaid orders and delete idempotency keys. */
+/** Tests the deprecated methods that cancel unpaid orders and delete idempotency keys. */
 abstract class DeprecatedJobsContract extends StoreContract {
   @Test
-  void aDeclinedCardCancelsOnlyAnUnpaidOrder() {
+  void cancelUnpaidRejectsPaidCancelledAndShippedOrders() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId unpaid = engine.orders().place(cart(ada, red, 2)).orElseThrow().id();
@@ -40,7 +40,7 @@ abstract class DeprecatedJobsContract extends StoreContract {
   }
 
   @Test
-  void anOrderIsEitherPaidOrCancelledUnpaid() {
+  void payRacingWithCancelUnpaidHasOneWinner() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 100);
     for (int i = 0; i < 20; i++) {
@@ -56,7 +56,7 @@ abstract class DeprecatedJobsContract extends StoreContract {
   }
 
   @Test
-  void unpaidOrdersExpireInBatchesTheOldestFirst() {
+  void unpaidOrdersExpireInBatchesOldestFirst() {
     Checkout cart = cart(user(0), option(10, 5), 1);
     OrderId oldest = engine.orders().place(cart).orElseThrow().id();
     clock.advance(Duration.ofSeconds(1));
@@ -70,7 +70,7 @@ abstract class DeprecatedJobsContract extends StoreContract {
   }
 
   @Test
-  void keysAreDeletedInBatchesTheOldestFirst() {
+  void keysAreDeletedInBatchesOldestFirst() {
     UserId ada = user(100);
     Checkout cart = cart(ada, option(10, 5), 1);
     for (String key : List.of("a", "b", "c")) {
@@ -85,7 +85,7 @@ abstract class DeprecatedJobsContract extends StoreContract {
 
   @Test
   @SuppressWarnings("NullAway")
-  void invalidArgumentsAreNamed() {
+  void invalidArgumentsAreRejectedWithFieldName() {
     OrderId order = OrderId.of(1);
     assertBadArgument(() -> engine.orders().expireUnpaid(0), "max", "0");
     assertBadArgument(() -> engine.orders().expireUnpaid(1_001), "max", "1001");

@@ -14,12 +14,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Deprecated calls in a shop that also uses the ledger. */
+/** Tests the deprecated payment methods in a shop that also uses the payment ledger. */
 abstract class DeprecatedLedgerContract extends LedgerShopContract {
   private static final Duration HOUR = Duration.ofHours(1);
 
   @Test
-  void engineWithoutTrackingLeavesAPartialPaymentOwed() {
+  void cancellationWithoutTrackingStillQueuesRefundOfPartialPayment() {
     received("c", 600);
     try (OrderingEngine off = anotherEngine().repayments(false).build()) {
       assertThat(off.orders().cancel(order).orElseThrow().toReturn()).isEqualTo(Money.ZERO);
@@ -28,7 +28,7 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void refundJobTurnsTrackingOnInANewShop() {
+  void sendRefundsEnablesTrackingInNewShop() {
     engine.payments().sendRefunds(provider, 1);
     engine.orders().confirmPayment(order, "c").orElseThrow();
     assertThat(cancel().toReturn()).isEqualTo(Money.ZERO);
@@ -37,7 +37,7 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void shopWithUntrackedPaymentsMustTurnTrackingOn() {
+  void shopWithUntrackedPaymentsMustEnableTrackingExplicitly() {
     engine.orders().confirmPayment(order, "c").orElseThrow();
     assertThat(refund(100).toReturn()).isEqualTo(Money.of(100));
     assertThatThrownBy(() -> received("c", 1_000))
@@ -53,7 +53,7 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void sharedRefundsWithoutTrackingGiveTheCardItsWholePart() {
+  void proportionalRefundsWithoutTrackingReturnFullCardAmount() {
     try (OrderingEngine shared = anotherEngine().sharedRefunds(true).build()) {
       OrderId id =
           shared.orders().place(cart(ada, mug, 2).fromBalance(Money.of(500))).orElseThrow().id();
@@ -73,7 +73,7 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void toReturnIsZeroOnAnEngineThatFollowsTheShopsTracking() {
+  void toReturnIsZeroWhenEngineInheritsTrackingFromShop() {
     try (OrderingEngine second = anotherEngine().build()) {
       received("c", 1_000);
       Refund refund = second.orders().refund(order, Money.of(100)).orElseThrow();
@@ -97,7 +97,7 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void refundOfTheDeprecatedJobCountsOnceAfterAnotherWasReported() {
+  void legacyRefundIsCountedOnceDespiteUnrelatedWebhook() {
     received("c", 1_000);
     refundWithoutAnId(200);
     try (OrderingEngine old = anotherEngine().repayments(true).build()) {
@@ -108,7 +108,7 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void claimOfTheDeprecatedJobBlocksSendingButNotAManualRefund() {
+  void legacyClaimBlocksSendingButNotManualRefund() {
     received("c", 1_000);
     refund(300);
     long id = pending().get(0).id();
@@ -128,7 +128,7 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void ownRefundNeverUsesUpABankTransferEvenIfItsResponseIsLost() {
+  void refundWithLostResponseIsNotMistakenForEarlierManualRefund() {
     received("c", 1_000);
     refundWithoutAnId(300);
     refund(300);
@@ -142,7 +142,7 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void earlierRefundThatIsReportedDuringAnAttemptCountsOnce() {
+  void webhookForEarlierRefundDuringAttemptIsCountedOnce() {
     received("c", 1_000);
     provider.lists = false;
     refundWithoutAnId(300);
@@ -155,7 +155,7 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void onlyOneReportStandsForAnAttemptWithoutAResponse() {
+  void attemptWithLostResponseMatchesOnlyOneWebhook() {
     received("c", 1_000);
     provider.lists = false;
     refundWithoutAnId(300);
@@ -169,7 +169,7 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void ownRefundNeverUsesUpABankTransferEvenIfItsWebhookIsFirst() {
+  void refundWithEarlyWebhookIsNotMistakenForEarlierManualRefund() {
     received("c", 1_000);
     refundWithoutAnId(300);
     refund(300);

@@ -26,11 +26,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The deprecated {@code Repayments}, and payments that are reported or confirmed with them. */
+/**
+ * Tests the deprecated {@code Repayments} API together with {@code reportPayment} and {@code
+ * confirmPayment}.
+ */
 abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
 
   @Test
-  void aRefundIsReportedBeforeItIsDone() {
+  void refundReportedBeforeDoneIsCountedOnce() {
     pay("c", PRICE);
     refund(300);
     Repayment sent = owed().get(0);
@@ -41,7 +44,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void aRefundFailsAfterDays() {
+  void failedRefundBecomesDueAgainWithNewKey() {
     pay("c", PRICE);
     refund(300);
     Repayment sent = owed().get(0);
@@ -55,7 +58,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void aRejectedPaymentIsDisputedAfterItHasGoneBack() {
+  void chargebackOfAlreadyRefundedPaymentCreatesAmountDue() {
     assertThat(shop.orders().confirmPayment(order, "c", Money.of(600)).isAccepted()).isFalse();
     pay("right", PRICE);
     returned("r1", 600);
@@ -68,7 +71,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void aPartOfWhatIsDueIsReturnedByHand() {
+  void partialManualRefundReducesRepaymentAndChangesItsKey() {
     pay("c", PRICE);
     cancel();
     String key = owed().get(0).key();
@@ -78,7 +81,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void repaymentsAreSwitchedOnInARunningShop() {
+  void trackingCanBeEnabledInShopWithExistingPayments() {
     try (OrderingEngine before = open(false)) {
       before.orders().confirmPayment(order, "c").orElseThrow();
       before.orders().refund(order, Money.of(300)).orElseThrow();
@@ -96,7 +99,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void moneyIsReturnedByHandWhileARefundIsUnderWay() {
+  void manualRefundDuringInFlightRefundReducesLaterRepayments() {
     pay("c", PRICE);
     refund(300);
     Repayment underWay = owed().get(0);
@@ -112,7 +115,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void disputeThatIsWonInPartLeavesTheRestDue() {
+  void partlyWonDisputeLeavesRemainderDue() {
     pay("c", PRICE);
     refund(300);
     send();
@@ -123,7 +126,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void disputeIsOneEventInBothKindsOfCall() {
+  void disputeRecordedThroughOldAndNewApiIsCountedOnce() {
     pay("c", PRICE);
     failed("dp", 300);
     assertThat(returned("dp", 1_000).toPay()).isEqualTo(Money.of(700));
@@ -136,9 +139,12 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
     }
   }
 
-  /** The second refund comes from a process whose clock is behind, and whose ids are lower. */
+  /**
+   * The second refund is created by a process with a slower clock and lower ids, so it sorts before
+   * the refund that was sent.
+   */
   @Test
-  void reportOfALostResponseMatchesTheRefundThatWasSent() {
+  void webhookAfterLostResponseMatchesTheSentRefund() {
     pay("c", PRICE);
     refund(300);
     Repayment sent = owed().get(0);
@@ -149,7 +155,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void statusTellsWhetherMoneyWentBack() {
+  void repaymentStatusDistinguishesFailedWithdrawnAndDone() {
     pay("c", PRICE);
     refund(300);
     returned("r1", 300);
@@ -161,7 +167,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void whatIsUnknownIsRejected() {
+  void unknownOrderOrPaymentIsRejected() {
     OrderId unknown = OrderId.of(Long.MAX_VALUE);
     assertRejected(
         () -> shop.orders().reportPayment(unknown, "c", Money.of(1)), new OrderNotFound(unknown));
@@ -172,7 +178,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void manyReportsOfOneMovementAtTheSameMomentCountOnce() {
+  void concurrentDuplicateWebhooksAreCountedOnce() {
     pay("c", PRICE);
     IntStream.range(0, 20).parallel().forEach(i -> returned("r1", 300));
     assertThat(shop.orders().find(order).orElseThrow().toPay()).isEqualTo(Money.of(300));
@@ -182,7 +188,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void aPartAndTheWholeAreConfirmedAtTheSameMoment() {
+  void racingPartialAndFullConfirmationsEitherPayOrRefundInFull() {
     for (int i = 0; i < 20; i++) {
       OrderId one = placed();
       String reference = "c" + i;
@@ -200,16 +206,18 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
     }
   }
 
-  /** The card is asked for nothing, so it owes nothing. */
+  /**
+   * The order's amount due was zero, so a confirmation without an amount leaves nothing to refund.
+   */
   @Test
-  void anOrderThatPointsHavePaidOwesACardNothing() {
+  void confirmingOrderPaidFromBalanceCreatesNoRepayment() {
     Order paid = shop.orders().checkout(cart(ada, shoes, 1)).orElseThrow();
     assertThat(shop.orders().confirmPayment(paid.id(), "c").isAccepted()).isFalse();
     assertThat(due()).isEmpty();
   }
 
   @Test
-  void onePaymentIsReportedForTwoOrdersAtTheSameMoment() {
+  void paymentReportedConcurrentlyForTwoOrdersPaysOnlyOne() {
     for (int i = 0; i < 20; i++) {
       List<OrderId> both = List.of(placed(), placed());
       String reference = "c" + i;
@@ -230,7 +238,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void whatMustGoBackIsOwedOnceUntilItIsDone() {
+  void eachRepaymentIsListedOnceUntilMarkedDone() {
     shop.orders().confirmPayment(order, "c", Money.of(PRICE)).orElseThrow();
     shop.orders().refund(order, Money.of(412), "sorry").orElseThrow();
     shop.orders().refund(order, Money.of(412), "sorry").orElseThrow();
@@ -261,7 +269,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void aPaymentThatGoesBackPaysNoOrder() {
+  void paymentQueuedForRefundCannotPayOrder() {
     assertThat(shop.orders().confirmPayment(order, "c", Money.of(1)).rejection())
         .contains(new WrongPaymentAmount(order, Money.of(PRICE), Money.of(1)));
     assertThat(shop.orders().confirmPayment(order, "c", Money.of(PRICE)).rejection())
@@ -274,7 +282,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void nothingIsOwedIfNobodyAskedForIt() {
+  void noRepaymentsAreCreatedWithoutTracking() {
     try (OrderingEngine off = open(false)) {
       off.orders().confirmPayment(order, "c").orElseThrow();
       assertThat(off.orders().cancel(order).orElseThrow().toReturn()).isEqualTo(Money.of(PRICE));
@@ -286,7 +294,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void toReturnIsTheProvidersPartOfARefund() {
+  void toReturnIsTheProviderShareOfRefund() {
     order = shop.orders().place(cart(ada, shoes, 1).fromBalance(Money.of(300))).orElseThrow().id();
     assertThat(shop.orders().confirmPayment(order, "wrong", Money.of(PRICE)).rejection())
         .contains(new WrongPaymentAmount(order, Money.of(700), Money.of(PRICE)));
@@ -298,7 +306,7 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   }
 
   @Test
-  void oneOfTwoSendersClaimsARepaymentUntilItsTimeIsOver() {
+  void claimIsExclusiveUntilItExpires() {
     pay("c", 1_200);
     var overtaking = new OvertakingStore(store);
     try (OrderingEngine slow =

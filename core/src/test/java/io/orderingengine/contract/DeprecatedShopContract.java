@@ -13,8 +13,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * The base of the suites for {@code Repayments}: a shop with refund tracking, and a placed order.
- * Its price is 1,000, paid under the reference {@code c}, unless a test says otherwise.
+ * Base class for tests of the deprecated {@code Repayments} API. Provides an engine with refund
+ * tracking and a placed order that costs 1,000. Tests use the payment reference {@code "c"} by
+ * default.
  */
 abstract class DeprecatedShopContract extends StoreContract {
   static final long PRICE = 1_000;
@@ -74,7 +75,7 @@ abstract class DeprecatedShopContract extends StoreContract {
     return shop.repayments().due(PageRequest.oldestFirst(100)).items();
   }
 
-  /** What must go back now, as the payment and the amount. */
+  /** Returns each due repayment, formatted as {@code "<reference> <amount>"}. */
   final List<String> due() {
     return owed().stream().map(due -> due.reference() + " " + due.amount()).toList();
   }

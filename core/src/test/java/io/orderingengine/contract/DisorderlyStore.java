@@ -16,7 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Planted bug: commits lock options in any order, and so deadlock. Nobody resolves that. */
+/**
+ * Seeded bug: commits lock product options in random order, so they deadlock, and the deadlock is
+ * not retried.
+ */
 final class DisorderlyStore extends PlantedStore {
   private static final int PATIENCE_MILLIS = 200;
 

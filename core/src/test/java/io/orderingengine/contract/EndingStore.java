@@ -4,9 +4,9 @@ import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
 
-/** The store of a process that dies before it can delete an event. */
+/** A store that simulates a process crash just before delivered events are deleted. */
 final class EndingStore extends PlantedStore {
-  /** Thrown when the process dies. */
+  /** Thrown by the commit that would have deleted events. */
   static final class Ended extends RuntimeException {
     private static final long serialVersionUID = 1;
   }

@@ -17,14 +17,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What happens to events while another system is away, and when it is back. */
+/** Tests event delivery during and after an outage of the receiving system. */
 public abstract class EventOutagesContract extends StoreContract {
   private static final int USERS = 7;
 
   private final Queue<OrderingEvent> taken = new ConcurrentLinkedQueue<>();
   private final AtomicInteger attempts = new AtomicInteger();
 
-  /** Each failure has an id and a number of its own in its message. */
+  /**
+   * A delivery that always fails. Each error message contains a different request id and duration.
+   */
   private final Delivery away =
       Delivery.to(
           event -> {
@@ -45,7 +47,7 @@ public abstract class EventOutagesContract extends StoreContract {
     return Stream.generate(() -> user(100)).limit(USERS).toList();
   }
 
-  /** Until they would wait for more than half a minute. */
+  /** Fails every delivery until the backoff exceeds 30 seconds. */
   private void failAgainAndAgain() {
     for (int i = 0; i < 6; i++) {
       engine.events().deliver(away);
@@ -57,7 +59,7 @@ public abstract class EventOutagesContract extends StoreContract {
   }
 
   @Test
-  void newEventsThatArriveAgainBringTheOthers() {
+  void successfulNewEventEndsBackoffOfDelayedEvents() {
     register();
     failAgainAndAgain();
     user(100);
@@ -66,16 +68,19 @@ public abstract class EventOutagesContract extends StoreContract {
   }
 
   @Test
-  void oneDelayedEventThatArrivesBringsTheOthers() {
+  void successfulRetryEndsBackoffOfOtherDelayedEvents() {
     register();
     failAgainAndAgain();
     assertThat(engine.events().retry(delayed().get(0))).isTrue();
     assertThat(deliver()).isEqualTo(USERS);
   }
 
-  /** Only one event failed, so it may be due to that event. */
+  /**
+   * When only one event fails, the event itself may be the cause, so other successful deliveries
+   * must not end its backoff.
+   */
   @Test
-  void aFailureOfItsOwnKeepsItsPause() {
+  void isolatedFailureKeepsItsBackoff() {
     UserId bad = user(100);
     Delivery refusing =
         Delivery.to(
@@ -93,7 +98,7 @@ public abstract class EventOutagesContract extends StoreContract {
   }
 
   @Test
-  void theLastReasonAndTheTypeAreKnownDuringAnAttempt() {
+  void lastErrorAndEventTypeStayVisibleDuringRetry() {
     user(100);
     engine.events().deliver(away);
     clock.advance(Duration.ofSeconds(1));
@@ -110,7 +115,7 @@ public abstract class EventOutagesContract extends StoreContract {
   }
 
   @Test
-  void allAreRetriedWithOneCall() {
+  void retryAllRequeuesEveryDeadLetter() {
     register();
     engine.events().deliver(away.attempts(1));
     assertThat(delayed()).hasSize(USERS).allMatch(DelayedEvents::isSetAside, "is set aside");

@@ -33,7 +33,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Events are written with their change and delivered at least once, in order for each order. */
+/**
+ * Tests that events are committed with the change that they describe, and are delivered at least
+ * once and in sequence for each order.
+ */
 public abstract class EventsContract extends StoreContract {
   private static final PageRequest ALL = PageRequest.oldestFirst(100);
 
@@ -65,7 +68,7 @@ public abstract class EventsContract extends StoreContract {
   }
 
   @Test
-  void eventsDescribeTheChange() {
+  void checkoutEventContainsOrderUserAmountAndTime() {
     UserId ada = user(100);
     OrderId order = engine.orders().checkout(cart(ada, option(10, 5), 2)).orElseThrow().id();
 
@@ -87,7 +90,7 @@ public abstract class EventsContract extends StoreContract {
   }
 
   @Test
-  void eventsOfAnOrderAreInOrder() {
+  void eventsOfEachOrderAreDeliveredInVersionOrder() {
     UserId ada = user(1_000);
     ProductOptionId red = option(1, 1_000);
     for (int i = 0; i < 40; i++) {
@@ -122,7 +125,7 @@ public abstract class EventsContract extends StoreContract {
   }
 
   @Test
-  void anEngineWithoutEventsWritesNone() {
+  void engineWithEventsDisabledWritesNoEvents() {
     OrderingEngine silent = OrderingEngine.builder().store(store).clock(clock).build();
     silent.users().register(NewUser.named("Ada")).orElseThrow();
     assertThat(store.queries().chunk(Table.EVENTS, 0, 9)).isEmpty();
@@ -132,7 +135,7 @@ public abstract class EventsContract extends StoreContract {
   }
 
   @Test
-  void aFailureDelaysTheEventsOfItsOrderAlone() {
+  void failedDeliveryDelaysOnlyEventsOfSameOrder() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId bad = paidLater(ada, red);
@@ -171,7 +174,7 @@ public abstract class EventsContract extends StoreContract {
   }
 
   @Test
-  void pausesGrowUntilTheEventsAreSetAside() {
+  void backoffGrowsUntilEventBecomesDeadLetter() {
     user(100);
     Delivery failing =
         Delivery.to(
@@ -214,9 +217,12 @@ public abstract class EventsContract extends StoreContract {
     assertThat(engine.events().retry(delayed)).isFalse();
   }
 
-  /** It is interrupted, and another order's event is taken meanwhile. */
+  /**
+   * The hanging handler is interrupted at its timeout. Meanwhile, another order's events are
+   * delivered.
+   */
   @Test
-  void aHangingHandlerDelaysOnlyItsOwnOrder() {
+  void hangingHandlerDelaysOnlyEventsOfSameOrder() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId bad = paidLater(ada, red);
@@ -251,9 +257,9 @@ public abstract class EventsContract extends StoreContract {
     assertThat(typesOf(bad, taken)).containsExactly(EventType.ORDER_PLACED, EventType.ORDER_PAID);
   }
 
-  /** The process ends between the handler and the deletion. */
+  /** The process crashes after the handler returns, but before the events are deleted. */
   @Test
-  void eventsTakenByADeadProcessAreDeliveredAgain() {
+  void eventsLeasedByCrashedProcessAreRedelivered() {
     OrderId order = paidLater(user(100), option(10, 5));
     OrderingEngine other = engine(new EndingStore(fixture.open()), clock);
     Queue<OrderingEvent> lost = new ConcurrentLinkedQueue<>();
@@ -267,9 +273,9 @@ public abstract class EventsContract extends StoreContract {
     assertThat(Set.copyOf(taken)).isEqualTo(Set.copyOf(lost));
   }
 
-  /** A lease written by a clock that was a year ahead does not block other processes. */
+  /** A lease written by a process whose clock was a year ahead must not block other processes. */
   @Test
-  void aLeaseFromTheFutureIsIgnored() {
+  void leaseFromFarFutureIsIgnored() {
     user(100);
     clock.advance(Duration.ofDays(365));
     OrderingEngine ahead = engine(new EndingStore(fixture.open()), clock);
@@ -279,9 +285,9 @@ public abstract class EventsContract extends StoreContract {
     assertThat(deliver()).isEqualTo(1);
   }
 
-  /** Three processes deliver while others order: each event once, each order's in order. */
+  /** Three engines deliver events while eight callers place, pay and cancel orders. */
   @Test
-  void severalProcessesDeliverAtOnce() {
+  void concurrentRelaysDeliverEachEventOnceAndInSequence() {
     UserId ada = user(1_000_000);
     ProductOptionId red = option(1, 1_000);
     Map<Long, List<Long>> versions = new ConcurrentHashMap<>();
@@ -323,7 +329,7 @@ public abstract class EventsContract extends StoreContract {
   }
 
   @Test
-  void aClosedEngineDeliversNothing() {
+  void closedEngineThrowsOnRelayAndDeliver() {
     var events = engine.events();
     engine.close();
     assertThatThrownBy(() -> events.relay(Delivery.to(taken::add)))

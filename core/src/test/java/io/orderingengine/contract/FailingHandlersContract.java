@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a handler does, each refund is sent once or reaches an operator. */
+/**
+ * Tests that, however a {@code RefundHandler} fails, each refund is either sent exactly once or
+ * flagged for an operator.
+ */
 public abstract class FailingHandlersContract extends LedgerShopContract {
   private final List<RefundRequest> requests = new ArrayList<>();
 
@@ -30,7 +33,10 @@ public abstract class FailingHandlersContract extends LedgerShopContract {
     Optional<List<PaymentEvent>> of(String paymentId) throws IOException;
   }
 
-  /** Returns a handler that logs its requests, and whose provider keeps keys for a year. */
+  /**
+   * Returns a handler that records its requests and reports an idempotency key lifetime of one
+   * year.
+   */
   private RefundHandler handler(RefundHandler refunds, Listing listing) {
     return new RefundHandler() {
       @Override
@@ -69,7 +75,7 @@ public abstract class FailingHandlersContract extends LedgerShopContract {
   }
 
   @Test
-  void idOfAnEarlierRefundNeedsAnOperatorAtOnce() {
+  void duplicateRefundIdFromHandlerNeedsOperatorImmediately() {
     received("c", 1_000);
     refund(100);
     refund(100);
@@ -82,7 +88,7 @@ public abstract class FailingHandlersContract extends LedgerShopContract {
   }
 
   @Test
-  void idOfADashboardRefundNeedsAnOperator() {
+  void handlerReturningDashboardRefundIdNeedsOperator() {
     received("c", 1_000);
     refund(100);
     refund(100);
@@ -95,7 +101,7 @@ public abstract class FailingHandlersContract extends LedgerShopContract {
   }
 
   @Test
-  void listingThatGivesOneRefundSeveralKeysSendsNoMore() {
+  void listingOneRefundUnderSeveralKeysCausesNoExtraRefund() {
     received("c", 1_000);
     refund(100);
     refund(100);
@@ -118,7 +124,7 @@ public abstract class FailingHandlersContract extends LedgerShopContract {
   }
 
   @Test
-  void failedListingsCountTowardsTheLimit() {
+  void failedListingsCountTowardsAttemptLimit() {
     received("c", 1_000);
     refund(100);
     RefundHandler blind =
@@ -136,7 +142,7 @@ public abstract class FailingHandlersContract extends LedgerShopContract {
   }
 
   @Test
-  void listingsThatOutlastTheLeaseCountTowardsTheLimit() {
+  void listingsSlowerThanLeaseCountTowardsAttemptLimit() {
     received("c", 1_000);
     refund(100);
 
@@ -153,7 +159,7 @@ public abstract class FailingHandlersContract extends LedgerShopContract {
   }
 
   @Test
-  void listedEventOfAForeignPaymentIsNotRecorded() {
+  void listedEventOfUnrelatedPaymentIsNotRecorded() {
     received("c", 1_000);
     refund(100);
     var foreign = PaymentEvent.received("foreign", Money.of(9_000));
@@ -178,7 +184,10 @@ public abstract class FailingHandlersContract extends LedgerShopContract {
     assertNeedsOperator("is unknown", "card closed");
   }
 
-  /** Pays 600 by transfer and 400 by card, and cancels the order. */
+  /**
+   * Pays 600 by bank transfer and 400 by card, cancels the order, and returns a handler that can
+   * refund only the card payment.
+   */
   private RefundHandler cardsOnly(Function<String, RuntimeException> forOthers) {
     received("transfer", 600);
     received("c", 400);
@@ -192,7 +201,7 @@ public abstract class FailingHandlersContract extends LedgerShopContract {
   }
 
   @Test
-  void unknownPaymentNeedsAnOperatorAtOnceAndTheOtherIsRefunded() {
+  void unknownPaymentNeedsOperatorWhileOtherPaymentIsRefunded() {
     Listing listing =
         paymentId -> {
           if (!paymentId.equals("c")) {
@@ -208,7 +217,7 @@ public abstract class FailingHandlersContract extends LedgerShopContract {
   }
 
   @Test
-  void unknownOutcomeDoesNotHoldUpAnotherPayment() {
+  void unknownOutcomeDoesNotBlockRefundOfAnotherPayment() {
     run(cardsOnly(IllegalArgumentException::new), 3);
 
     assertThat(provider.refunds()).containsExactly("c 400");
@@ -237,7 +246,7 @@ public abstract class FailingHandlersContract extends LedgerShopContract {
   }
 
   @Test
-  void refusalsCountTowardsTheLimit() {
+  void refusalsCountTowardsAttemptLimit() {
     received("c", 1_000);
     refund(100);
 

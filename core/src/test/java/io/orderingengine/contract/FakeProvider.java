@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A payment provider with books of its own. Thread-safe. */
+/**
+ * An in-memory payment provider that records its refunds and can simulate outages and lost
+ * responses. Thread-safe.
+ */
 final class FakeProvider implements RefundHandler {
   private final List<PaymentEvent> log = new ArrayList<>();
   private final Map<String, String> keys = new HashMap<>();
@@ -23,10 +26,12 @@ final class FakeProvider implements RefundHandler {
   volatile boolean isDown;
   volatile int responsesToLose;
 
-  /** Runs after a refund was made, before the response. */
+  /** A hook that runs after the provider has made a refund, but before it responds. */
   volatile Consumer<PaymentEvent> beforeResponse = refund -> {};
 
-  /** Makes a refund without the engine, and returns its event. */
+  /**
+   * Makes a refund directly at the provider, as its dashboard would, and returns the payment event.
+   */
   synchronized PaymentEvent refund(String paymentId, long amount) {
     var refund = PaymentEvent.refunded(paymentId, "re_" + (log.size() + 1), Money.of(amount));
     log.add(refund);
@@ -77,7 +82,7 @@ final class FakeProvider implements RefundHandler {
     return List.copyOf(requests);
   }
 
-  /** Returns each refund that was made, as its payment and amount. */
+  /** Returns each refund that was made, formatted as {@code "<paymentId> <amount>"}. */
   synchronized List<String> refunds() {
     return log.stream().map(event -> event.paymentId() + " " + event.amount()).toList();
   }

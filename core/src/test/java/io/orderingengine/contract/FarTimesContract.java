@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** The latest times and the longest durations that the API accepts. */
+/** Tests the latest instants and the longest durations that the API accepts. */
 public abstract class FarTimesContract extends StoreContract {
   private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999999Z");
   private static final Duration CENTURY = Duration.ofDays(36_525);
@@ -27,7 +27,7 @@ public abstract class FarTimesContract extends StoreContract {
   }
 
   @Test
-  void aCampaignIsExtendedToTheYear9999() {
+  void campaignCanBeExtendedToYear9999() {
     NewCoupon brief = SALE.usableUntil(START.plusSeconds(60));
     CouponId sale = engine.coupons().create(brief).orElseThrow().id();
     IssuedCoupon first = issue(sale);
@@ -41,7 +41,7 @@ public abstract class FarTimesContract extends StoreContract {
   }
 
   @Test
-  void aCampaignLastsFrom1970To9999() {
+  void campaignCanLastFrom1970To9999() {
     NewCoupon always = SALE.issueFrom(Instant.EPOCH).issueUntil(LAST).usableUntil(LAST);
     Coupon created = engine.coupons().create(always).orElseThrow();
     assertThat(engine.coupons().find(created.id())).contains(created);
@@ -49,7 +49,7 @@ public abstract class FarTimesContract extends StoreContract {
   }
 
   @Test
-  void aPageTokenHoldsAnyTime() {
+  void pageTokenSupportsLatestInstant() {
     CouponId coupon = coupon(5, 1);
     PageRequest request = PageRequest.newestFirst(5).after(new Position(LAST, 1));
     assertThat(PageRequest.of(request.token())).isEqualTo(request);
@@ -59,7 +59,7 @@ public abstract class FarTimesContract extends StoreContract {
   }
 
   @Test
-  void theLongestDurationsWorkAtTheLatestClock() {
+  void centuryLongDurationsCanEndAtLatestInstant() {
     clock.set(LAST.minus(CENTURY));
     CouponId coupon = engine.coupons().create(SALE.validFor(CENTURY)).orElseThrow().id();
     assertThat(issue(coupon).expiresAt()).isEqualTo(LAST);
@@ -70,7 +70,7 @@ public abstract class FarTimesContract extends StoreContract {
   }
 
   @Test
-  void aCommandMayWaitForACentury() {
+  void commandTimeoutAndKeyRetentionCanBeOneCentury() {
     engine.close();
     store = fixture.open();
     engine = OrderingEngine.builder().store(store).clock(clock).commandTimeout(CENTURY).build();

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * The base of the suites about groups. It adds a second engine on the same rows, whose commands are
- * grouped as a test needs it.
+ * Base class for group commit tests. Adds a second engine on the same data, in which the test
+ * controls which commands form a group.
  */
 public abstract class GroupContract extends StoreContract {
   static final Grouping ONE_LANE = Grouping.of(1, 1_000);
 
-  /** The rows of a top-up: a balance, its history and an event. */
+  /** The number of rows that a top-up writes: the balance, a history entry and an event. */
   static final int ROWS_OF_A_TOP_UP = 3;
 
   private static final int PATIENCE_SECONDS = 120;
@@ -50,7 +50,7 @@ public abstract class GroupContract extends StoreContract {
     opened.forEach(GroupedEngine::close);
   }
 
-  /** One more engine over the same rows. */
+  /** Opens another engine on the same data. The engine is closed after the test. */
   final GroupedEngine open(Grouping grouping, UnaryOperator<OrderingEngineBuilder> settings) {
     GroupedEngine more =
         GroupedEngine.over(
@@ -78,7 +78,7 @@ public abstract class GroupContract extends StoreContract {
     return () -> groups.engine().orders().checkout(cart, key);
   }
 
-  /** Makes the calls as one group, and waits until all have ended. */
+  /** Runs the calls as one group, and waits until all of them have finished. */
   @SafeVarargs
   final List<Calling<Outcome<?>>> together(Supplier<Outcome<?>>... calls) {
     List<Supplier<Outcome<?>>> listed = new ArrayList<>();
@@ -94,19 +94,22 @@ public abstract class GroupContract extends StoreContract {
     return group;
   }
 
-  /** The result of each call. */
+  /** Returns the outcome of each call. */
   static List<Outcome<?>> told(List<Calling<Outcome<?>>> calls) {
     List<Outcome<?>> told = new ArrayList<>();
     calls.forEach(call -> told.add(call.told()));
     return told;
   }
 
-  /** Which of them were accepted. */
+  /** Returns, for each call, whether it was accepted. */
   static List<Boolean> accepted(List<Calling<Outcome<?>>> calls) {
     return told(calls).stream().map(Outcome::isAccepted).toList();
   }
 
-  /** The users of each group since the lane was taken. */
+  /**
+   * Returns the user ids of each group that has started since the test last blocked the commit
+   * thread.
+   */
   final List<List<Long>> groupsSeen() {
     return groups.staged().seen().stream().map(Seen::users).toList();
   }
@@ -119,7 +122,10 @@ public abstract class GroupContract extends StoreContract {
     assertThat(groups.start(topUp(user(0))).told().isAccepted()).as("the lane works").isTrue();
   }
 
-  /** Whether one of them ends within a moment. A call that is not blocked ends sooner. */
+  /**
+   * Returns whether any of the futures completes within 50 ms, which is long enough for a call that
+   * is not blocked.
+   */
   static boolean oneEndsInAMoment(Stream<? extends CompletableFuture<?>> futures) {
     CompletableFuture<?> first =
         CompletableFuture.anyOf(futures.toArray(CompletableFuture<?>[]::new));
@@ -135,7 +141,7 @@ public abstract class GroupContract extends StoreContract {
     }
   }
 
-  /** The result of a stage. */
+  /** Waits for the stage and returns its result, or rethrows its exception. */
   static <R> R get(CompletionStage<R> stage) {
     try {
       return stage.toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
@@ -147,7 +153,7 @@ public abstract class GroupContract extends StoreContract {
     }
   }
 
-  /** The failure of a stage, or null if it has a result. */
+  /** Waits for the stage and returns its exception, or null if it completed normally. */
   static Throwable failure(CompletionStage<?> stage) {
     return get(
         stage.handle(

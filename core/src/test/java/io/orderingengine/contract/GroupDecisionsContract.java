@@ -34,15 +34,16 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each command of a group sees the changes of those before it, as if each had run alone, and a
- * failing one does not affect the others. The end of each test checks that everything adds up.
+ * Tests that each command in a group sees the changes of the earlier commands, as if they had run
+ * one by one, and that a failing command does not affect the others. The base class audits the
+ * store after each test.
  */
 public abstract class GroupDecisionsContract extends GroupContract {
   private OrderingEngine engine() {
     return groups.engine();
   }
 
-  /** Makes the calls in one group, and returns their results. */
+  /** Runs the calls, asserts that they formed a single group, and returns their outcomes. */
   @SafeVarargs
   private List<Outcome<?>> toldTogether(Supplier<Outcome<?>>... calls) {
     List<Outcome<?>> told = told(together(calls));
@@ -59,7 +60,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void aStockOfThreeIsSoldThreeTimes() {
+  void groupCannotOversellStock() {
     ProductOptionId red = option(10, 3);
     UserId ada = user(100);
     Supplier<Outcome<?>> buy = checkout(cart(ada, red, 1));
@@ -72,7 +73,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void aBalanceIsSpentOnce() {
+  void groupCannotOverdrawBalance() {
     UserId ada = user(10);
     Supplier<Outcome<?>> buy = checkout(cart(ada, option(4, 9), 1));
     List<Outcome<?>> told =
@@ -84,7 +85,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void aCouponIsIssuedToItsLimit() {
+  void groupCannotIssueMoreCouponsThanRemain() {
     CouponId coupon = coupon(1, 2);
     List<UserId> users = users(4);
     List<Calling<Outcome<?>>> calls =
@@ -99,7 +100,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void aUserIsIssuedOneCoupon() {
+  void groupIssuesCouponOncePerUser() {
     CouponId coupon = coupon(1, 2);
     UserId ada = user(0);
     Supplier<Outcome<?>> ask = () -> engine().coupons().issue(coupon, ada);
@@ -110,7 +111,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void equalKeysMakeOneOrder() {
+  void checkoutsWithSameKeyCreateOneOrder() {
     UserId ada = user(100);
     Supplier<Outcome<?>> buy = checkout(cart(ada, option(10, 5), 1), "k");
     List<Outcome<?>> told = toldTogether(buy, buy, buy);
@@ -120,7 +121,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void aKeyWithOtherArgumentsIsRejected() {
+  void sameKeyWithDifferentArgumentsIsRejected() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     List<Outcome<?>> told =
@@ -133,9 +134,9 @@ public abstract class GroupDecisionsContract extends GroupContract {
     assertThat(stock(red)).isEqualTo(2);
   }
 
-  /** A key whose first command was refused is free for the next. */
+  /** A later command in the group can use the key of a rejected command. */
   @Test
-  void aRejectionDoesNotUseItsKey() {
+  void keyOfRejectedCommandCanBeReused() {
     UserId ada = user(0);
     ProductOptionId red = option(10, 5);
     List<Outcome<?>> told =
@@ -147,7 +148,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void anExternalIdIsTakenByTheFirst() {
+  void secondOrderWithSameExternalIdIsRejected() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     List<Outcome<?>> told =
@@ -159,7 +160,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void oneUserIsRegisteredUnderOneExternalId() {
+  void registrationsWithSameExternalIdCreateOneUser() {
     NewUser ada = NewUser.named("Ada").externalId("u-1");
     Supplier<Outcome<?>> register = () -> engine().users().register(ada);
     List<Outcome<?>> told = toldTogether(register, register);
@@ -168,7 +169,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void anIssuedCouponIsUsedOnce() {
+  void groupCannotSpendCouponTwice() {
     UserId ada = user(100);
     IssuedCouponId mine = issued(ada, 3);
     ProductOptionId red = option(10, 5);
@@ -178,9 +179,12 @@ public abstract class GroupDecisionsContract extends GroupContract {
     assertThat(balance(ada)).isEqualTo(93);
   }
 
-  /** The coupon of a cancelled order is used again, and asked for again, in the same group. */
+  /**
+   * One group cancels an order, spends its coupon again, and tries to issue the coupon to the same
+   * user again.
+   */
   @Test
-  void aCouponReturnedByACancellationCanBeUsedAgain() {
+  void couponReleasedByCancellationIsReusableInSameGroup() {
     UserId ada = user(100);
     CouponId coupon = coupon(3, 1);
     IssuedCouponId mine = engine.coupons().issue(coupon, ada).orElseThrow().id();
@@ -200,7 +204,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
 
   @Test
   @SuppressWarnings("deprecation")
-  void aNewPriceIsPaidAtOnce() {
+  void priceChangeAppliesToLaterCheckoutsInGroup() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     List<Outcome<?>> told =
@@ -217,7 +221,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void anOptionTakenOffSaleIsNoLongerSold() {
+  void takingOptionOffSaleRejectsLaterCheckoutsInGroup() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     List<Outcome<?>> told =
@@ -233,7 +237,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void newStockIsSoldAtOnce() {
+  void addedStockIsAvailableToLaterCheckoutsInGroup() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 0);
     List<Outcome<?>> told =
@@ -247,7 +251,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void anOrderIsPaidAndCancelledAndItsEventsAreInOrder() {
+  void payAndCancelInOneGroupWriteEventsInSequence() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().place(cart(ada, red, 2)).orElseThrow().id();
@@ -269,7 +273,10 @@ public abstract class GroupDecisionsContract extends GroupContract {
         .containsExactly(1L, 2L, 3L);
   }
 
-  /** Rows that throw when one user's balance is looked at: a decision that fails. */
+  /**
+   * Returns a row interceptor that throws when the given user's balance is looked up, so that this
+   * user's decision fails.
+   */
   private static UnaryOperator<Rows> failingFor(UserId user, Supplier<? extends Throwable> what) {
     return rows ->
         new BentRows(rows) {
@@ -302,14 +309,14 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  void aDecisionThatThrowsHarmsNoOther() {
+  void exceptionInDecisionFailsOnlyThatCommand() {
     assertFailsAlone(1, () -> new IllegalStateException("planted"));
     assertFailsAlone(0, () -> new IllegalStateException("planted"));
     assertFailsAlone(3, () -> new ArithmeticException("planted"));
   }
 
   @Test
-  void aDecisionThatThrowsAnErrorHarmsNoOther() {
+  void errorInDecisionFailsOnlyThatCommand() {
     assertFailsAlone(2, () -> new LinkageError("planted"));
     assertFailsAlone(0, () -> new LinkageError("planted"));
   }

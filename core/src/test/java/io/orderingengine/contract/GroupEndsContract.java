@@ -22,7 +22,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Commands that are not run: too late, after the close, or from inside another. */
+/**
+ * Tests closing the engine, and commands that never run because they time out in the queue, arrive
+ * after {@code close()}, or are called from inside another command.
+ */
 public abstract class GroupEndsContract extends GroupContract {
   private static final Duration SHORT = Duration.ofSeconds(1);
 
@@ -31,7 +34,7 @@ public abstract class GroupEndsContract extends GroupContract {
   }
 
   @Test
-  void closeFinishesTheRunningGroupFailsTheQueuedAndRefusesTheNext() {
+  void closeFinishesRunningGroupAndFailsQueuedAndNewCommands() {
     groups = open(ONE_LANE, builder -> builder.executor(task -> new Thread(task).start()));
     List<UserId> users = users(4);
     ProductOptionId red = option(0, 5);
@@ -62,9 +65,9 @@ public abstract class GroupEndsContract extends GroupContract {
     return null;
   }
 
-  /** Close returns even if the store never does. */
+  /** {@code close()} must return even if the store hangs. */
   @Test
-  void closeWaitsNoLongerThanACommandMayTake() {
+  void closeStopsWaitingAfterCommandTimeout() {
     groups = open(ONE_LANE, builder -> builder.commandTimeout(SHORT));
     Hold read = groups.holdAt(Step.READ);
     groups.start(topUp(user(0)));
@@ -74,9 +77,9 @@ public abstract class GroupEndsContract extends GroupContract {
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(SHORT);
   }
 
-  /** It waits like any other, and does not spin. */
+  /** An interrupted thread must block in {@code close()} rather than busy-wait. */
   @Test
-  void anInterruptedThreadAlsoWaitsOnClose() {
+  void closeOnInterruptedThreadWaitsWithoutSpinning() {
     groups = open(ONE_LANE, builder -> builder.commandTimeout(SHORT));
     Hold read = groups.holdAt(Step.READ);
     groups.start(topUp(user(0)));
@@ -95,7 +98,7 @@ public abstract class GroupEndsContract extends GroupContract {
   }
 
   @Test
-  void aCommandThatWaitsTooLongFailsWithoutRunning() {
+  void commandThatTimesOutInQueueNeverRuns() {
     groups = open(ONE_LANE, builder -> builder.commandTimeout(SHORT));
     UserId ada = user(10);
     ProductOptionId red = option(1, 5);
@@ -115,7 +118,7 @@ public abstract class GroupEndsContract extends GroupContract {
   }
 
   @Test
-  void lateCommandsDoNotDelayOthers() {
+  void timedOutCommandsDoNotBlockLaterCommands() {
     Duration aWhile = Duration.ofSeconds(3);
     groups = open(ONE_LANE, builder -> builder.commandTimeout(aWhile));
     UserId ada = user(10);
@@ -132,9 +135,12 @@ public abstract class GroupEndsContract extends GroupContract {
     assertThat(stock(red)).isEqualTo(3);
   }
 
-  // calls from inside
+  // Reentrant calls
 
-  /** Calls commands back, and keeps what each was refused with. */
+  /**
+   * Submits one blocking and one asynchronous command, and collects the exceptions that they fail
+   * with.
+   */
   private static void callBack(OrderingEngine engine, UserId user, Queue<Throwable> refusals) {
     try {
       engine.balances().topUp(user, Money.of(1)).orElseThrow();
@@ -152,9 +158,12 @@ public abstract class GroupEndsContract extends GroupContract {
             });
   }
 
-  /** Otherwise it would wait for the lane that it runs on. */
+  /**
+   * A reentrant command would deadlock, because it would wait for the commit thread that it is
+   * running on.
+   */
   @Test
-  void aCommandFromInsideTheStoreIsRefused() {
+  void reentrantCommandFromStoreThrows() {
     Queue<Throwable> refusals = new ConcurrentLinkedQueue<>();
     UserId ada = user(0);
     groups.staged().at(Step.COMMIT, any -> callBack(groups.engine(), ada, refusals));

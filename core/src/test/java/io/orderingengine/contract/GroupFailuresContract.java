@@ -30,19 +30,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the members of a failing group get, and what is retried. */
+/** Tests how a failing group is retried or split, and which result each of its commands gets. */
 public abstract class GroupFailuresContract extends GroupContract {
   private static final int MEMBERS = 16;
 
-  /** A group that is split is run in eight parts. */
+  /** The size of each part when the group is split into eight parts. */
   private static final int PAIR = MEMBERS / 8;
 
   private static final int MAX_RUNS = 100;
 
-  /** The sizes of groups when one of the third pair breaks whatever it is in. */
+  /**
+   * The expected sequence of group sizes when the member at index 5 fails every group that contains
+   * it: the whole group is split into pairs, and the third pair into single commands.
+   */
   private static final Integer[] FIFTH_ALONE = {16, 2, 2, 2, 1, 1, 2, 2, 2, 2, 2};
 
-  /** Each member is one of these users, and tops up the balance by one. */
+  /** The group's members. Each user's command tops up that user's balance by one. */
   private List<UserId> users;
 
   private List<Calling<Outcome<?>>> topUpTogether() {
@@ -65,7 +68,9 @@ public abstract class GroupFailuresContract extends GroupContract {
     return calls;
   }
 
-  /** So many times throws in a group that has all members. */
+  /**
+   * Returns a fault that throws the first {@code times} times that the whole, unsplit group runs.
+   */
   private static Consumer<Seen> failing(int times, Supplier<? extends Throwable> failure) {
     Consumer<Seen> failing = StagedStore.failing(times, failure);
     return group -> {
@@ -84,7 +89,10 @@ public abstract class GroupFailuresContract extends GroupContract {
     users.forEach(user -> assertThat(balance(user)).isEqualTo(1));
   }
 
-  /** Each has the same failure, nothing was written, and the lane goes on. */
+  /**
+   * Asserts that all calls failed with the given exception, that no balance changed, and that the
+   * commit thread still works.
+   */
   private void assertAllFail(
       List<Calling<Outcome<?>>> calls, Class<? extends Throwable> failure, String message) {
     assertThat(calls)
@@ -101,30 +109,30 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   @Test
-  void aConflictRunsTheWholeGroupAgain() {
+  void conflictRetriesWholeGroup() {
     assertRunAgain(Step.READ);
     assertRunAgain(Step.COMMIT);
   }
 
   /**
-   * The first command that is accepted makes the engine reserve ids, in the middle of its group.
+   * The first accepted command makes the engine reserve ids while the group is still being decided.
    */
   @Test
-  void aGroupThatGetsNoIdsRunsAgain() {
+  void conflictDuringIdReservationRetriesWholeGroup() {
     assertRunAgain(Step.RESERVE);
   }
 
   @Test
-  void withoutIdsACommandFailsAsTheStoreDoes() {
+  void failedIdReservationFailsCommandsWithStoreException() {
     List<Calling<Outcome<?>>> calls =
         topUpWhere(Step.RESERVE, StagedStore.failing(1_000, () -> new StoreException("planted")));
     groups.staged().at(Step.RESERVE, any -> {});
     assertAllFail(calls, StoreException.class, "planted");
   }
 
-  /** A caller would repeat a top-up that is reported as failed. */
+  /** The top-up has committed. If it were reported as failed, the caller would repeat it. */
   @Test
-  void aTopUpWhoseResultCannotBeReadHasAnUnknownOutcome() {
+  void failedResultReadAfterCommitGivesUnknownOutcome() {
     for (Grouping grouping : List.of(ONE_LANE, Grouping.none())) {
       groups = open(grouping, builder -> builder);
       UserId user = user(0);
@@ -136,21 +144,27 @@ public abstract class GroupFailuresContract extends GroupContract {
     }
   }
 
-  /** A failure after which the thread does not pause: it is woken before it sleeps. */
+  /**
+   * Returns {@code failure} after unparking the current thread, so that the backoff before the
+   * retry ends immediately.
+   */
   private static Throwable atOnce(Throwable failure) {
     LockSupport.unpark(Thread.currentThread());
     return failure;
   }
 
   @Test
-  void aGroupIsRunAHundredTimesAtMost() {
+  void conflictingGroupIsTriedAtMostHundredTimes() {
     List<Calling<Outcome<?>>> calls =
         topUpWhere(Step.READ, failing(1_000, () -> atOnce(new StoreConflictException("planted"))));
     assertThat(sizesSeen()).hasSize(MAX_RUNS).containsOnly(MEMBERS);
     assertAllFail(calls, StoreConflictException.class, "planted");
   }
 
-  /** Refuses to commit for one member, and asserts that it fails alone. */
+  /**
+   * Injects a fault at {@code step} into every group that contains the member. Asserts that only
+   * this member fails, and that the groups had the given sizes.
+   */
   private void assertOneFails(
       Step step, int member, Supplier<? extends Throwable> failure, Integer... sizes) {
     Consumer<Seen> refusing = StagedStore.failing(1_000, failure);
@@ -176,19 +190,22 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   @Test
-  void splittingFindsTheMemberThatCannotBeWritten() {
+  void splittingIsolatesCommandWhoseCommitFails() {
     assertOneFails(Step.COMMIT, 5, () -> new StoreException("planted"), FIFTH_ALONE);
   }
 
   @Test
-  void splittingFindsAFailingFirstMember() {
+  void splittingIsolatesFailingFirstCommand() {
     assertOneFails(
         Step.COMMIT, 0, () -> new StoreException("planted"), 16, 2, 1, 1, 2, 2, 2, 2, 2, 2, 2);
   }
 
-  /** Each group is tried twice, and its one member like any command that loses against others. */
+  /**
+   * A group that contains the failing member is tried twice before it is split. The member then
+   * runs alone up to the retry limit, like any command whose guard keeps failing.
+   */
   @Test
-  void splittingFindsAGuardThatAlwaysFails() {
+  void splittingIsolatesCommandWhoseGuardAlwaysFails() {
     Stream<Integer> groups = Stream.of(16, 16, 2, 2, 2, 2, 2, 2, 2, 2, 2, 1);
     Stream<Integer> alone = Stream.generate(() -> 1).limit(MAX_RUNS);
     assertOneFails(
@@ -205,35 +222,40 @@ public abstract class GroupFailuresContract extends GroupContract {
     assertThat(sizesSeen()).containsExactly(sizes);
   }
 
-  /** Another transaction came first: the group reads and decides again. */
+  /**
+   * A failed guard means that another transaction committed first, so the group reads and decides
+   * again.
+   */
   @Test
-  void aGuardThatFailsOnceRunsTheGroupAgain() {
+  void firstGuardFailureRetriesWholeGroup() {
     assertGuardFails(1, MEMBERS, MEMBERS);
   }
 
   @Test
-  void aGuardThatFailsTwiceSplitsTheGroup() {
+  void secondGuardFailureSplitsGroup() {
     assertGuardFails(2, 16, 16, 2, 2, 2, 2, 2, 2, 2, 2);
   }
 
-  /** A command that names invalid rows breaks the read of its group. */
+  /** A single command that requests invalid rows can make the read fail for its whole group. */
   @Test
-  void splittingFindsTheMemberThatCannotBeRead() {
+  void splittingIsolatesCommandWhoseReadFails() {
     assertOneFails(Step.READ, 5, () -> new StoreException("planted"), FIFTH_ALONE);
   }
 
-  /** The timeout names no row, so any member could be the cause. */
+  /** The timeout does not identify a row, so any member could be the cause. */
   @Test
-  void aTimeoutSplitsTheGroup() {
+  void commitTimeoutSplitsGroup() {
     List<Calling<Outcome<?>>> calls =
         topUpWhere(Step.COMMIT, failing(1, () -> new StoreTimeoutException("planted")));
     assertToppedUp(calls);
     assertThat(sizesSeen()).containsExactly(16, 2, 2, 2, 2, 2, 2, 2, 2);
   }
 
-  /** As for a key that another transaction has written and not committed. */
+  /**
+   * Simulates waiting for a unique key that another transaction has inserted but not yet committed.
+   */
   @Test
-  void aCommandThatWaitsForAnUnknownRowWaitsAlone() {
+  void commandBlockedByUnidentifiedLockIsRetriedAlone() {
     List<UserId> members = users(MEMBERS);
     long patient = members.get(5).value();
     Consumer<Seen> timeouts = StagedStore.failing(4, () -> new StoreTimeoutException("planted"));
@@ -252,7 +274,7 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   @Test
-  void aLockedRowDelaysOnlyTheCommandsThatNeedIt() {
+  void lockedRowDelaysOnlyCommandsThatNeedIt() {
     List<UserId> members = users(MEMBERS);
     UserId wanted = members.get(5);
     groups.staged().holdBalances(RowIds.of(wanted.value()));
@@ -269,7 +291,7 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   @Test
-  void aCommandThatWaitsForALockedRowTimesOut() {
+  void commandWaitingForLockedRowTimesOut() {
     groups = open(ONE_LANE, builder -> builder.commandTimeout(Duration.ofMillis(300)));
     UserId ada = user(0);
     groups.staged().holdBalances(RowIds.of(ada.value()));
@@ -283,7 +305,7 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   @Test
-  void aBugInTheStoreFailsAllMembers() {
+  void unexpectedStoreExceptionFailsWholeGroup() {
     List<Calling<Outcome<?>>> calls =
         topUpWhere(Step.COMMIT, failing(1, () -> new IllegalStateException("planted")));
     assertThat(sizesSeen()).containsExactly(MEMBERS);
@@ -291,7 +313,7 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   @Test
-  void anUnknownOutcomeIsReportedToAllAndNotRetried() {
+  void unknownOutcomeIsReportedToAllCallersWithoutRetry() {
     List<Calling<Outcome<?>>> calls =
         topUpWhere(Step.END, failing(1, () -> new OutcomeUnknownException("planted", null)));
     assertThat(calls)
@@ -320,14 +342,14 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   @Test
-  void anErrorLeavesTheOutcomeUnknown() {
+  void errorThrownByStoreGivesUnknownOutcome() {
     assertErrorLeavesTheOutcomeUnknown(Step.READ);
     assertErrorLeavesTheOutcomeUnknown(Step.COMMIT);
   }
 
-  /** In parts as well: those that were committed before are answered as what they are. */
+  /** After a split, the commands in parts that have already committed must still report success. */
   @Test
-  void anErrorInOnePartDoesNotAffectCommittedParts() {
+  void errorAfterSplitDoesNotAffectCommittedParts() {
     groups
         .staged()
         .at(
@@ -349,13 +371,16 @@ public abstract class GroupFailuresContract extends GroupContract {
     assertThat(calls.get(MEMBERS - 1).failure()).isInstanceOf(OutcomeUnknownException.class);
   }
 
-  // random faults
+  // Random faults
 
   private static final int CALLERS = 32;
   private static final int CALLS = 6;
   private static final int FAULTS = 60;
 
-  /** Fails many groups at random, until the given number has failed. */
+  /**
+   * Returns a fault injector that fails half of all groups at random, until the shared budget
+   * {@code left} is used up.
+   */
   private static Consumer<Seen> storm(
       long seed, AtomicInteger left, List<Supplier<? extends Throwable>> faults) {
     var random = new Random(seed);
@@ -370,11 +395,11 @@ public abstract class GroupFailuresContract extends GroupContract {
     };
   }
 
-  /** A call under random faults, and its result. */
+  /** The outcome or exception of one call made under random faults. */
   private record CallResult(UserId user, String key, Outcome<?> outcome, Throwable failure) {}
 
   @Test
-  void underRandomFaultsEachCallGetsOneResultThatMatchesTheRows() {
+  void resultsMatchStoredOrdersUnderRandomFaults() {
     groups = open(Grouping.of(2, 60), builder -> builder);
     ProductOptionId red = option(1, 100);
     List<UserId> buyers = IntStream.range(0, CALLERS).mapToObj(i -> user(4)).toList();
@@ -458,7 +483,7 @@ public abstract class GroupFailuresContract extends GroupContract {
   }
 
   @Test
-  void eachMemberGetsAnExceptionThatPointsAtItsCaller() {
+  void eachCallerGetsOwnExceptionWithItsStackTrace() {
     var cause = new IllegalStateException("the disk is full");
     var shared = new StoreException("the commit failed", cause);
     List<Throwable> failures =

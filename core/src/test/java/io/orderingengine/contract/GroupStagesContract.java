@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
-/** Commands that no thread waits for: who runs them, and where their stages complete. */
+/** Tests which threads run asynchronous commands and complete their {@code CompletionStage}s. */
 public abstract class GroupStagesContract extends GroupContract {
   private static final String TASK = "host-task";
 
@@ -22,7 +22,7 @@ public abstract class GroupStagesContract extends GroupContract {
   }
 
   @Test
-  void theEngineRunsTheGroupAndTheHostsExecutorCompletesItsStages() {
+  void asyncCommandsRunOnCommitThreadAndCompleteOnExecutor() {
     ExecutorService pool = Executors.newFixedThreadPool(2, work -> new Thread(work, TASK));
     groups = open(ONE_LANE, builder -> builder.executor(pool));
     UserId ada = user(10);

@@ -13,8 +13,9 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * An engine whose commands are grouped as a test needs it: it occupies a lane with a command that
- * changes nothing, queues the calls one by one, and then releases the lane.
+ * Wraps an engine so that a test can control which commands form a group. The harness blocks a
+ * commit thread with a command that changes nothing, queues the test's calls one by one, and then
+ * releases the thread.
  */
 public final class GroupedEngine implements AutoCloseable {
   private static final UserId NOBODY = UserId.of(Long.MAX_VALUE);
@@ -39,12 +40,12 @@ public final class GroupedEngine implements AutoCloseable {
     return engine;
   }
 
-  /** Lets commands see their rows through this. */
+  /** Passes the result of every read through {@code lens} before commands see it. */
   public void seeThrough(UnaryOperator<Rows> lens) {
     staged.through(lens);
   }
 
-  /** How many groups there were since the lane was taken. */
+  /** Returns the number of groups that have started since the commit thread was last blocked. */
   public int groups() {
     return staged.seen().size();
   }
@@ -53,7 +54,7 @@ public final class GroupedEngine implements AutoCloseable {
     return staged;
   }
 
-  /** Holds each group that comes to the step. */
+  /** Returns a gate that blocks every group that reaches {@code step}. */
   Hold holdAt(Step step) {
     var hold = new Hold();
     holds.add(hold);
@@ -61,7 +62,10 @@ public final class GroupedEngine implements AutoCloseable {
     return hold;
   }
 
-  /** Takes a lane, with a command that has read and will be refused. */
+  /**
+   * Blocks a commit thread until the returned gate is released. The blocking command is a top-up
+   * for an unknown user, so it is rejected and writes nothing.
+   */
   Hold takeLane() {
     Hold hold = holdAt(Step.DECIDE);
     start(() -> engine.balances().topUp(NOBODY, Money.of(1)));
@@ -74,14 +78,17 @@ public final class GroupedEngine implements AutoCloseable {
     return new Calling<>(call);
   }
 
-  /** Makes a call that has to wait for a lane, or is answered without one. */
+  /** Starts a call, and waits until it is queued for a commit thread or has returned. */
   <R> Calling<R> queue(Supplier<R> call) {
     Calling<R> queued = start(call);
     queued.awaitQueuedOrDone();
     return queued;
   }
 
-  /** Makes calls that come in this order while the one lane is taken: they are the next group. */
+  /**
+   * Queues the calls in order while the only commit thread is blocked, so that they form the next
+   * group.
+   */
   public <R> List<Calling<R>> together(List<? extends Supplier<R>> calls) {
     Hold lane = takeLane();
     List<Calling<R>> queued = new ArrayList<>();
@@ -92,7 +99,7 @@ public final class GroupedEngine implements AutoCloseable {
     return queued;
   }
 
-  /** Lets all go that are held. */
+  /** Releases all blocked groups and closes the engine. */
   @Override
   public void close() {
     holds.forEach(Hold::letGo);

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** How groups form: who shares a commit with whom, and when they are answered. */
+/** Tests which commands share a commit, and when their callers get their results. */
 public abstract class GroupsContract extends GroupContract {
   private List<Calling<Outcome<?>>> topUpTogether(List<UserId> users) {
     return together(users.stream().map(this::topUp).collect(Collectors.toList()));
@@ -29,7 +29,7 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   @Test
-  void aLoneCommandRunsAtOnceOnAThreadOfTheEngine() {
+  void singleCommandRunsImmediatelyOnCommitThread() {
     List<UserId> users = users(3);
     users.forEach(user -> assertThat(topUp(user).get().isAccepted()).isTrue());
     assertThat(groupsSeen()).isEqualTo(ids(users).stream().map(List::of).toList());
@@ -37,7 +37,7 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   @Test
-  void commandsThatArriveWhileTheLaneIsBusyShareOneTransaction() {
+  void commandsQueuedBehindBusyCommitThreadShareOneTransaction() {
     List<UserId> users = users(5);
     List<Calling<Outcome<?>>> calls = topUpTogether(users);
     assertThat(accepted(calls)).containsOnly(true);
@@ -46,7 +46,7 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   @Test
-  void aGroupDoesNotExceedItsRowLimit() {
+  void groupDoesNotExceedRowLimit() {
     groups = open(Grouping.of(1, 2 * ROWS_OF_A_TOP_UP), builder -> builder);
     List<UserId> users = users(6);
     List<Calling<Outcome<?>>> calls = topUpTogether(users);
@@ -65,7 +65,7 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   @Test
-  void aCommandAboveTheRowLimitRunsAlone() {
+  void commandAboveRowLimitRunsAlone() {
     groups = open(Grouping.of(1, 2 * ROWS_OF_A_TOP_UP), builder -> builder);
     List<UserId> users = users(4);
     Checkout cart = Checkout.by(users.get(1));
@@ -81,7 +81,7 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   @Test
-  void twoLanesRunTwoGroupsSideBySideAndAThirdWaits() {
+  void twoCommitThreadsRunTwoGroupsWhileThirdWaits() {
     groups = open(Grouping.of(2, 1_000), builder -> builder);
     List<UserId> users = users(3);
     Hold lanes = groups.holdAt(Step.READ);
@@ -99,9 +99,9 @@ public abstract class GroupsContract extends GroupContract {
     assertThat(groups.staged().seen()).hasSize(3);
   }
 
-  /** Though it would not be worth a lane of its own, as long as commits are quick. */
+  /** While commits are fast, a single command would normally not get a commit thread of its own. */
   @Test
-  void aFreeLaneTakesCommandsThatWaitForABusyOne() {
+  void idleCommitThreadTakesCommandWhileOtherThreadIsBlocked() {
     groups = open(Grouping.of(2, 1_000), builder -> builder);
     List<UserId> users = users(8);
     Hold lanes = groups.holdAt(Step.READ);
@@ -129,9 +129,9 @@ public abstract class GroupsContract extends GroupContract {
     assertThat(accepted(calls)).containsOnly(true);
   }
 
-  /** A lane that was given back is free again, and not twice. */
+  /** A released commit thread must become available again exactly once. */
   @Test
-  void lanesAreNeitherLostNorDuplicated() {
+  void commitThreadsAreNeitherLeakedNorDuplicated() {
     for (int round = 0; round < 3; round++) {
       assertThat(accepted(topUpTogether(users(2)))).containsOnly(true);
       assertThat(groupsSeen()).as("groups in round %d", round).hasSize(1);
@@ -163,7 +163,7 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   @Test
-  void aGroupGetsItsResultsWhileTheNextOneRuns() {
+  void groupResultsAreDeliveredWhileNextGroupRuns() {
     groups = open(Grouping.of(1, ROWS_OF_A_TOP_UP), builder -> builder);
     List<UserId> users = users(2);
     Hold lane = groups.takeLane();
@@ -181,7 +181,7 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   @Test
-  void anInterruptedCallerGetsItsResultAndKeepsItsFlag() {
+  void interruptedCallerGetsResultAndKeepsInterruptFlag() {
     List<UserId> users = users(2);
     Hold lane = groups.takeLane();
     List<Calling<Outcome<?>>> calls =
@@ -196,7 +196,7 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   @Test
-  void anInterruptDoesNotDisturbARunningGroup() {
+  void interruptDoesNotAffectRunningGroup() {
     List<UserId> users = users(3);
     Hold lane = groups.takeLane();
     List<Calling<Outcome<?>>> calls = users.stream().map(u -> groups.queue(topUp(u))).toList();

@@ -16,28 +16,34 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 /**
- * Planted bug: overwrites concurrent changes with values computed from the row that was read. Read,
- * compute, write: the classic lost update.
+ * Seeded bug: skips the guards, and so overwrites concurrent changes with values computed from a
+ * stale row. This is the classic lost update.
  */
 final class GuardForgettingStore extends PlantedStore {
   private final Predicate<MutableColumn<?>> isForgotten;
   private final ReentrantLock oneAtATime = new ReentrantLock();
 
-  /** The time that was written last, by column and id: the good store would keep the latest. */
+  /**
+   * The last value written to each time column, keyed by column and row id. Reads return this
+   * value, because the delegate keeps the later time and would hide the bug.
+   */
   private final Map<List<Object>, Object> times = new ConcurrentHashMap<>();
 
-  /** A store that guards nothing. */
+  /** Creates a store that skips the guards of all columns. */
   GuardForgettingStore(OrderingStore store) {
     this(store, any -> true);
   }
 
-  /** A store that forgets some columns and guards the others. */
+  /** Creates a store that skips the guards of the matching columns only. */
   GuardForgettingStore(OrderingStore store, Predicate<MutableColumn<?>> isForgotten) {
     super(store);
     this.isForgotten = isForgotten;
   }
 
-  /** One at a time, so that the good store finds the rows as they were looked up for it. */
+  /**
+   * Serializes commits, so that no row changes between {@link #bent} reading it and the delegate
+   * updating it.
+   */
   @Override
   public void commit(Changes changes) {
     meet();
@@ -49,14 +55,17 @@ final class GuardForgettingStore extends PlantedStore {
     }
   }
 
-  /** The update as if it had seen the present values: the good store cannot object. */
+  /**
+   * Returns the update with the row's current values as its expected values, so that the delegate's
+   * guards pass.
+   */
   @Override
   <R extends Row> Update<R> bent(Table<R> table, Update<R> update) {
     long id = update.before().id();
     R present = store().queries().find(table, id);
     R before = update.before();
     if (present == null) {
-      return update; // of a row that the same commit inserts
+      return update; // the same commit inserts the row
     }
     for (MutableColumn<R> column : MutableColumn.of(table)) {
       if (isForgotten.test(column)) {

@@ -30,18 +30,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Updates of rows that have changed since they were read. The {@link Kind} of each column
- * determines the result. Each test restores what it has changed, for the proof at the end.
+ * Tests updates of rows that have changed since they were read. The {@link Kind} of each column
+ * determines the result. Each test undoes its changes, so that the audit after the test passes.
  */
 public abstract class GuardsContract extends StoreContract {
-  /** What every counter begins with. */
+  /** The initial value of every counter column. */
   private static final long FIVE = 5;
 
   static Stream<MutableColumn<?>> mutableColumns() {
     return MutableColumn.all();
   }
 
-  /** Adds one row to each table that has columns to guard. */
+  /** Adds one row to each table that has guarded columns. */
   final void addRows() {
     UserId ada = user(FIVE);
     CouponId coupon = coupon(1, FIVE + 1);
@@ -58,7 +58,10 @@ public abstract class GuardsContract extends StoreContract {
     delayEvents();
   }
 
-  /** The one row of a table, as commands read it. */
+  /**
+   * Returns the table's first row, read through {@code OrderingStore.read} as a command would read
+   * it.
+   */
   private <R extends Row> R present(Table<R> table) {
     long id = store.queries().chunk(table, 0, 1).get(0).id();
     return store.read(RowKeys.builder().row(table, id).build()).find(table, id);
@@ -82,12 +85,15 @@ public abstract class GuardsContract extends StoreContract {
 
   @ParameterizedTest
   @MethodSource("mutableColumns")
-  void eachColumnIsGuardedByItsKind(MutableColumn<?> column) {
+  void eachColumnIsGuardedAccordingToItsKind(MutableColumn<?> column) {
     addRows();
     assertGuarded(column);
   }
 
-  /** Asserts it for the one row of the column's table. */
+  /**
+   * Asserts that the store guards the column as its {@link Kind} requires, using the table's first
+   * row.
+   */
   final <R extends Row> void assertGuarded(MutableColumn<R> column) {
     R seen = present(column.table());
     switch (column.guard()) {
@@ -97,7 +103,10 @@ public abstract class GuardsContract extends StoreContract {
     }
   }
 
-  /** Differences add up; one that would take the number out of its range is refused. */
+  /**
+   * Asserts that the differences of stale updates accumulate, and that an update fails if the
+   * counter would become negative or overflow.
+   */
   private <R extends Row> void assertCounter(MutableColumn<R> column, R five) {
     Table<R> table = column.table();
     commit(table, five, column.with(five, 3L));
@@ -110,7 +119,10 @@ public abstract class GuardsContract extends StoreContract {
     assertRefused(column, zero, column.with(zero, Long.MAX_VALUE));
   }
 
-  /** Refused is also an update that wants what the row has by now, and one that changes nothing. */
+  /**
+   * Asserts that an update based on a stale value fails, even if it writes the current value or
+   * changes nothing.
+   */
   private <R extends Row> void assertState(MutableColumn<R> column, R seen) {
     R stale = column.with(seen, another(column.column(), seen));
     assertRefused(column, stale, seen);
@@ -121,7 +133,10 @@ public abstract class GuardsContract extends StoreContract {
     commit(column.table(), changed, seen);
   }
 
-  /** Databases require that an order's discount and payment amount add up to its total. */
+  /**
+   * Adjusts an order's other amount so that discount and payment amount still add up to the total,
+   * as the databases' constraints require. Returns other rows unchanged.
+   */
   private static <R extends Row> R balanced(MutableColumn<R> changed, R row) {
     List<String> amounts = List.of("discount_amount", "payment_amount");
     if (!(row instanceof OrderRow order) || !amounts.contains(changed.column().name())) {
@@ -135,7 +150,7 @@ public abstract class GuardsContract extends StoreContract {
     return other.with(row, order.totalAmount() - (long) changed.get(row));
   }
 
-  /** The later time stays, whoever writes last. */
+  /** Asserts that the column keeps the latest time, regardless of the order of the writes. */
   private <R extends Row> void assertTime(MutableColumn<R> column, R seen) {
     assertLatest(column, seen, 2, 2);
     assertLatest(column, seen, 1, 2);
@@ -150,7 +165,7 @@ public abstract class GuardsContract extends StoreContract {
         .isEqualTo(START.plusSeconds(latest));
   }
 
-  /** Another value that the checks of a database allow. */
+  /** Returns a different value for the column that still satisfies the databases' constraints. */
   private static <R> Object another(TableColumn<R> column, R row) {
     Object value = column.get(row);
     if (column.type().isEnum()) {
@@ -164,13 +179,13 @@ public abstract class GuardsContract extends StoreContract {
       Instant later = START.plusSeconds(1);
       return later.equals(value) ? START : later;
     } else if (column.name().equals("issued_coupon_id")) {
-      return null; // no other coupon exists
+      return null; // no other issued coupon exists
     }
     return value == null ? 1L : (long) value + 1;
   }
 
   @Test
-  void fixedColumnsAreNeverWritten() {
+  void updatesNeverChangeImmutableColumns() {
     addRows();
     mutableColumns().map(MutableColumn::table).distinct().forEach(this::assertFixed);
   }
@@ -182,15 +197,21 @@ public abstract class GuardsContract extends StoreContract {
     assertThat(present(table)).as("the row of " + table).isEqualTo(seen);
   }
 
-  /** Another value in each fixed column but the id, by which the row is found. */
+  /**
+   * Returns a different value if the column is immutable, and the current value otherwise. The id
+   * is kept, because it identifies the row.
+   */
   private static <R> Object bent(TableColumn<R> column, R row) {
     boolean isFixed = column.guard() == Kind.FIXED || column.guard() == Kind.KEY;
     return isFixed && !column.name().equals("id") ? another(column, row) : column.get(row);
   }
 
-  /** Its status alone would not tell: two refunds of one order must not both pass. */
+  /**
+   * The order's status does not change here, so only its version can stop two concurrent refunds
+   * from both committing.
+   */
   @Test
-  void twoUpdatesOfOneVersionOfAnOrderDoNotBothPass() {
+  void secondUpdateOfSameOrderVersionFails() {
     addRows();
     OrderRow seen = present(Table.ORDERS);
     OrderRow next = seen.next(OrderStatus.PLACED, START);

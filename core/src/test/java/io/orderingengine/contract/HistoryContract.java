@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An order's history, with a clock that advances and with one that stands still. */
+/** Tests an order's history, with an advancing clock and with a frozen clock. */
 public abstract class HistoryContract extends StoreContract {
   private final FakeProvider provider = new FakeProvider();
   private Duration pause = Duration.ofMinutes(1);
@@ -63,7 +63,10 @@ public abstract class HistoryContract extends StoreContract {
     payments().record(order, event).orElseThrow();
   }
 
-  /** Returns each entry as its type, amount, changes and units, and the texts that it has. */
+  /**
+   * Checks the history's sums against the order, and returns each entry as one line: type, amount,
+   * balance change/provider change, and any units, payment id, reference and reason.
+   */
   private List<String> history() {
     List<OrderHistoryEntry> entries = engine.orders().history(order);
     Order now = engine.orders().find(order).orElseThrow();
@@ -94,7 +97,7 @@ public abstract class HistoryContract extends StoreContract {
   }
 
   @Test
-  void checkoutRefundAndCancellationNeedNoAdditionalRow() {
+  void checkoutRefundAndCancellationAppearWithoutOrderChangeRows() {
     order = engine.orders().checkout(cart(ada, mug, 4)).orElseThrow().id();
     orders()
         .withReason("dented")
@@ -152,7 +155,7 @@ public abstract class HistoryContract extends StoreContract {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void chargebackIsSettledFromTheBalanceAndReinstated(int minutes) {
+  void showsChargebackSettlementAndReinstatement(int minutes) {
     place(cart(ada, mug, 4), minutes);
     record(PaymentEvent.received("card", Money.of(100)));
     record(PaymentEvent.refunded("card", "re", Money.of(10)));
@@ -174,7 +177,7 @@ public abstract class HistoryContract extends StoreContract {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void manualRefundNamesNoPayment(int minutes) {
+  void manualRefundEntryHasNoPaymentId(int minutes) {
     place(cart(ada, mug, 4), minutes);
     record(PaymentEvent.received("card", Money.of(100)));
     orders().cancel(order).orElseThrow();
@@ -190,7 +193,7 @@ public abstract class HistoryContract extends StoreContract {
   }
 
   @Test
-  void sendingAndFailingDoNotChangeWhatIsOwed() {
+  void sentAndFailedRefundEntriesShowZeroChange() {
     place(cart(ada, mug, 4), 1);
     record(PaymentEvent.received("card", Money.of(100)));
     orders().refund(order, Money.of(30)).orElseThrow();
@@ -207,7 +210,7 @@ public abstract class HistoryContract extends StoreContract {
   }
 
   @Test
-  void latePaymentDoesNotMoveTheExpiry() {
+  void latePaymentDoesNotChangeTimeOfExpiryEntry() {
     place(cart(ada, mug, 4).fromBalance(Money.of(30)), 60);
     clock.advance(pause);
     expire(engine);
@@ -218,7 +221,7 @@ public abstract class HistoryContract extends StoreContract {
   }
 
   @Test
-  void chargebackThatWasReportedFirstFollowsItsPayment() {
+  void earlyChargebackIsListedAfterItsPayment() {
     place(cart(ada, mug, 4), 1);
     record(PaymentEvent.reversed("card", "dp", Money.of(100)));
     assertThat(history()).containsExactly("PLACED 100 0/0 4x");
@@ -245,7 +248,7 @@ public abstract class HistoryContract extends StoreContract {
   }
 
   @Test
-  void heldAmountsAreWhatACancellationGivesBack() {
+  void cancellationEntryRefundsTheHeldAmounts() {
     place(cart(ada, mug, 4).fromBalance(Money.of(5)), 1);
     Order partlyPaid = receive(engine, order, "card", 5);
     assertThat(List.of(partlyPaid.heldFromBalance(), partlyPaid.heldFromProviders()))
@@ -256,7 +259,7 @@ public abstract class HistoryContract extends StoreContract {
   }
 
   @Test
-  void refundDuringTheReadIsShownWhole() {
+  void refundCommittedDuringHistoryReadAppearsCompletely() {
     order = engine.orders().checkout(cart(ada, mug, 4)).orElseThrow().id();
     var overtaken = new OvertakingStore(store);
     overtaken.beforeTheNextQuery(

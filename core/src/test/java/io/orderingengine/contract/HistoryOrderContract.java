@@ -17,7 +17,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An order's history if the clock stands still, or if each process's clock is behind the last. */
+/**
+ * Tests the sequence of an order's history entries when the clock is frozen, or when each command
+ * runs on a clock that is behind the previous command's.
+ */
 public abstract class HistoryOrderContract extends StoreContract {
   private UserId ada;
   private OrderId order;
@@ -40,7 +43,9 @@ public abstract class HistoryOrderContract extends StoreContract {
     engine.maintenance().runOnce(MaintenanceTask.REFUNDS).orElseThrow();
   }
 
-  /** Returns each entry as its type, amount and changes. */
+  /**
+   * Returns each entry, formatted as {@code "<type> <amount> <balanceChange>/<providerChange>"}.
+   */
   private List<String> history() {
     return engine.orders().history(order).stream()
         .map(
@@ -55,7 +60,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
-  void refundKeepsItsCreditIfItIsSentAtOnce() {
+  void balanceCreditStaysOnRefundEntryWhenSentImmediately() {
     receive(engine, order, "card", 60);
     engine.orders().refund(order, Money.of(70)).orElseThrow();
     sendRefunds();
@@ -64,7 +69,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
-  void duplicatePaymentDoesNotTakeTheCreditOfACancellation() {
+  void balanceCreditStaysOnCancellationEntryDespiteDuplicatePayment() {
     engine.orders().pay(order).orElseThrow();
     clock.advance(Duration.ofMinutes(1));
     receive(engine, order, "card", 60);
@@ -74,7 +79,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
-  void loweredPointsAreNotPartOfACouponChange() {
+  void loweredBalancePaymentIsListedSeparatelyFromCouponChange() {
     engine.orders().applyCoupon(order, issued(ada, 10)).orElseThrow();
     engine.orders().payFromBalance(order, Money.of(15)).orElseThrow();
 
@@ -82,7 +87,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
-  void secondPaymentReleasesWhatTheBalancePaidForAChargeback() {
+  void secondPaymentEntryRefundsBalanceUsedForChargeback() {
     receive(engine, order, "card", 60);
     engine
         .payments()
@@ -95,7 +100,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
-  void reasonOfAChargebackDoesNotMoveToARefund() {
+  void chargebackReasonIsNotAttributedToRefund() {
     receive(engine, order, "card", 100);
     var chargeback = PaymentEvent.reversed("card", "dp", Money.of(10));
     engine.payments().withReason("ticket").record(order, chargeback).orElseThrow();
@@ -136,7 +141,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
-  void creditFollowsItsDebit() {
+  void balanceCreditIsListedAfterItsDebit() {
     clock.set(START);
     behind().cancel(order).orElseThrow();
 

@@ -7,7 +7,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Blocks callers until they are released one by one; interrupts do not release them. */
+/**
+ * A gate that blocks commit threads until the test releases them. Interrupts do not release them.
+ */
 final class Hold implements Consumer<Seen> {
   private static final int PATIENCE_SECONDS = 120;
   private static final int ALL = 1_000_000;
@@ -21,7 +23,7 @@ final class Hold implements Consumer<Seen> {
     free.acquireUninterruptibly();
   }
 
-  /** Waits until the given number of further callers are blocked. */
+  /** Waits until {@code count} more threads have reached the gate. */
   void awaitHeld(int count) {
     try {
       assertThat(held.tryAcquire(count, PATIENCE_SECONDS, TimeUnit.SECONDS))
@@ -36,7 +38,7 @@ final class Hold implements Consumer<Seen> {
     free.release();
   }
 
-  /** Releases all callers, and blocks none from now on. */
+  /** Releases all blocked threads, and leaves the gate open. */
   void letGo() {
     free.release(ALL);
   }

@@ -3,7 +3,7 @@ package io.orderingengine.contract;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
 
-/** Planted bug: never stores idempotency keys. */
+/** Seeded bug: never stores idempotency keys. */
 final class KeyForgettingStore extends PlantedStore {
   KeyForgettingStore(OrderingStore store) {
     super(store);

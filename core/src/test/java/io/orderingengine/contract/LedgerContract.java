@@ -33,10 +33,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Provider events, and the amounts that follow from them. */
+/** Tests how recorded payment events determine an order's amount due and pending refunds. */
 public abstract class LedgerContract extends LedgerShopContract {
   @Test
-  void paymentsInPartsPayTheOrder() {
+  void partialPaymentsAddUpToPayOrder() {
     assertThat(received("a", 300).toPay()).isEqualTo(Money.of(700));
     assertThat(received("a", 100).toPay()).isEqualTo(Money.of(700));
     Order paid = received("b", 900);
@@ -65,7 +65,7 @@ public abstract class LedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void secondChargebackLeavesNothingOwed() {
+  void returnAfterSecondChargebackLeavesNoRefundOrAmountDue() {
     received("c", 1_000);
     reversed("dp", 1_000);
     reinstated("dp", 1_000);
@@ -76,7 +76,7 @@ public abstract class LedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void refundIsOwedThroughThePaymentThatHoldsTheMoney() {
+  void refundIsAssignedToPaymentWithRemainingFunds() {
     received("a", 600);
     cancel();
     record(PaymentEvent.refunded("a", "re", Money.of(1_000)));
@@ -86,7 +86,7 @@ public abstract class LedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void clerksRefundOfTheOtherPaymentSettlesADoublePayment() {
+  void dashboardRefundOfFirstPaymentSettlesDoublePayment() {
     received("a", 1_000);
     received("b", 1_000);
     provider.refund("a", 1_000);
@@ -97,7 +97,7 @@ public abstract class LedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void paymentOfAnotherOrderNamesThatOrder() {
+  void paymentOfAnotherOrderIsRejectedWithThatOrderId() {
     received("c", 1_000);
     OrderId other = place(0);
     assertRejected(
@@ -106,7 +106,7 @@ public abstract class LedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void sameIdentityWithAnotherAmountIsRejected() {
+  void sameEventIdWithDifferentAmountIsRejected() {
     received("c", 1_000);
     record(PaymentEvent.refunded("c", "re", Money.of(300)));
     reversed("dp", 300);
@@ -158,7 +158,7 @@ public abstract class LedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void defaultEngineFollowsTheShopsTracking() {
+  void defaultEngineInheritsRefundTrackingFromShop() {
     OrderId late = place(0);
     try (OrderingEngine second = anotherEngine().build()) {
       received("c", 1_000);
@@ -178,7 +178,7 @@ public abstract class LedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void firstEventsOfManyCallersTurnTrackingOnOnce() {
+  void concurrentFirstPaymentsAreEachRecordedOnce() {
     List<OrderId> orders = Stream.generate(() -> place(0)).limit(20).toList();
     assertThat(
             Crowd.of(
@@ -196,11 +196,12 @@ public abstract class LedgerContract extends LedgerShopContract {
   }
 
   /**
-   * The expected amounts come from the formulas of the ledger, computed here on the set of events.
-   * With two payments, the order of events decides whether the order was ever paid.
+   * The test computes the expected amounts by applying the ledger's formulas to the set of events.
+   * One input does depend on the sequence: with two payments, it determines whether the order was
+   * ever fully paid.
    */
   @Test
-  void anyOrderAndDuplicationOfEventsGivesTheSameAmounts() {
+  void shuffledAndDuplicatedEventsGiveExpectedAmounts() {
     for (int seed = 1; seed <= Integer.getInteger("ledger.seeds", 12); seed++) {
       var random = new Random(seed);
       long granted = random.nextInt(3) * 500L;
@@ -254,7 +255,10 @@ public abstract class LedgerContract extends LedgerShopContract {
     return events;
   }
 
-  /** Adds up an amount of each payment that was received, from the payment's sums by event type. */
+  /**
+   * Sums {@code amount} over all payments that have a RECEIVED event. The function gets one
+   * payment's totals by event type.
+   */
   private static long sum(
       List<PaymentEvent> events, ToLongFunction<Map<PaymentEvent.Type, Long>> amount) {
     long total = 0;
@@ -287,7 +291,7 @@ public abstract class LedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void missingLedgerRowsDoNotBecomeARefund() {
+  void lostPendingRefundIsNotRecreatedByCancellation() {
     received("c", 1_000);
     refund(300);
     RepaymentRow sent = store.queries().repayments(order.value()).get(0);
@@ -298,7 +302,7 @@ public abstract class LedgerContract extends LedgerShopContract {
   }
 
   @Test
-  void auditRecomputesTheRefundOwed() {
+  void auditDetectsExcessPendingRefund() {
     received("a", 1_000);
     received("c", 1_000);
     reversed("dp", 100);

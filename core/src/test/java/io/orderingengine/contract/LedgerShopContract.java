@@ -21,7 +21,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 
-/** The base of the ledger's suites: a default engine, and a placed order whose price is 1,000. */
+/**
+ * Base class for payment ledger tests. Provides a default engine, a fake provider and a placed
+ * order that costs 1,000.
+ */
 abstract class LedgerShopContract extends StoreContract {
   final FakeProvider provider = new FakeProvider();
   UserId ada;
@@ -35,7 +38,7 @@ abstract class LedgerShopContract extends StoreContract {
     order = place(0);
   }
 
-  /** Places an order for two mugs. */
+  /** Places an order for two mugs, and pays {@code points} of it from the balance. */
   final OrderId place(long points) {
     return engine
         .orders()
@@ -80,7 +83,7 @@ abstract class LedgerShopContract extends StoreContract {
     return engine.payments().pendingRefunds(order);
   }
 
-  /** Returns each pending refund, as its payment and amount. */
+  /** Returns each pending refund, formatted as {@code "<paymentId> <amount>"}. */
   final List<String> owed() {
     return pending().stream().map(refund -> refund.paymentId() + " " + refund.amount()).toList();
   }
@@ -89,7 +92,7 @@ abstract class LedgerShopContract extends StoreContract {
     return send(provider);
   }
 
-  /** Runs maintenance once, and returns the number of refunds that were sent or that failed. */
+  /** Runs the refund task once, and returns the number of refunds that were sent or that failed. */
   final int send(RefundHandler handler) {
     MaintenanceSettings.of(engine.maintenance()).refundHandler(handler);
     MaintenanceReport report = engine.maintenance().runOnce(MaintenanceTask.REFUNDS);
@@ -99,7 +102,7 @@ abstract class LedgerShopContract extends StoreContract {
     return report.sentRefunds() + report.failures().size();
   }
 
-  /** Runs maintenance every ten minutes for this long. */
+  /** Runs the refund task every ten simulated minutes for the given duration. */
   final void sendFor(Duration time) {
     for (long minute = 0; minute <= time.toMinutes(); minute += 10) {
       send();

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Payments as providers and banks report them: in parts, twice, late, and in any order. */
+/** Tests provider payments that are partial, excessive, duplicated, late or reversed. */
 public abstract class MoneyFromOutsideContract extends LedgerShopContract {
   @Test
-  void moneyComesInPartsAndIsReportedAgain() {
+  void runningTotalsPayOrderAndStaleTotalIsIgnored() {
     Order part = received("t", 600);
     assertThat(List.of(part.status(), part.toPay()))
         .containsExactly(OrderStatus.PLACED, Money.of(400));
@@ -26,7 +26,10 @@ public abstract class MoneyFromOutsideContract extends LedgerShopContract {
     assertThat(engine.orders().findByPaymentReference("t").orElseThrow().id()).isEqualTo(order);
   }
 
-  /** Lets a payment meet the expiry of its order, and returns whether the order is paid. */
+  /**
+   * Records a payment concurrently with the order's expiry, and returns whether the order ends up
+   * paid.
+   */
   private boolean meetsTheExpiry(String reference, long amount) {
     clock.advance(UNPAID_FOR);
     CompletableFuture<Integer> expiry = CompletableFuture.supplyAsync(() -> expire(engine));
@@ -36,7 +39,7 @@ public abstract class MoneyFromOutsideContract extends LedgerShopContract {
   }
 
   @Test
-  void theRestMeetsTheExpiry() {
+  void finalPaymentRacingWithExpiryPaysOrderOrIsRefunded() {
     for (int i = 0; i < 20; i++) {
       order = place(0);
       String first = "a" + i;
@@ -48,7 +51,7 @@ public abstract class MoneyFromOutsideContract extends LedgerShopContract {
   }
 
   @Test
-  void tooLittleMeetsTheExpiry() {
+  void underpaymentRacingWithExpiryIsRefunded() {
     received("a", 600);
     assertThat(meetsTheExpiry("b", 300)).isFalse();
     expire(engine);
@@ -56,7 +59,7 @@ public abstract class MoneyFromOutsideContract extends LedgerShopContract {
   }
 
   @Test
-  void onePaymentIsReportedForTwoOrdersAtTheSameMoment() {
+  void paymentRecordedConcurrentlyForTwoOrdersPaysOnlyOne() {
     for (int i = 0; i < 20; i++) {
       List<OrderId> both = List.of(place(0), place(0));
       String reference = "c" + i;
@@ -72,7 +75,7 @@ public abstract class MoneyFromOutsideContract extends LedgerShopContract {
   }
 
   @Test
-  void theBalancePaysAnOrderThatHasSomeMoney() {
+  void payingFromBalanceRefundsEarlierPartialPayment() {
     received("a", 600);
     engine.orders().pay(order).orElseThrow();
     assertThat(owed()).containsExactly("a 600");
@@ -83,7 +86,7 @@ public abstract class MoneyFromOutsideContract extends LedgerShopContract {
   }
 
   @Test
-  void aReversedDebitIsPaidAgain() {
+  void newPaymentSettlesReversedPayment() {
     received("c", 1_000);
     assertThat(reversed("r1", 1_000).toPay()).isEqualTo(Money.of(1_000));
     assertThat(received("transfer", 1_000).toPay()).isEqualTo(Money.ZERO);
@@ -93,7 +96,7 @@ public abstract class MoneyFromOutsideContract extends LedgerShopContract {
   }
 
   @Test
-  void aClerkCorrectsAnAmount() {
+  void partialReversalReducesRefundOnCancellation() {
     received("c", 1_000);
     assertThat(reversed("correction", 900).toPay()).isEqualTo(Money.of(900));
     cancel();
@@ -101,7 +104,7 @@ public abstract class MoneyFromOutsideContract extends LedgerShopContract {
   }
 
   @Test
-  void tooMuchTooLateAndTwiceGoesBack() {
+  void excessDuplicateAndLatePaymentsAreRefunded() {
     received("c", 1_200);
     assertThat(owed()).containsExactly("c 200");
     send();

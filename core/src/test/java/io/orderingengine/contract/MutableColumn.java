@@ -7,9 +7,9 @@ import io.orderingengine.spi.TableColumn;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A column that updates may change, with its table. */
+/** A column that updates can change, together with its table. */
 record MutableColumn<R extends Row>(Table<R> table, TableColumn<R> column) {
-  /** Those of all tables. */
+  /** Returns the mutable columns of all tables. */
   static Stream<MutableColumn<?>> all() {
     return Table.WITH_ID.stream().flatMap(table -> of(table).stream());
   }
@@ -29,7 +29,7 @@ record MutableColumn<R extends Row>(Table<R> table, TableColumn<R> column) {
     return column.get(row);
   }
 
-  /** The row with another value in this column. */
+  /** Returns a copy of {@code row} with {@code value} in this column. */
   R with(R row, Object value) {
     return table.row(
         table.columns().stream().map(each -> each == column ? value : each.get(row)).toArray());

@@ -25,7 +25,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** An unpaid order stays open while its customer pays, and its payments end with it. */
+/**
+ * Tests that an open payment keeps its order from expiring, and is closed at the provider once the
+ * order no longer needs it.
+ */
 public abstract class OpenPaymentsContract extends LedgerShopContract {
   private static final Duration DAY = Duration.ofDays(1);
   private static final CloseResult PAID =
@@ -94,7 +97,7 @@ public abstract class OpenPaymentsContract extends LedgerShopContract {
   }
 
   @Test
-  void paymentWhoseWebhookIsLatePaysTheOrder() {
+  void paymentFoundPaidAtExpiryPaysOrderBeforeItsWebhook() {
     open("page");
 
     assertThat(stateAfter(UNPAID_FOR, PAID)).isEqualTo(OrderState.AWAITING_SHIPMENT);
@@ -106,7 +109,7 @@ public abstract class OpenPaymentsContract extends LedgerShopContract {
   }
 
   @Test
-  void paymentInProgressKeepsTheOrderForDays() {
+  void paymentInProgressKeepsExtendingOrderDeadline() {
     open("c");
     stateAfter(UNPAID_FOR, CloseResult.inProgress(DAY));
 
@@ -123,7 +126,7 @@ public abstract class OpenPaymentsContract extends LedgerShopContract {
   }
 
   @Test
-  void paymentThatNeverEndsDoesNotKeepTheOrderForever() {
+  void orderEventuallyExpiresIfPaymentStaysInProgress() {
     open("c");
     Duration month = Duration.ofDays(30);
 
@@ -171,7 +174,7 @@ public abstract class OpenPaymentsContract extends LedgerShopContract {
   }
 
   @Test
-  void unreachableProviderKeepsOnlyItsOrderAndOnlyForADay() {
+  void providerOutageDelaysOnlyAffectedOrderByOneDay() {
     open("c");
     OrderId other = place(0);
     PaymentCloser down =
@@ -200,7 +203,7 @@ public abstract class OpenPaymentsContract extends LedgerShopContract {
   }
 
   @Test
-  void paymentCanBeOpenedAfterAnEventThatPrecedesItsReceipt() {
+  void paymentCanBeOpenedAfterOutOfOrderRefundEvent() {
     engine.payments().record(order, PaymentEvent.refunded("c", "re", Money.of(1))).orElseThrow();
 
     open("c");
@@ -209,7 +212,7 @@ public abstract class OpenPaymentsContract extends LedgerShopContract {
   }
 
   @Test
-  void paymentThatHasPaidTheOrderIsNotOpened() {
+  void openingAlreadyReceivedPaymentHasNoEffect() {
     received("c", 1_000);
 
     open("c");
@@ -218,7 +221,7 @@ public abstract class OpenPaymentsContract extends LedgerShopContract {
   }
 
   @Test
-  void engineWithoutACloserKeepsTheOrderForTheGracePeriod() {
+  void engineWithoutPaymentCloserExpiresOrderAfterGracePeriod() {
     open("c");
     try (OrderingEngine second =
         anotherEngine().openPaymentGracePeriod(Duration.ofHours(2)).build()) {
@@ -257,7 +260,7 @@ public abstract class OpenPaymentsContract extends LedgerShopContract {
   }
 
   @Test
-  void paymentsThatAreOpenedDuringTheCancellationAreAllClosed() {
+  void paymentsOpenedConcurrentlyWithCancellationAreAllClosed() {
     Crowd.of(9, i -> i == 4 ? cancel() : open("pi_" + i));
 
     stateAfter(Duration.ZERO, CloseResult.cancelled());
@@ -267,7 +270,7 @@ public abstract class OpenPaymentsContract extends LedgerShopContract {
   }
 
   @Test
-  void changedDeadlineMovesTheExpiryAndTheCheck() {
+  void extendedDeadlinePostponesExpiryAndPaymentClosing() {
     open("c");
     clock.advance(UNPAID_FOR);
     Instant later = clock.instant().plus(DAY.multipliedBy(2));

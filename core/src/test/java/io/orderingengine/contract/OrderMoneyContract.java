@@ -33,8 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Fees, charges, discounts of items, orders that are paid in two parts, refunds without units, and
- * money that must go back outside the engine.
+ * Tests an order's fees, charges and discounts, payments split between balance and card, and the
+ * resulting refunds.
  */
 public abstract class OrderMoneyContract extends StoreContract {
   private static final String CARD = "charge-1";
@@ -51,8 +51,8 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   /**
-   * Shoes with a coupon of 4,000 for shoes, two pairs of socks, a discount of 2,100 on the order, 8
-   * % tax on what is left, and delivery for 3,000.
+   * Returns a cart with shoes at a discount of 4,000, two pairs of socks, an order discount of
+   * 2,100, 8% tax on the discounted prices, and a delivery fee of 3,000.
    */
   private Checkout cart() {
     return Checkout.by(ada)
@@ -89,9 +89,9 @@ public abstract class OrderMoneyContract extends StoreContract {
         .toList();
   }
 
-  /** One mug with an engraving, and one without. */
+  /** Only some lines carry a charge, as when one unit is engraved and another is not. */
   @Test
-  void severalLinesOfOneOptionAddUp() {
+  void quantitiesAndChargesOfSameOptionAreSummed() {
     Order order =
         engine
             .orders()
@@ -112,7 +112,7 @@ public abstract class OrderMoneyContract extends StoreContract {
 
   @Test
   @SuppressWarnings("deprecation")
-  void everyAmountOfAnOrderIsKept() {
+  void discountsChargesAndFeeArePersisted() {
     OrderId id = engine.orders().place(cart(), "order").orElseThrow().id();
     reopen();
     Order order = engine.orders().place(cart(), "order").orElseThrow();
@@ -132,7 +132,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void aCouponLooksAtTheGoodsAfterTheirOwnDiscounts() {
+  void couponAppliesToGoodsAfterItemDiscounts() {
     NewCoupon tenth = NewCoupon.percent(10, 5).minimumOrder(Money.of(21_000));
     IssuedCouponId coupon =
         engine
@@ -154,7 +154,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void aCouponForShoesIsUsedUpWithADiscountOfTheApplication() {
+  void couponWithoutDiscountIsStillSingleUse() {
     CouponId forShoes = engine.coupons().create(NewCoupon.withoutDiscount(1)).orElseThrow().id();
     IssuedCouponId mine = engine.coupons().issue(forShoes, ada).orElseThrow().id();
     Checkout cart =
@@ -164,7 +164,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void aDiscountMakesGoodsFreeAtMost() {
+  void discountIsCappedAtPriceOfGoodsExcludingFee() {
     Checkout cart =
         Checkout.by(ada)
             .item(socks, 2)
@@ -182,7 +182,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void amountsBelongToItemsOfTheCart() {
+  void chargeOnMissingItemAndNegativeDiscountAreRejected() {
     assertThatThrownBy(() -> Checkout.by(ada).addCharge(shoes, Money.of(1)))
         .isInstanceOf(InvalidArgumentException.class)
         .hasMessageContaining("must be in the checkout first");
@@ -191,7 +191,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void unitsBringBackTheirPriceAndChargeAndTheFeeStays() {
+  void itemRefundIncludesChargeButNotFee() {
     Order order = paidByCard(cart());
     Refund sock =
         engine
@@ -213,7 +213,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void moneyGoesBackWithoutUnits() {
+  void refundByAmountReducesLaterItemRefund() {
     Order order = engine.orders().checkout(Checkout.by(ada).item(socks, 4)).orElseThrow();
     Refund sorry = engine.orders().refund(order.id(), Money.of(700), "sorry").orElseThrow();
     assertThat(engine.orders().refund(order.id(), Money.of(700), "sorry").orElseThrow())
@@ -231,7 +231,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void aPartIsPaidFromTheBalanceAndTheRestByCard() {
+  void splitPaymentIsRefundedToCardFirst() {
     Order order = engine.orders().place(cart().fromBalance(Money.of(5_000))).orElseThrow();
     assertThat(order.toPay()).isEqualTo(Money.of(18_412));
     assertThat(balance(ada)).isEqualTo(5_000);
@@ -247,7 +247,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void anUnpaidOrderGivesBackWhatItTookFromTheBalance() {
+  void cancellingOrExpiringUnpaidOrderRefundsBalancePayment() {
     assertThat(engine.orders().place(cart().fromBalance(Money.of(10_001))).rejection())
         .contains(new InsufficientBalance(ada, Money.of(10_001), Money.of(10_000)));
     engine.orders().place(cart().fromBalance(Money.of(4_000))).orElseThrow();
@@ -261,7 +261,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void theRestCanComeFromTheBalanceToo() {
+  void remainderCanAlsoBePaidFromBalance() {
     Checkout cart = Checkout.by(ada).item(socks, 4).fromBalance(Money.of(500));
     Order order = engine.orders().place(cart).orElseThrow();
     engine.orders().pay(order.id()).orElseThrow();
@@ -275,7 +275,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void refundsOfTheLargestOrderAddUp() {
+  void refundsOfMaximumAmountDoNotOverflow() {
     ProductOptionId ship = option(Long.MAX_VALUE, 1);
     Order order = paidByCard(Checkout.by(ada).item(ship, 1));
     engine.orders().refund(order.id(), Money.of(Long.MAX_VALUE)).orElseThrow();
@@ -286,7 +286,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void anOrderStaysWhileTheBalanceCannotHoldItsMoney() {
+  void orderDoesNotExpireWhileRefundWouldOverflowBalance() {
     Checkout cart = cart().fromBalance(Money.of(5_000));
     engine.orders().place(cart).orElseThrow();
     engine.orders().place(cart).orElseThrow();

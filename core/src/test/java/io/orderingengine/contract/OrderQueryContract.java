@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The states of orders, and the queries for orders, holders and options. */
+/** Tests order states, and the queries for orders, coupon holders and product options. */
 public abstract class OrderQueryContract extends StoreContract {
   private final Map<OrderId, OrderState> states = new LinkedHashMap<>();
   private final Map<OrderId, CouponId> coupons = new HashMap<>();
@@ -56,7 +56,10 @@ public abstract class OrderQueryContract extends StoreContract {
     campaigns = List.of(coupon(100, 100), coupon(100, 100));
   }
 
-  /** Places an order of two units and a fee, in the same microsecond as others or later. */
+  /**
+   * Places an order for two units plus a fee. At random, the order has the same timestamp as the
+   * previous order or is one second later.
+   */
   private OrderId place(OrderState finalState) {
     clock.advance(Duration.ofSeconds(random.nextInt(2)));
     int campaign = random.nextInt(3);
@@ -107,10 +110,10 @@ public abstract class OrderQueryContract extends StoreContract {
     engine.payments().record(id, chargeback).orElseThrow();
   }
 
-  /** Reaches each state in each way. */
+  /** Creates orders in every state, and reaches most states by several different paths. */
   private void placeOrdersInAllStates() {
     place(OrderState.AWAITING_PAYMENT);
-    takeBack(accepted(OrderState.AWAITING_PAYMENT), 2); // only the fee is left
+    takeBack(accepted(OrderState.AWAITING_PAYMENT), 2); // only the fee is still due
     paid(OrderState.AWAITING_SHIPMENT);
     accepted(OrderState.AWAITING_SHIPMENT);
     takeBack(paid(OrderState.AWAITING_SHIPMENT), 1);
@@ -136,7 +139,7 @@ public abstract class OrderQueryContract extends StoreContract {
   }
 
   @Test
-  void ordersAndPaymentsAreReadTogetherAsOneByOne() {
+  void batchReadsOfOrdersAndPaymentsMatchSingleReads() {
     OrderId paidTwice = paid(OrderState.AWAITING_SHIPMENT);
     engine.payments().record(paidTwice, PaymentEvent.received("again", Money.of(1))).orElseThrow();
     Checkout twoItems = cart(user(100_000), options.get(1), 1).item(options.get(0), 1);
@@ -188,7 +191,7 @@ public abstract class OrderQueryContract extends StoreContract {
     }
   }
 
-  /** Returns a random query that this order matches. */
+  /** Returns a random query that matches the order. */
   private OrderQuery queryLike(Order order) {
     OrderQuery query = OrderQuery.all();
     List<OrderState> every = List.of(OrderState.values());
@@ -224,7 +227,7 @@ public abstract class OrderQueryContract extends StoreContract {
   }
 
   @Test
-  void couponsOrdersIncludeThoseOfOlderVersionsButNotAReturnedCoupon() {
+  void couponFilterIncludesLegacyOrdersAndExcludesReturnedCoupons() {
     List<OrderId> ids = new ArrayList<>();
     OrderingEngine older = engine(new OlderOrdersStore(store), clock);
     for (OrderingEngine placing : List.of(older, engine, older, engine, engine)) {
@@ -249,7 +252,7 @@ public abstract class OrderQueryContract extends StoreContract {
   }
 
   @Test
-  void holdersArePagedByTheTimeOfIssue() {
+  void couponHoldersArePaginatedByIssueTime() {
     List<UserId> holders = new ArrayList<>(List.of(user(0), user(0), user(0)));
     Collections.reverse(holders);
     for (UserId user : holders) {
@@ -265,7 +268,7 @@ public abstract class OrderQueryContract extends StoreContract {
   }
 
   @Test
-  void optionsAreFoundInTheOrderOfTheirIds() {
+  void findOptionsKeepsRequestOrderAndSkipsUnknownIds() {
     var ids = List.of(options.get(1), ProductOptionId.of(999_999), options.get(0), options.get(1));
     assertThat(engine.catalog().findOptions(ids).values())
         .containsExactly(
@@ -281,7 +284,9 @@ public abstract class OrderQueryContract extends StoreContract {
         () -> OrderQuery.all().placedSince(START).placedBefore(Instant.EPOCH), "before", "1970");
   }
 
-  /** A store that has only the default of each query that has one. */
+  /**
+   * A store that uses the default implementation of every {@link StoreQueries} method that has one.
+   */
   private static final class DefaultQueriesStore extends PlantedStore {
     DefaultQueriesStore(OrderingStore store) {
       super(store);
@@ -299,7 +304,7 @@ public abstract class OrderQueryContract extends StoreContract {
     }
   }
 
-  /** Inserts orders as version 5 does, without {@code coupon_id}. */
+  /** A store that inserts orders without {@code coupon_id}, as version 5 does. */
   private static final class OlderOrdersStore extends PlantedStore {
     OlderOrdersStore(OrderingStore store) {
       super(store);

@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Orders that are paid by card, or otherwise outside the engine. */
+/** Tests orders that are paid through a payment provider instead of from the balance. */
 public abstract class OutsidePaymentsContract extends StoreContract {
   private static final String CARD = "card-1";
 
@@ -27,7 +27,7 @@ public abstract class OutsidePaymentsContract extends StoreContract {
   }
 
   @Test
-  void aProviderPaymentPaysTheOrderAndMovesNoBalance() {
+  void providerPaymentPaysOrderWithoutChangingBalance() {
     UserId ada = user(5);
     OrderId order = placed(ada, option(10, 5), 1);
     clock.advance(Duration.ofMinutes(5));
@@ -43,9 +43,9 @@ public abstract class OutsidePaymentsContract extends StoreContract {
     assertThat(balance(ada)).isEqualTo(5);
   }
 
-  /** Payment providers repeat themselves. */
+  /** Payment providers may send the same webhook more than once. */
   @Test
-  void aReferencePaysOneOrderOnce() {
+  void paymentIdPaysOnlyOneOrderOnce() {
     UserId ada = user(0);
     ProductOptionId red = option(10, 5);
     OrderId order = placed(ada, red, 1);
@@ -63,7 +63,7 @@ public abstract class OutsidePaymentsContract extends StoreContract {
   }
 
   @Test
-  void aLatePaymentCountsUntilTheOrderIsCancelled() {
+  void paymentAfterDeadlineIsAcceptedBeforeExpiryRuns() {
     OrderId late = placed(user(0), option(10, 5), 1);
     clock.advance(UNPAID_FOR.multipliedBy(2));
     receive(engine, late, CARD, 10);

@@ -38,8 +38,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Another command commits between a command's read and its commit. The commit fails, and the
- * command reads and decides again, as if it had come second.
+ * Tests commands that conflict with another command that commits between their read and their
+ * commit. The slower command's guard fails, and it reads and decides again as if it had started
+ * second.
  */
 public abstract class OvertakenContract extends StoreContract {
   private OvertakingStore overtaking;
@@ -56,7 +57,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void aPaymentFindsItsOrderCancelled() {
+  void payIsRejectedAfterConcurrentCancellation() {
     UserId ada = user(100);
     OrderId order = engine.orders().place(cart(ada, option(10, 5), 1)).orElseThrow().id();
     overtaking.beforeTheNextCommit(() -> engine.orders().cancel(order).orElseThrow());
@@ -66,9 +67,9 @@ public abstract class OvertakenContract extends StoreContract {
     assertThat(balance(ada)).isEqualTo(100);
   }
 
-  /** Both have counted 12, where 5 were expected: 7 are added once. */
+  /** Both callers set a stock of 5 to 12. The difference of 7 must be added only once. */
   @Test
-  void twoWhoCountAStockDoNotBothAddWhatWasMissing() {
+  void concurrentSetStockCallsApplyDifferenceOnce() {
     ProductOptionId red = option(10, 5);
     overtaking.beforeTheNextCommit(() -> engine.catalog().setStock(red, 12).orElseThrow());
     assertThat(slow.catalog().setStock(red, 12).orElseThrow().stock()).isEqualTo(12);
@@ -76,9 +77,9 @@ public abstract class OvertakenContract extends StoreContract {
     assertThat(stock(red)).isEqualTo(12);
   }
 
-  /** The order comes after the count. */
+  /** The order is treated as if it had been placed after the count. */
   @Test
-  void whatIsOrderedDuringACountIsTakenOff() {
+  void checkoutDuringSetStockIsSubtractedFromNewStock() {
     ProductOptionId red = option(10, 5);
     UserId ada = user(100);
     overtaking.beforeTheNextCommit(() -> engine.orders().checkout(cart(ada, red, 2)).orElseThrow());
@@ -87,7 +88,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void pointsAreChosenWhileTheCardPays() {
+  void balanceIsNotChargedAfterConcurrentCardPayment() {
     UserId ada = user(100);
     OrderId order = engine.orders().place(cart(ada, option(10, 5), 2)).orElseThrow().id();
     overtaking.beforeTheNextCommit(() -> receive(engine, order, "card 1", 20));
@@ -99,7 +100,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void anOrderExpiresWhilePointsAreChosen() {
+  void expiryRefundsConcurrentPartialBalancePayment() {
     UserId ada = user(100);
     OrderId order = engine.orders().place(cart(ada, option(10, 5), 2)).orElseThrow().id();
     clock.advance(UNPAID_FOR);
@@ -114,7 +115,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void anOrderExpiresWhileItIsAccepted() {
+  void expirySkipsConcurrentlyAcceptedOrder() {
     OrderId order = engine.orders().place(cart(user(0), option(10, 5), 2)).orElseThrow().id();
     clock.advance(UNPAID_FOR);
     overtaking.beforeTheNextCommit(() -> engine.orders().acceptUnpaid(order).orElseThrow());
@@ -123,7 +124,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void aCancellationFindsItsOrderPaid() {
+  void cancellationRefundsConcurrentPayment() {
     UserId ada = user(100);
     OrderId order = engine.orders().place(cart(ada, option(10, 5), 1)).orElseThrow().id();
     overtaking.beforeTheNextCommit(() -> engine.orders().pay(order).orElseThrow());
@@ -135,7 +136,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void aCancellationFindsAUnitRefunded() {
+  void cancellationAfterConcurrentRefundReturnsOnlyRemainder() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 3)).orElseThrow().id();
@@ -148,7 +149,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void aRefundFindsTheLastUnitRefunded() {
+  void refundIsRejectedAfterConcurrentRefundOfLastUnit() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 1)).orElseThrow().id();
@@ -161,7 +162,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void aCheckoutPaysThePriceThatHasChanged() {
+  void checkoutUsesConcurrentlyChangedPrice() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     overtaking.beforeTheNextCommit(
@@ -172,7 +173,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void anOrderRemembersTheNameThatHasChanged() {
+  void checkoutUsesConcurrentlyChangedProductName() {
     ProductOptionId red = option(10, 5);
     Checkout cart = cart(user(100), red, 1);
     ProductId mug = engine.catalog().findOption(red).orElseThrow().productId();
@@ -184,11 +185,11 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void aCheckoutFindsALimit() {
+  void checkoutRespectsConcurrentlyChangedPurchaseLimit() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 9);
     List<ProductOptionId> options = List.of(red, option(10, 9));
-    for (int limit = 3; limit > 1; limit--) { // set, then lowered
+    for (int limit = 3; limit > 1; limit--) { // first sets the limit, then lowers it
       int most = limit;
       overtaking.beforeTheNextCommit(
           () -> engine.catalog().limitPerCustomer(options, most).orElseThrow());
@@ -200,9 +201,12 @@ public abstract class OvertakenContract extends StoreContract {
     slow.orders().checkout(cart(ada, red, 3)).orElseThrow();
   }
 
-  /** The new option has the old name until the product is renamed once more. */
+  /**
+   * Covers both interleavings: an option is added during a rename, and the product is renamed while
+   * an option is being added.
+   */
   @Test
-  void anOptionThatIsAddedMeanwhileIsRenamedToo() {
+  void optionAddedDuringRenameGetsNewProductName() {
     ProductId mug = engine.catalog().findOption(option(10, 5)).orElseThrow().productId();
     NewProductOption blue = NewProductOption.of("blue", Money.of(1), 1);
     overtaking.beforeTheNextCommit(() -> engine.catalog().addOption(mug, blue).orElseThrow());
@@ -218,7 +222,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void aCheckoutFindsItsCouponStopped() {
+  void checkoutIsRejectedAfterCouponIsConcurrentlyStopped() {
     UserId ada = user(100);
     CouponId coupon = coupon(5, 2);
     IssuedCouponId mine = engine.coupons().issue(coupon, ada).orElseThrow().id();
@@ -229,9 +233,12 @@ public abstract class OvertakenContract extends StoreContract {
     assertRefusedOnce();
   }
 
-  /** The second commit ends those that were issued: nobody can use them until then. */
+  /**
+   * {@code stop} expires the issued coupons in a second commit. They must already be unusable after
+   * the first commit.
+   */
   @Test
-  void aStoppedCouponIsOverAtOnce() {
+  void couponIsUnusableAfterFirstCommitOfStop() {
     UserId ada = user(100);
     CouponId coupon = coupon(5, 2);
     IssuedCouponId mine = engine.coupons().issue(coupon, ada).orElseThrow().id();
@@ -246,7 +253,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void anIssueFindsItsCouponStopped() {
+  void issueIsRejectedAfterCouponIsConcurrentlyStopped() {
     UserId ada = user(100);
     CouponId coupon = coupon(5, 2);
     overtaking.beforeTheNextCommit(() -> engine.coupons().stop(coupon).orElseThrow());
@@ -256,7 +263,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void aCancellationFindsItsOrderShipped() {
+  void cancellationIsRejectedAfterConcurrentShipment() {
     OrderId order = engine.orders().checkout(cart(user(100), option(10, 5), 1)).orElseThrow().id();
     overtaking.beforeTheNextCommit(() -> engine.orders().ship(order).orElseThrow());
     assertThat(slow.orders().cancel(order))
@@ -264,18 +271,20 @@ public abstract class OvertakenContract extends StoreContract {
     assertRefusedOnce();
   }
 
-  /** Commands that change nothing are guarded too. */
+  /**
+   * The command's decision changes nothing, but its guard must still detect the concurrent change.
+   */
   @Test
-  void anOptionThatWasOnSaleIsPutOnSaleAgain() {
+  void redundantSetForSaleIsReappliedAfterConcurrentChange() {
     ProductOptionId red = option(10, 5);
     overtaking.beforeTheNextCommit(() -> engine.catalog().setForSale(red, false).orElseThrow());
     assertThat(slow.catalog().setForSale(red, true).orElseThrow().forSale()).isTrue();
     assertRefusedOnce();
   }
 
-  /** Others may sell of the same stock, and spend of the same balance. */
+  /** Stock and balance are counters, so concurrent decrements do not fail each other's guards. */
   @Test
-  void aCheckoutIsNotDisturbedByAnother() {
+  void concurrentCheckoutsOfSameOptionDoNotConflict() {
     UserId ada = user(100);
     Checkout cart = cart(ada, option(10, 5), 1);
     overtaking.beforeTheNextCommit(() -> engine.orders().checkout(cart).orElseThrow());
@@ -284,9 +293,9 @@ public abstract class OvertakenContract extends StoreContract {
     assertThat(balance(ada)).isEqualTo(80);
   }
 
-  /** Its own first try has taken its external id, and has used its key as well. */
+  /** The first attempt has stored both the external id and the key, so the retry is a replay. */
   @Test
-  void aRetryIsNotRejectedForItsOwnExternalId() {
+  void retryIsNotRejectedForItsOwnExternalId() {
     NewCoupon coupon = NewCoupon.of(Money.of(1), 5).externalId("launch");
     overtaking.beforeTheNextCommit(() -> engine.coupons().create(coupon, "k").orElseThrow());
     Coupon told = slow.coupons().create(coupon, "k").orElseThrow();
@@ -298,7 +307,10 @@ public abstract class OvertakenContract extends StoreContract {
         .isEqualTo(engine.catalog().findByExternalId("mug").orElseThrow());
   }
 
-  /** The retry of a checkout that takes the last unit, whose first try commits while it reads. */
+  /**
+   * Asserts that a retried checkout returns the original order if the first attempt buys the last
+   * unit while the retry is reading.
+   */
   private void assertRetryGetsTheOrder(boolean readsKeyFirst) {
     Checkout cart = cart(user(100), option(10, 1), 1);
     Runnable firstTry =
@@ -312,11 +324,11 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void aRetryGetsItsOrderEvenIfTheFirstTryTookTheLastUnit() {
+  void retryReturnsOrderEvenIfFirstAttemptTookLastUnit() {
     assertRetryGetsTheOrder(false);
   }
 
-  /** Planted bug: the store reads the key before the other rows. */
+  /** Seeded bug: the store reads the idempotency key before the other rows. */
   @Test
   void readingTheKeyTooEarlyRejectsTheRetryAsOutOfStock() {
     assertThatThrownBy(() -> assertRetryGetsTheOrder(true))

@@ -23,8 +23,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Money comes or goes while a command looks up the payments of its order, or after it has. The
- * command ends as if it had come second. The order has two units and costs 1,000.
+ * Tests payments and refunds that commit during or after another command's lookup of the order's
+ * payments. That command must behave as if it had started second. The order has two units and costs
+ * 1,000.
  */
 public abstract class OvertakenMoneyContract extends StoreContract {
   private final List<EndedCommand> ended = new CopyOnWriteArrayList<>();
@@ -73,7 +74,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   }
 
   @Test
-  void anAsyncPaymentFindsThatAPartHasCome() {
+  void asyncPayRefundsConcurrentPartialPayment() {
     overtaking.beforeTheNextCommit(() -> pay("a", 600));
     Order paid =
         slow.orders().forUser(ada).payAsync(order, "k").toCompletableFuture().join().orElseThrow();
@@ -84,7 +85,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   }
 
   @Test
-  void aListenerHearsOfOneCommandThatHasNotFailed() {
+  void retriedCommandIsReportedToListenerOnceAsAccepted() {
     overtaking.beforeTheNextCommit(() -> pay("a", 600));
     slow.orders().cancel(order).orElseThrow();
     assertThat(ended).extracting(EndedCommand::result).containsExactly("ACCEPTED");
@@ -92,16 +93,18 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   }
 
   @Test
-  void anExpiryFindsThatAPartHasCome() {
+  void expiryRefundsConcurrentPartialPayment() {
     clock.advance(UNPAID_FOR);
     overtaking.beforeTheNextCommit(() -> pay("a", 600));
     assertThat(expire(slow)).as("expired orders").isOne();
     assertThat(due()).containsExactly("a 600");
   }
 
-  /** The lookup has the payment from before, and the repayment from afterwards. */
+  /**
+   * The lookup reads the payments before the overpayment commits, and the pending refunds after it.
+   */
   @Test
-  void tooMuchComesInTheMiddleOfALookup() {
+  void overpaymentDuringCancellationLookupIsRefundedOnce() {
     pay("a", 600);
     pay("b", 400);
     overtaking.beforeTheNextQuery("repayments", () -> pay("a", 800));
@@ -110,7 +113,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   }
 
   @Test
-  void tooMuchComesWhileItsReturnIsReported() {
+  void refundEventSettlesConcurrentOverpayment() {
     pay("c", 1_000);
     overtaking.beforeTheNextCommit(() -> pay("c", 1_200));
     Order after =
@@ -122,7 +125,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   }
 
   @Test
-  void aSecondPaymentFindsAUnitReturned() {
+  void secondPaymentIsRefundedInFullDespiteConcurrentReturn() {
     pay("c", 1_000);
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(shoes, 1));
     overtaking.beforeTheNextCommit(() -> fast.orders().refundItems(order, one).orElseThrow());

@@ -13,11 +13,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A working store that runs another command once: between a command's decision and its commit, or
- * between two of its queries. It counts the commits that fail.
+ * A store that runs a competing command at a chosen point: just before the next commit, or just
+ * before a given query. It also counts the commits that fail a guard.
  */
 final class OvertakingStore extends PlantedStore {
-  /** The other commands, by the name of the method that they overtake. */
+  /**
+   * The competing commands that have not run yet, keyed by the name of the store method that
+   * triggers them.
+   */
   private final Map<String, Runnable> others = new ConcurrentHashMap<>();
 
   private final AtomicInteger refusals = new AtomicInteger();
@@ -26,17 +29,19 @@ final class OvertakingStore extends PlantedStore {
     super(store);
   }
 
-  /** Does this before the next commit. */
+  /** Runs {@code command} once, just before the next commit. */
   void beforeTheNextCommit(Runnable command) {
     others.put("commit", command);
   }
 
-  /** Does this before the next call of a method of {@link StoreQueries}. */
+  /**
+   * Runs {@code command} once, just before the next call of the named {@link StoreQueries} method.
+   */
   void beforeTheNextQuery(String method, Runnable command) {
     others.put(method, command);
   }
 
-  /** Drops the commands that have not run. */
+  /** Discards the competing commands that have not run. */
   void letNothingOvertake() {
     others.clear();
   }

@@ -30,13 +30,15 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every list, in pages of every size and in both directions, with rows of equal times among them.
+ * Tests paginated lists with every page size and in both directions, including rows with equal
+ * timestamps.
  */
 public abstract class PagesContract extends StoreContract {
   private static final int ROWS = 7;
 
   /**
-   * The clock for the row of a number: rows come in pairs of one time, and one comes out of turn.
+   * Sets the clock for creating the row with the given index. Rows share timestamps in pairs, and
+   * row 5 is out of chronological order.
    */
   private void timeOf(int row) {
     Duration late = Duration.ofSeconds(row == 5 ? 0 : row / 2);
@@ -80,7 +82,7 @@ public abstract class PagesContract extends StoreContract {
   }
 
   @Test
-  void products() {
+  void productsArePaginatedInBothDirections() {
     for (int i = 0; i < ROWS; i++) {
       timeOf(i);
       option(1, 1);
@@ -92,7 +94,7 @@ public abstract class PagesContract extends StoreContract {
   }
 
   @Test
-  void coupons() {
+  void couponsArePaginatedInBothDirections() {
     for (int i = 0; i < ROWS; i++) {
       timeOf(i);
       coupon(1, 1);
@@ -104,7 +106,7 @@ public abstract class PagesContract extends StoreContract {
   }
 
   @Test
-  void issuedCoupons() {
+  void issuedCouponsArePaginatedInBothDirections() {
     UserId ada = user(0);
     for (int i = 0; i < ROWS; i++) {
       timeOf(i);
@@ -118,7 +120,7 @@ public abstract class PagesContract extends StoreContract {
   }
 
   @Test
-  void orders() {
+  void ordersOfUserArePaginatedInBothDirections() {
     UserId ada = user(100);
     for (int i = 0; i < ROWS; i++) {
       timeOf(i);
@@ -132,7 +134,7 @@ public abstract class PagesContract extends StoreContract {
   }
 
   @Test
-  void ordersInAStatus() {
+  void ordersFilteredByStatusArePaginated() {
     UserId ada = user(1_000);
     ProductOptionId red = option(1, 100);
     for (int i = 0; i < 2 * ROWS; i++) {
@@ -156,7 +158,7 @@ public abstract class PagesContract extends StoreContract {
   }
 
   @Test
-  void issuedCouponsInAStatus() {
+  void issuedCouponsAreFilteredByStatus() {
     UserId ada = user(1_000);
     Checkout cart = cart(ada, option(10, 9), 1);
     IssuedCouponId used = issued(ada, 1);
@@ -178,7 +180,7 @@ public abstract class PagesContract extends StoreContract {
   }
 
   @Test
-  void history() {
+  void balanceHistoryIsPaginatedInBothDirections() {
     UserId ada = user(0);
     for (int i = 0; i < ROWS - 1; i++) {
       timeOf(i);

@@ -27,7 +27,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Orders that are shipped before they are paid, and points that are chosen after the order. */
+/**
+ * Tests orders that are shipped before payment, payments from the balance after an order is placed,
+ * and returns that are only partly refunded.
+ */
 public abstract class PaidLaterContract extends StoreContract {
   private Order find(OrderId order) {
     return engine.orders().find(order).orElseThrow();
@@ -45,7 +48,7 @@ public abstract class PaidLaterContract extends StoreContract {
   }
 
   @Test
-  void anOrderThatIsPaidOnDeliveryWaitsToBeShippedAndThenForItsMoney() {
+  void acceptedUnpaidOrderNeverExpiresAndShipsBeforePayment() {
     UserId ada = user(0);
     OrderId order = placed(ada, option(10, 5), 2);
     Order accepted = engine.orders().acceptUnpaid(order).orElseThrow();
@@ -74,7 +77,7 @@ public abstract class PaidLaterContract extends StoreContract {
   }
 
   @Test
-  void aParcelThatIsRefusedComesBackWhole() {
+  void returnUnpaidRestoresStockBalanceAndCoupon() {
     UserId ada = user(5);
     ProductOptionId red = option(10, 5);
     IssuedCouponId coupon = issued(ada, 3);
@@ -102,14 +105,14 @@ public abstract class PaidLaterContract extends StoreContract {
   }
 
   @Test
-  void anAcceptedOrderThatIsPaidStaysAsItIs() {
+  void acceptUnpaidLeavesPaidOrderUnchanged() {
     UserId ada = user(100);
     Order paid = engine.orders().checkout(cart(ada, option(10, 5), 1)).orElseThrow();
     assertThat(engine.orders().acceptUnpaid(paid.id()).orElseThrow()).isEqualTo(paid);
   }
 
   @Test
-  void pointsAreChosenAndChangedUntilTheRestIsPaid() {
+  void balancePaymentCanChangeUntilOrderIsPaid() {
     UserId ada = user(15);
     OrderId order = placed(ada, option(10, 5), 2);
     Orders orders = engine.orders();
@@ -138,7 +141,7 @@ public abstract class PaidLaterContract extends StoreContract {
   }
 
   @Test
-  void pointsCanPayAll() {
+  void balanceCanPayWholeOrder() {
     UserId ada = user(50);
     OrderId order = placed(ada, option(10, 5), 2);
     engine.orders().payFromBalance(order, Money.of(3)).orElseThrow();
@@ -155,9 +158,9 @@ public abstract class PaidLaterContract extends StoreContract {
     assertThat(history(ada)).containsExactly(50L, -3L, -17L);
   }
 
-  /** What a card has already paid stays where it is. */
+  /** The card payment is kept, and the balance pays only the remainder. */
   @Test
-  void pointsPayWhatACardHasLeft() {
+  void balancePaysRemainderAfterPartialCardPayment() {
     UserId ada = user(50);
     OrderId order = placed(ada, option(10, 5), 2);
     receive(engine, order, "card 1", 12);
@@ -173,9 +176,12 @@ public abstract class PaidLaterContract extends StoreContract {
     assertThat(balance(ada)).isEqualTo(50);
   }
 
-  /** What has gone back twice is not taken from the balance. */
+  /**
+   * The card payment is both refunded and charged back. The balance must not pay for that double
+   * loss.
+   */
   @Test
-  void pointsPayNoMoreThanThePrice() {
+  void balancePaymentIsCappedAtOrderPrice() {
     UserId ada = user(500);
     OrderId order = placed(ada, option(100, 5), 1);
     receive(engine, order, "card 1", 60);
@@ -191,9 +197,9 @@ public abstract class PaidLaterContract extends StoreContract {
     assertThat(balance(ada)).isEqualTo(400);
   }
 
-  /** The first card's money does not stay away after all. */
+  /** The refund of the first card payment fails, so that payment counts towards the order again. */
   @Test
-  void anOrderIsPaidOnceAFailedReturnCompletesIt() {
+  void failedRefundCanCompletePaymentOfOrder() {
     OrderId order = placed(user(0), option(100, 5), 1);
     receive(engine, order, "card 1", 60);
     engine
@@ -210,9 +216,9 @@ public abstract class PaidLaterContract extends StoreContract {
     assertThat(find(order).toPay()).isEqualTo(Money.ZERO);
   }
 
-  /** A gift can still be shipped. */
+  /** The order can still be shipped, as a gift. */
   @Test
-  void anOrderWhoseMoneyWentBackDoesNotWaitToBeShipped() {
+  void fullyRefundedOrderNoLongerAwaitsShipping() {
     UserId ada = user(100);
     OrderId order = engine.orders().checkout(cart(ada, option(10, 5), 2)).orElseThrow().id();
     engine.orders().refund(order, Money.of(19)).orElseThrow();
@@ -223,7 +229,7 @@ public abstract class PaidLaterContract extends StoreContract {
   }
 
   @Test
-  void theShopKeepsAPartOfWhatReturnedUnitsCost() {
+  void shopCanKeepPartOfItemRefund() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 4)).orElseThrow().id();
@@ -247,9 +253,12 @@ public abstract class PaidLaterContract extends StoreContract {
     return engine.orders().refundItems(order, List.of(item)).orElseThrow().amount().amount();
   }
 
-  /** What went back before without units comes first, and the rest less what the shop keeps. */
+  /**
+   * An earlier goodwill refund reduces what the last unit refunds. The amount that the shop kept
+   * stays with the shop.
+   */
   @Test
-  void aPartIsKeptAlsoAfterAGesture() {
+  void shopCanKeepPartOfItemRefundAfterGoodwillRefund() {
     UserId ada = user(100);
     ProductOptionId red = option(50, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 2)).orElseThrow().id();

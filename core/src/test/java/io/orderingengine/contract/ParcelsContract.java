@@ -40,13 +40,16 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Orders that ship in several parcels, and stock counts that arrive late. */
+/**
+ * Tests orders that ship in several parcels, and stock counts that are recorded some time after
+ * they were taken.
+ */
 public abstract class ParcelsContract extends StoreContract {
   private UserId ada;
   private ProductOptionId mug;
   private OrderId order;
 
-  /** There are five mugs, and an order of four. */
+  /** Stocks five mugs, and buys four of them in one order. */
   @BeforeEach
   void buy() {
     ada = user(1_000);
@@ -149,7 +152,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void voidedShipmentPutsTheOrderBackOnThePackingList() {
+  void voidingShipmentMakesOrderAwaitShipmentAgain() {
     count(5);
     engine.orders().ship(order).orElseThrow();
     Shipment mistake = engine.orders().shipments(order).get(0);
@@ -170,7 +173,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void voidingTakesUnitsOffSaleThatACountHasFound() {
+  void voidingShipmentAfterStockCountReservesItsUnitsAgain() {
     Shipment mistake = ship(4, "k");
     count(5);
     assertLevel(5, 0, 5);
@@ -192,7 +195,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void refundOfAPartlyShippedItemSaysWhichUnits() {
+  void refundOfPartlyShippedItemMustSpecifyShippedOrUnshipped() {
     ship(1, "k");
 
     assertRejected(
@@ -241,7 +244,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void lateCountAllowsForWhatHasShippedSince() {
+  void lateStockCountSubtractsUnitsShippedSince() {
     Instant counted = later();
     later();
     engine.orders().ship(order).orElseThrow();
@@ -256,7 +259,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void lateCountAllowsForParcelsReturnsAndAdjustments() {
+  void lateStockCountAccountsForShipmentsReturnsAndAdjustments() {
     ship(1, "before");
     Instant counted = later();
     later();
@@ -273,7 +276,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void lateCountAndAWriteOffGiveTheSameResultInEitherOrder() {
+  void lateStockCountSubtractsLaterWriteOffOnce() {
     Instant counted = later();
     later();
     engine.orders().withoutRestocking().cancel(order).orElseThrow();
@@ -285,7 +288,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void lateCountAllowsForAWriteOffEvenIfLaterOrdersCauseAShortage() {
+  void lateStockCountSubtractsWriteOffDespiteShortage() {
     Instant counted = later();
     later();
     engine.orders().withoutRestocking().cancel(order).orElseThrow();
@@ -298,7 +301,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void countWithoutATimeAlwaysAppliesAndOutdatesEarlierOnes() {
+  void stockCountWithoutTimestampSupersedesEarlierCounts() {
     Instant earlier = later();
     later();
     count(5);
@@ -310,7 +313,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void countMustBeRecent() {
+  void stockCountThatIsTooOldOrInFutureIsRejected() {
     Instant counted = later();
     clock.advance(Duration.ofDays(7).plusSeconds(1));
 
@@ -327,14 +330,14 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void countThatRacesWithAWriteOffLosesNoUnitTwice() {
+  void stockCountRacingWithWriteOffSubtractsUnitsOnce() {
     countWhile(0, () -> engine.orders().withoutRestocking().cancel(order).orElseThrow());
 
     assertLevel(0, 0, 0);
   }
 
   @Test
-  void countThatRacesWithAVoidFindsNoUnitTwice() {
+  void stockCountRacingWithVoidedShipmentAddsUnitsOnce() {
     Shipment mistake = ship(4, "k");
     later();
 

@@ -32,11 +32,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Orders that are paid later, cancelled, or left to expire. */
+/** Tests paying, cancelling and expiring placed orders. */
 public abstract class PaymentsContract extends StoreContract {
 
   @Test
-  void aPlacedOrderTakesStockAndCouponButNoMoney() {
+  void placeReservesStockAndCouponWithoutChargingBalance() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     IssuedCouponId coupon = issued(ada, 3);
@@ -53,7 +53,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void anOrderMayHaveItsOwnTimeToPay() {
+  void payWithinOverridesDefaultPaymentDeadline() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     Duration day = Duration.ofDays(1);
@@ -75,7 +75,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void nothingToPayIsPaid() {
+  void orderWithNoAmountDueIsPaidImmediately() {
     UserId ada = user(0);
     IssuedCouponId coupon = issued(ada, 30);
     Order order = engine.orders().place(cart(ada, option(10, 5), 2).coupon(coupon)).orElseThrow();
@@ -87,9 +87,12 @@ public abstract class PaymentsContract extends StoreContract {
     assertThat(engine.orders().find(order.id())).contains(order);
   }
 
-  /** What a repeated call returns may have changed since. */
+  /**
+   * A replayed {@code place} returns the order's current state, so the caller must check whether it
+   * still awaits payment.
+   */
   @Test
-  void anOrderSaysWhetherItIsToBePaidOrShipped() {
+  void awaitsPaymentAndAwaitsShippingFollowOrderLifecycle() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     Order order = engine.orders().place(cart(ada, red, 2), "cart").orElseThrow();
@@ -121,9 +124,12 @@ public abstract class PaymentsContract extends StoreContract {
     return engine.orders().place(cart(user, option(price, 5), 1)).orElseThrow();
   }
 
-  /** The rows that it has touched keep its time, but nobody's deadline counts from them. */
+  /**
+   * Rows updated while the clock was ahead keep that future time, but new deadlines must not be
+   * calculated from it.
+   */
   @Test
-  void aClockThatWasAheadDoesNotExtendDeadlines() {
+  void futureTimestampsInRowsDoNotExtendDeadlines() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     CouponId coupon = coupon(1, 5);
@@ -139,7 +145,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void aPlacedOrderIsPaid() {
+  void payDebitsBalanceAndMarksOrderPaid() {
     UserId ada = user(100);
     IssuedCouponId coupon = issued(ada, 3);
     Order order = engine.orders().place(cart(ada, option(10, 5), 2).coupon(coupon)).orElseThrow();
@@ -158,7 +164,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void payingIsRejected() {
+  void payIsRejectedForUnknownOrderLowBalanceOrWrongStatus() {
     UserId ada = user(10);
     UserId bob = user(10);
     Order order = placed(ada, 11);
@@ -179,7 +185,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void anOrderIsPayableUntilItsTimeIsOver() {
+  void orderIsPayableOnlyBeforeItsDeadline() {
     UserId ada = user(100);
     Order inTime = placed(ada, 1);
     Order late = placed(ada, 1);
@@ -191,7 +197,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void aKeyPaysAndCancelsOnce() {
+  void keyedPayAndCancelApplyOnce() {
     UserId ada = user(100);
     Order order = placed(ada, 10);
     String key = "k";
@@ -209,7 +215,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void cancellingAPaidOrderReversesIt() {
+  void cancellingPaidOrderRestoresStockBalanceAndCoupon() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     IssuedCouponId coupon = issued(ada, 3);
@@ -232,7 +238,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void cancellingAnUnpaidOrderMovesNoMoney() {
+  void cancellingUnpaidOrderLeavesBalanceUnchanged() {
     UserId ada = user(100);
     Order order = placed(ada, 10);
     Order cancelled = engine.orders().cancel(order.id()).orElseThrow();
@@ -241,7 +247,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void cancellingIsRejected() {
+  void cancelIsRejectedForUnknownForeignOrCancelledOrder() {
     UserId ada = user(100);
     Order order = placed(ada, 10);
     OrderId unknown = OrderId.of(Long.MAX_VALUE);
@@ -256,7 +262,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void aRefundThatDoesNotFitIsRejected() {
+  void cancellationIsRejectedIfRefundWouldOverflowBalance() {
     UserId ada = user(Long.MAX_VALUE);
     Order order = engine.orders().checkout(cart(ada, option(10, 5), 1)).orElseThrow();
     engine.balances().topUp(ada, Money.of(1)).orElseThrow();
@@ -265,7 +271,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void aReturnedCouponMayHaveExpired() {
+  void cancellationDoesNotReviveExpiredCoupon() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     IssuedCouponId coupon = issued(ada, 3);
@@ -327,7 +333,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void anOrderIsEitherPaidOrCancelledUnpaid() {
+  void payRacingWithConditionalCancelHasOneWinner() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 100);
     for (int i = 0; i < 20; i++) {

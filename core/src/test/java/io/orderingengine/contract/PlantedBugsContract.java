@@ -15,11 +15,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs each race on a store with a planted bug. It must fail with the assertion for that bug.
- * {@link RacesContract} runs the same races without bugs.
+ * Runs race scenarios on stores with seeded bugs, and checks that each scenario fails at the
+ * assertion meant to detect that bug. {@link RacesContract} runs the same scenarios without bugs.
  */
 public abstract class PlantedBugsContract {
-  /** A fresh set of rows. */
+  /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();
 
   private void assertFound(
@@ -33,64 +33,65 @@ public abstract class PlantedBugsContract {
   }
 
   @Test
-  void anOversoldSkuIsFound() {
+  void detectsOversoldStock() {
     assertFound(GuardForgettingStore::new, Races::oneSku, Races.SOLD_IS_TAKEN);
   }
 
   @Test
-  void aCouponUsedTwiceIsFound() {
+  void detectsCouponSpentTwice() {
     assertFound(GuardForgettingStore::new, Races::oneCoupon, Races.COUPON_ONCE);
   }
 
   @Test
-  void aLimitExceededIsFound() {
+  void detectsExceededPurchaseLimit() {
     assertFound(GuardForgettingStore::new, races -> races.oneCustomer(64), Races.WITHIN_LIMIT);
   }
 
   @Test
-  void aBalanceSpentTwiceIsFound() {
+  void detectsBalanceSpentTwice() {
     assertFound(GuardForgettingStore::new, Races::oneBalance, Races.SPENT_ONCE);
   }
 
   @Test
-  void aCouponTooManyIsFound() {
+  void detectsCouponsIssuedBeyondQuantity() {
     assertFound(
         GuardForgettingStore::new, races -> races.firstComeFirstServed(400), Races.ISSUED_TO_LIMIT);
   }
 
   @Test
-  void anOrderMadeTwiceIsFound() {
+  void detectsDuplicateOrderForSameKey() {
     assertFound(KeyForgettingStore::new, races -> races.equalKeys(100), Races.ONE_ORDER);
   }
 
   @Test
-  void aDoubleCancellationIsFound() {
+  void detectsDoubleCancellation() {
     assertFound(GuardForgettingStore::new, Races::cancelAgainstPay, Races.CANCELLED_ONCE);
   }
 
   @Test
-  void aDoubleExpiryIsFound() {
+  void detectsDoubleExpiry() {
     assertFound(GuardForgettingStore::new, Races::twoExpirers, Races.EXPIRED_ONCE);
   }
 
   @Test
-  void aDeadlockIsFound() {
+  void detectsDeadlock() {
     assertFound(DisorderlyStore::new, Races::shuffledCarts, Races.NO_DEADLOCK);
   }
 
   @Test
-  void aTornTransactionIsFound() {
+  void detectsNonAtomicCommit() {
     assertFound(TearingStore::new, Races::readersAmongWriters, Races.WHOLE);
   }
 
   @Test
-  void aCounterShownAsItWasDecidedIsFound() {
+  void detectsStaleCounterInCommandResult() {
     assertFound(DecidedResultsStore::new, Races::shownCounters, Races.SHOWN_AFTERWARDS);
   }
 
   /**
-   * A store that reads idempotency keys before other rows. The first caller goes on when another
-   * has looked for the key in vain; the others go on when there is an order.
+   * Returns a store that reads the idempotency key before the other rows. To force the bug, the
+   * first caller pauses until a second caller has also missed the key, and all later callers pause
+   * until the order exists.
    */
   private static OrderingStore readingKeysFirst(OrderingStore store) {
     var bothHaveLooked = new CountDownLatch(2);
@@ -110,7 +111,7 @@ public abstract class PlantedBugsContract {
   }
 
   @Test
-  void aKeyReadTooEarlyIsFound() {
+  void detectsIdempotencyKeyReadBeforeOtherRows() {
     assertFound(
         PlantedBugsContract::readingKeysFirst, races -> races.equalKeys(1), Races.EQUAL_ANSWERS);
   }
@@ -119,10 +120,10 @@ public abstract class PlantedBugsContract {
     return MutableColumn.all();
   }
 
-  /** The guards of the table's other columns hold. */
+  /** Also checks that the guards of the table's other columns still work. */
   @ParameterizedTest
   @MethodSource("mutableColumns")
-  <R extends Row> void aForgottenGuardIsFoundByItsColumn(MutableColumn<R> forgotten) {
+  <R extends Row> void detectsSkippedGuardOfEachColumn(MutableColumn<R> forgotten) {
     try (StoreFixture good = newFixture()) {
       GuardsContract guards =
           new GuardsContract() {

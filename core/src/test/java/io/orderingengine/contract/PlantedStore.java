@@ -12,16 +12,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Adds a planted bug to a working store, to prove that a test finds it. Where a bug needs two
- * commits to meet, they wait for one another, but not for long.
+ * Base class for decorators that alter a working store, usually by seeding a bug that a test must
+ * detect. If a bug needs two overlapping commits, {@link #meet} makes them wait briefly for each
+ * other.
  */
 abstract class PlantedStore extends ForwardingStore {
   private static final int MILLIS = 20;
 
-  /** The first two must meet, even on a machine that is busy with other things. */
+  /** The longer timeout of the first rendezvous, which must succeed even on a busy machine. */
   private static final int FIRST_MILLIS = 2_000;
 
-  /** A few commands. */
+  /** A group's row limit, which allows only a few commands per group. */
   private static final int FEW_ROWS = 64;
 
   private final Thread test = Thread.currentThread();
@@ -33,8 +34,8 @@ abstract class PlantedStore extends ForwardingStore {
   }
 
   /**
-   * Two groups can meet where commands are grouped, whatever the store prefers: they are so small
-   * that the first cannot take a whole crowd.
+   * Returns two commit threads with small groups, unless the delegate does not group at all. Small
+   * groups keep the first group from taking all callers, so that two commits can overlap.
    */
   @Override
   public Grouping grouping() {
@@ -42,7 +43,10 @@ abstract class PlantedStore extends ForwardingStore {
     return grouping.isNone() ? grouping : Grouping.of(2, FEW_ROWS);
   }
 
-  /** Waits until another commit for a crowd has come this far, or a moment if none comes. */
+  /**
+   * Waits until another commit reaches this point, or until a short timeout. Returns immediately
+   * unless the test is running concurrent callers.
+   */
   final void meet() {
     if (!Crowd.isCallingFor(test)) {
       return;
@@ -50,19 +54,19 @@ abstract class PlantedStore extends ForwardingStore {
     try {
       meeting.exchange(this, met ? MILLIS : FIRST_MILLIS, TimeUnit.MILLISECONDS);
     } catch (TimeoutException alone) {
-      // the others are at work elsewhere
+      // No other commit arrived in time, so this commit continues alone.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     met = true;
   }
 
-  /** Whether the bug lets new rows of a table through. */
+  /** Returns whether inserts into the table are passed to the delegate. */
   boolean inserts(Table<?> table) {
     return true;
   }
 
-  /** An update as the bug makes it, or null if the bug loses it. */
+  /** Returns the update to pass to the delegate, or null to drop it. */
   <R extends Row> Update<R> bent(Table<R> table, Update<R> update) {
     return update;
   }

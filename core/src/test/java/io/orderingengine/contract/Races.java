@@ -44,9 +44,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Races of many callers, and what must be true of the rows afterwards. Each race asserts its own
- * facts on rows that are read after the engine was closed and the store opened again, and then that
- * all other rows add up.
+ * Scenarios in which many callers race, each with its own assertions. After the race, a scenario
+ * reopens the store, checks the stored rows, and audits the whole store.
  */
 final class Races implements AutoCloseable {
   static final String SOLD_IS_TAKEN = "units sold = units taken from the stock";
@@ -68,7 +67,10 @@ final class Races implements AutoCloseable {
 
   private static final int CALLERS = 64;
 
-  /** How often one caller uses a coupon while it waits for the stop. */
+  /**
+   * The maximum number of times that one caller uses its coupon while waiting for the campaign to
+   * be stopped.
+   */
   private static final int MAX_USES = 500;
 
   private final StoreFixture fixture;
@@ -128,7 +130,7 @@ final class Races implements AutoCloseable {
     return lists.stream().flatMap(List::stream).toList();
   }
 
-  /** 64 callers want more of one SKU than there is. */
+  /** Runs 64 callers that together order more units of one SKU than are in stock. */
   void oneSku() {
     ProductOptionId sku = options(1, 200).get(0);
     List<UserId> users = users(CALLERS);
@@ -153,7 +155,8 @@ final class Races implements AutoCloseable {
   }
 
   /**
-   * Many calls of one customer, for two sizes of which each customer gets two units, then three.
+   * Runs many checkouts by one customer for two options that share a purchase limit. The limit is
+   * first two units, then three.
    */
   void oneCustomer(int callers) {
     UserId ada = user(1_000_000);
@@ -175,7 +178,10 @@ final class Races implements AutoCloseable {
     Conservation.assertHolds(store);
   }
 
-  /** A coupon is stopped while half of 64 users use it, and the other half asks for it. */
+  /**
+   * Stops a coupon campaign while 32 users are spending their coupons and 32 other users are
+   * requesting one.
+   */
   void stoppedCoupon() {
     List<UserId> users = users(CALLERS);
     ProductOptionId sku = options(1, CALLERS).get(0);
@@ -209,7 +215,10 @@ final class Races implements AutoCloseable {
     return uses < MAX_USES;
   }
 
-  /** Uses the coupon, gives it back, and returns whether that was possible. */
+  /**
+   * Checks out with the user's coupon, cancels the order to get the coupon back, and returns
+   * whether the checkout was accepted.
+   */
   private boolean use(CouponId coupon, UserId user, ProductOptionId sku) {
     Optional<Order> order =
         engine
@@ -224,8 +233,8 @@ final class Races implements AutoCloseable {
   }
 
   /**
-   * A product gets one name after the other while eight callers order it, again and again. Whoever
-   * has renamed it orders it under the new name.
+   * Renames a product repeatedly while eight callers keep ordering it. No caller may see an older
+   * name after a newer one, and the renaming caller's next order must have the new name.
    */
   void renamedProduct() {
     ProductOptionId sku = options(1, 1_000_000).get(0);
@@ -245,7 +254,10 @@ final class Races implements AutoCloseable {
     Conservation.assertHolds(store);
   }
 
-  /** The new name, and then that of the order: sorted, unless an older one has come back. */
+  /**
+   * Renames the product and orders it. Returns the expected item name followed by the actual one,
+   * so the list is unsorted if the order got an older name.
+   */
   private List<String> renameAndOrder(ProductId mug, int number, UserId user, ProductOptionId sku) {
     String name = "Mug %06d".formatted(number);
     engine.catalog().rename(mug, name).orElseThrow();
@@ -277,7 +289,7 @@ final class Races implements AutoCloseable {
     return names;
   }
 
-  /** 64 callers use one coupon. */
+  /** Runs 64 checkouts that all use the same issued coupon. */
   void oneCoupon() {
     UserId ada = user(1_000_000);
     List<ProductOptionId> options = options(CALLERS, 1);
@@ -295,7 +307,7 @@ final class Races implements AutoCloseable {
     Conservation.assertHolds(store);
   }
 
-  /** 64 callers spend one balance that suffices for ten. */
+  /** Runs 64 checkouts against a balance that can pay for only ten. */
   void oneBalance() {
     UserId ada = user(10);
     List<ProductOptionId> options = options(CALLERS, 1);
@@ -309,7 +321,10 @@ final class Races implements AutoCloseable {
     Conservation.assertHolds(store);
   }
 
-  /** Many users, by default 10,000, ask for 100 coupons, each twice with one key. */
+  /**
+   * Lets the given number of users race for 100 coupons. Each user sends the request twice with the
+   * same idempotency key.
+   */
   void firstComeFirstServed(int people) {
     CouponId coupon = engine.coupons().create(NewCoupon.of(Money.of(1), 100)).orElseThrow().id();
     List<UserId> users = users(people);
@@ -334,11 +349,14 @@ final class Races implements AutoCloseable {
     return told;
   }
 
-  /** 64 callers send one command under one key; none of them may be told that nothing is left. */
+  /**
+   * Runs 64 identical checkouts with the same idempotency key. Every caller must get the same
+   * order, and none may be rejected as out of stock.
+   */
   void equalKeys(long stock) {
     UserId ada = user(1_000);
     Checkout cart = Checkout.by(ada).item(options(1, stock).get(0), 1);
-    reopen(); // so that the engine remembers no rows, and has to read
+    reopen(); // empties the row cache, so that the engine must read from the store
     List<Outcome<Order>> told = Crowd.of(CALLERS, i -> engine.orders().checkout(cart, "cart-17"));
     reopen();
     assertThat(rows(Table.ORDERS)).as(ONE_ORDER).hasSize(1);
@@ -347,7 +365,10 @@ final class Races implements AutoCloseable {
     Conservation.assertHolds(store);
   }
 
-  /** 64 callers add to one balance and to one stock, one by one, and are told what there is now. */
+  /**
+   * Runs 64 callers that increment one balance and one stock, and checks the values that the calls
+   * return.
+   */
   void shownCounters() {
     UserId ada = user(0);
     ProductOptionId sku = options(1, 0).get(0);
@@ -372,8 +393,9 @@ final class Races implements AutoCloseable {
   }
 
   /**
-   * The change that made the number n is told n, or more if others have followed. So among all that
-   * were told, the smallest is at least 1, the next at least 2, and so on up to the last number.
+   * Asserts that each returned value includes the caller's own increment. The nth increment must
+   * return at least n, so the sorted values must be at least 1, 2, 3 and so on, and must end with
+   * the final value.
    */
   private static void assertShownAfterwards(List<Long> told, long last) {
     List<Long> ascending = told.stream().sorted().toList();
@@ -386,7 +408,10 @@ final class Races implements AutoCloseable {
         .isEqualTo(told.size());
   }
 
-  /** Half of 64 callers pay an order that the other half cancels; sixteen orders, one by one. */
+  /**
+   * Runs 32 callers that pay an order against 32 callers that cancel it, for each of 16 orders in
+   * turn.
+   */
   void cancelAgainstPay() {
     UserId ada = user(1_000);
     ProductOptionId sku = options(1, 10).get(0);
@@ -415,7 +440,7 @@ final class Races implements AutoCloseable {
         .isEqualTo(paid ? PaymentStatus.REFUNDED : PaymentStatus.CANCELLED);
   }
 
-  /** Callers expire the same unpaid orders. */
+  /** Runs four callers that expire the same 200 unpaid orders. */
   void twoExpirers() {
     UserId ada = user(0);
     ProductOptionId sku = options(1, 200).get(0);
@@ -430,7 +455,11 @@ final class Races implements AutoCloseable {
     Conservation.assertHolds(store);
   }
 
-  /** Some expirers may find only what another has just taken, so each looks until none is left. */
+  /**
+   * Runs the expiry task until no overdue order is left, and returns the number that this caller
+   * expired. One run is not enough, because it may find only orders that another caller has just
+   * expired.
+   */
   private int expireAll() {
     int expired = 0;
     while (!store.queries().expiredOrders(clock.instant(), 1).isEmpty()) {
@@ -439,7 +468,10 @@ final class Races implements AutoCloseable {
     return expired;
   }
 
-  /** 64 callers buy carts of many lines, each in an order of its own. */
+  /**
+   * Runs 64 callers that buy multi-line carts with the lines in random order, which must not
+   * deadlock.
+   */
   void shuffledCarts() {
     List<ProductOptionId> options = options(8, 300);
     List<UserId> users = users(CALLERS);
@@ -469,8 +501,9 @@ final class Races implements AutoCloseable {
   }
 
   /**
-   * Readers look on while pairs of equal stocks are sold, and orders are paid and cancelled. The
-   * writers go on until each reader has seen the stock move.
+   * Runs two readers that look for partial commits, while four writers buy two options in equal
+   * quantities and pay and cancel the orders. The writers continue until each reader has seen the
+   * stock change.
    */
   void readersAmongWriters() {
     List<ProductOptionId> pair = options(2, 1_000_000);

@@ -3,12 +3,17 @@ package io.orderingengine.contract;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** What must be true after many callers have raced, whoever comes first. */
+/**
+ * Tests the invariants that must hold after concurrent callers have raced, whichever caller wins.
+ */
 public abstract class RacesContract {
-  /** A fresh set of rows. */
+  /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();
 
-  /** How many ask for the 100 coupons; fewer where registering them takes long. */
+  /**
+   * Returns the number of users who race for 100 coupons. Override with a smaller number if
+   * registering users is slow.
+   */
   protected int people() {
     return 10_000;
   }
@@ -20,72 +25,72 @@ public abstract class RacesContract {
   }
 
   @Test
-  void oneSkuIsNotOversold() {
+  void concurrentCheckoutsDoNotOversell() {
     race(Races::oneSku);
   }
 
   @Test
-  void oneCouponIsUsedOnce() {
+  void concurrentCheckoutsSpendCouponOnce() {
     race(Races::oneCoupon);
   }
 
   @Test
-  void aCustomerGetsNoMoreThanTheLimit() {
+  void concurrentCheckoutsRespectPurchaseLimit() {
     race(races -> races.oneCustomer(1_000));
   }
 
   @Test
-  void aStoppedCouponIsStoppedForAll() {
+  void couponStoppedDuringUseIsUnusableForAllHolders() {
     race(Races::stoppedCoupon);
   }
 
   @Test
-  void ordersRememberNamesInTheirOrder() {
+  void ordersNeverRevertToOlderProductName() {
     race(Races::renamedProduct);
   }
 
   @Test
-  void oneBalanceIsSpentOnce() {
+  void concurrentCheckoutsDoNotOverdrawBalance() {
     race(Races::oneBalance);
   }
 
   @Test
-  void aHundredCouponsGoToAHundredPeople() {
+  void concurrentRequestsIssueExactlyTheCouponQuantity() {
     race(races -> races.firstComeFirstServed(people()));
   }
 
   @Test
-  void equalKeysMakeOneOrder() {
+  void concurrentCheckoutsWithSameKeyCreateOneOrder() {
     race(races -> races.equalKeys(100));
   }
 
   @Test
-  void equalKeysShareTheLastUnit() {
+  void concurrentRetriesForLastUnitAllReturnSameOrder() {
     race(races -> races.equalKeys(1));
   }
 
   @Test
-  void aCounterIsShownAsItIsAfterTheChange() {
+  void returnedCounterIncludesCallersOwnIncrement() {
     race(Races::shownCounters);
   }
 
   @Test
-  void anOrderIsCancelledOnceThoughItIsPaidMeanwhile() {
+  void cancellationsRacingWithPaymentsCancelOrderOnce() {
     race(Races::cancelAgainstPay);
   }
 
   @Test
-  void anOrderExpiresOnceThoughManyExpireIt() {
+  void concurrentExpiryTasksExpireEachOrderOnce() {
     race(Races::twoExpirers);
   }
 
   @Test
-  void cartsInAnyOrderOfLinesDoNotDeadlock() {
+  void cartsWithShuffledLinesDoNotDeadlock() {
     race(Races::shuffledCarts);
   }
 
   @Test
-  void aReaderNeverSeesHalfOfATransaction() {
+  void readersNeverSeePartialCommits() {
     race(Races::readersAmongWriters);
   }
 }

@@ -23,16 +23,19 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random orders with everything that an order's money can have, refunded and cancelled in random
- * steps by several callers at once. Whatever they do, never more goes back than was paid, all of it
- * goes back in the end, and each part to where it came from.
+ * Tests random orders with discounts, charges, fees and split payments. Concurrent callers refund
+ * each order in random steps, and then it is cancelled. Refunds must never exceed the payment, and
+ * in the end the card and the balance must each get back exactly what they paid.
  */
 public abstract class RandomMoneyContract extends StoreContract {
   private static final int CALLERS = 3;
   private static final int STEPS = 4;
   private static final long RICH = 1_000_000;
 
-  /** How many orders are tried; fewer where commits take long. */
+  /**
+   * Returns the number of random orders to test. Override with a smaller number if commits are
+   * slow.
+   */
   protected int orders() {
     return 300;
   }
@@ -54,7 +57,10 @@ public abstract class RandomMoneyContract extends StoreContract {
         .fromBalance(money(random, 4_000));
   }
 
-  /** Refunds or cancels something, and returns what went back outside and to the balance. */
+  /**
+   * Refunds a random amount or random units. Returns the amounts refunded to the provider and to
+   * the balance, in that order.
+   */
   private static long[] step(OrderingEngine shop, Order order, Random random) {
     if (random.nextInt(STEPS) == 0) {
       Optional<Refund> refund =
@@ -81,7 +87,7 @@ public abstract class RandomMoneyContract extends StoreContract {
   }
 
   @Test
-  void allMoneyGoesBackToWhereItCameFrom() throws Exception {
+  void randomRefundsReturnAllMoneyToItsSource() throws Exception {
     long seed = Long.getLong("money.seed", System.nanoTime());
     ExecutorService callers = Executors.newFixedThreadPool(CALLERS);
     try {

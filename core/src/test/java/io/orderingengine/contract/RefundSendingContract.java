@@ -22,7 +22,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Each refund reaches the provider once, whatever is lost on the way. */
+/**
+ * Tests that the provider makes each refund exactly once, even if requests or responses are lost.
+ */
 public abstract class RefundSendingContract extends LedgerShopContract {
   private static final Duration HOUR = Duration.ofHours(1);
 
@@ -32,7 +34,7 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
-  void webhookOfASentRefundIsADuplicate() {
+  void webhookForSentRefundChangesNothing() {
     refund(300);
     assertThat(send()).isOne();
     Order sent = current();
@@ -61,7 +63,7 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
-  void webhookMayOvertakeTheResponse() {
+  void webhookMayArriveBeforeProviderResponse() {
     refund(300);
     refund(300);
     provider.beforeResponse = this::record;
@@ -81,7 +83,7 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
-  void attemptThatIsNoLongerOwedIsDroppedAfterAListing() {
+  void failedAttemptIsReplacedAfterDashboardRefundLowersAmount() {
     refund(500);
     provider.isDown = true;
     send();
@@ -92,7 +94,7 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
-  void withoutListingAnAttemptIsRepeatedUnderItsKey() {
+  void attemptIsRetriedWithSameKeyIfProviderCannotListRefunds() {
     provider.lists = false;
     provider.responsesToLose = 2;
     refund(300);
@@ -103,7 +105,7 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
-  void withoutListingAnExpiredKeyNeedsAnOperator() {
+  void expiredKeyNeedsOperatorIfProviderCannotListRefunds() {
     provider.lists = false;
     provider.isDown = true;
     refund(300);
@@ -121,7 +123,7 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
-  void operatorsCheckDoesNotCoverALaterAttempt() {
+  void operatorRetryDoesNotClearLaterUnknownOutcome() {
     provider.lists = false;
     provider.isDown = true;
     refund(300);
@@ -143,7 +145,7 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
-  void retryWaitsForARequestThatTheProviderMayStillProcess() {
+  void operatorRetryWaitsForLeaseOfPreviousAttempt() {
     provider.isDown = true;
     refund(300);
     send();
@@ -156,7 +158,7 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
-  void withoutListingAWithdrawnAttemptBlocksTheNextUntilItsKeyIsReported() {
+  void unresolvedWithdrawnAttemptBlocksNextRefundUntilItsWebhook() {
     provider.lists = false;
     provider.responsesToLose = 1;
     refund(500);
@@ -175,7 +177,7 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
-  void repeatedFailuresEndWithAnOperator() {
+  void refundNeedsOperatorAfterTenFailedAttempts() {
     refund(300);
     provider.isDown = true;
     for (int day = 0; day < 12; day++) {
@@ -204,7 +206,7 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
-  void failedListingSendsNothing() {
+  void noRefundIsSentIfProviderListingFails() {
     refund(300);
     RefundHandler blind =
         new RefundHandler() {
@@ -224,7 +226,7 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
-  void runningCallBlocksAManualRefundButAFailedOneDoesNot() {
+  void manualRefundIsRejectedOnlyWhileProviderCallIsRunning() {
     refund(300);
     long id = pending().get(0).id();
     var during = new AtomicReference<Outcome<Order>>();
@@ -239,7 +241,7 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   }
 
   @Test
-  void reportsUseUpRefundsThatWereRecordedWithoutAnId() {
+  void listedProviderRefundsAreMatchedToUntrackedRefunds() {
     try (OrderingEngine old = anotherEngine().repayments(false).build()) {
       old.orders().refund(order, Money.of(500)).orElseThrow();
     }

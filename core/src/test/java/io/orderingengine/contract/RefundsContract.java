@@ -25,7 +25,7 @@ import io.orderingengine.value.PageRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Single units that come back. */
+/** Tests refunds of individual units with {@code refundItems}. */
 public abstract class RefundsContract extends StoreContract {
   private static List<ReturnedItem> one(ProductOptionId option) {
     return List.of(ReturnedItem.toStock(option, 1));
@@ -36,7 +36,7 @@ public abstract class RefundsContract extends StoreContract {
   }
 
   @Test
-  void unitsReturnWhatWasPaidForThem() {
+  void itemRefundReturnsDiscountedPriceOfUnits() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     IssuedCouponId coupon = issued(ada, 10);
@@ -71,7 +71,7 @@ public abstract class RefundsContract extends StoreContract {
   }
 
   @Test
-  void cancellingReturnsTheRest() {
+  void cancellationAfterPartialRefundReturnsRemainder() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     ProductOptionId blue = option(1, 5);
@@ -91,7 +91,7 @@ public abstract class RefundsContract extends StoreContract {
   }
 
   @Test
-  void refundingIsRejected() {
+  void refundIsRejectedForUnknownOrderWrongStatusOrExcessUnits() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     ProductOptionId blue = option(10, 5);
@@ -116,7 +116,7 @@ public abstract class RefundsContract extends StoreContract {
   }
 
   @Test
-  void aRefundThatDoesNotFitIsRejected() {
+  void refundIsRejectedIfBalanceWouldOverflow() {
     UserId ada = user(Long.MAX_VALUE);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 1)).orElseThrow().id();
@@ -127,7 +127,7 @@ public abstract class RefundsContract extends StoreContract {
   }
 
   @Test
-  void aKeyRefundsOnce() {
+  void sameKeyRefundsOnce() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 3)).orElseThrow().id();
@@ -142,9 +142,9 @@ public abstract class RefundsContract extends StoreContract {
     assertThat(balance(ada)).isEqualTo(90);
   }
 
-  /** Twice as many callers as there are units. */
+  /** Ten callers each try to refund one of the order's five units. */
   @Test
-  void aRaceRefundsEachUnitOnce() {
+  void concurrentRefundsRefundEachUnitOnce() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 5)).orElseThrow().id();
@@ -156,7 +156,7 @@ public abstract class RefundsContract extends StoreContract {
   }
 
   @Test
-  void aCancellationAmongThemReturnsTheRest() {
+  void cancellationRacingWithRefundsReturnsExactlyTheRemainder() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 5)).orElseThrow().id();

@@ -28,8 +28,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /**
- * A lone buyer is served from remembered rows, while another process changes them: prices, sales
- * and coupons count as they are.
+ * Tests that an engine that serves a single caller from its row cache still uses current prices,
+ * names, availability and coupons when another process changes them.
  */
 public abstract class RememberedRowsContract extends StoreContract {
   private static final int ORDERS = 50;
@@ -52,7 +52,10 @@ public abstract class RememberedRowsContract extends StoreContract {
         .build();
   }
 
-  /** The other process is the engine of the contract. */
+  /**
+   * Buys through a caching engine, while the base class's engine acts as another process and
+   * changes the price.
+   */
   private void buyWhilePricesChange(OrderingStore another) {
     UserId ada = user(1_000_000);
     ProductOptionId red = option(1, 1_000);
@@ -68,20 +71,23 @@ public abstract class RememberedRowsContract extends StoreContract {
   }
 
   @Test
-  void pricesCountAsTheyAre() {
+  void checkoutUsesCurrentPriceDespiteCachedRow() {
     buyWhilePricesChange(fixture.open());
   }
 
   @Test
-  void aStoreThatForgetsToGuardPricesIsFound() {
+  void detectsStoreThatSkipsPriceGuard() {
     assertThatThrownBy(() -> buyWhilePricesChange(forgetting("price")))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(PRICE_IN_FORCE);
   }
 
-  /** What another process has sold does not come back. */
+  /**
+   * The cached stock lacks the other process's sale, so it must not be used to calculate the
+   * adjustment.
+   */
   @Test
-  void aStockIsCountedFromWhatItIs() {
+  void setStockUsesCurrentStockDespiteCachedRow() {
     ProductOptionId red = option(1, 10);
     UserId ada = user(10);
     try (OrderingEngine counting = lone(fixture.open())) {
@@ -121,13 +127,13 @@ public abstract class RememberedRowsContract extends StoreContract {
   }
 
   @Test
-  void namesAndStoppedCouponsCountAsTheyAre() {
+  void checkoutSeesRenameAndStoppedCouponDespiteCachedRows() {
     buyAfterARename(fixture.open());
     useAStoppedCoupon(fixture.open());
   }
 
   @Test
-  void aStoreThatForgetsToGuardNamesOrExpiryIsFound() {
+  void detectsStoreThatSkipsNameOrExpiryGuard() {
     assertThatThrownBy(() -> buyAfterARename(forgetting("item_name")))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(NAME_IN_FORCE);
@@ -142,7 +148,7 @@ public abstract class RememberedRowsContract extends StoreContract {
   }
 
   @Test
-  void salesCouponsKeysAndBalancesCountAsTheyAre() {
+  void checkoutSeesCurrentKeysAvailabilityCouponsAndBalance() {
     UserId ada = user(10);
     ProductOptionId red = option(1, 5);
     try (OrderingEngine buying = lone(fixture.open())) {
@@ -169,7 +175,7 @@ public abstract class RememberedRowsContract extends StoreContract {
     assertThat(balance(ada)).isZero();
   }
 
-  /** Counts what is read for commands, and may be out of reach. */
+  /** A store that counts the reads made for commands, and can simulate an outage on commit. */
   private static final class CountingStore extends ForwardingStore {
     final AtomicInteger reads = new AtomicInteger();
     private volatile boolean isAway;
@@ -194,7 +200,7 @@ public abstract class RememberedRowsContract extends StoreContract {
   }
 
   @Test
-  void aKnownOptionIsBoughtWithoutARead() {
+  void checkoutOfCachedOptionNeedsNoRead() {
     UserId ada = user(100);
     ProductOptionId red = option(1, 50);
     var counting = new CountingStore(fixture.open());
@@ -210,7 +216,7 @@ public abstract class RememberedRowsContract extends StoreContract {
   }
 
   @Test
-  void whatACustomerHasLookedAtIsBoughtWithoutARead() {
+  void checkoutAfterBrowsingProductAndCouponsNeedsNoRead() {
     UserId ada = user(100);
     ProductOptionId red = option(1, 50);
     ProductId mug = engine.catalog().findOption(red).orElseThrow().productId();
@@ -227,7 +233,7 @@ public abstract class RememberedRowsContract extends StoreContract {
   }
 
   @Test
-  void afterAFailureTheNextCommandReadsFirst() {
+  void commandAfterStoreFailureBypassesCache() {
     UserId ada = user(100);
     ProductOptionId red = option(1, 50);
     var counting = new CountingStore(fixture.open());

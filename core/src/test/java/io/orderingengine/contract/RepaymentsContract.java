@@ -10,14 +10,17 @@ import io.orderingengine.value.Money;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The refunds that become pending after returns, disputes and refunds in a dashboard. */
+/**
+ * Tests which provider refunds become pending after refunds, cancellations, chargebacks and
+ * dashboard refunds.
+ */
 public abstract class RepaymentsContract extends LedgerShopContract {
   private void refundInDashboard(long amount) {
     record(provider.refund("c", amount));
   }
 
   @Test
-  void moneyGoesBackThroughThePaymentThatHasMost() {
+  void refundUsesLargestPaymentFirst() {
     order = place(500);
     received("a", 400);
     assertThat(received("b", 100).status()).isEqualTo(OrderStatus.PAID);
@@ -30,7 +33,7 @@ public abstract class RepaymentsContract extends LedgerShopContract {
   }
 
   @Test
-  void aDisputeIsWonAfterTheOrderWasCancelled() {
+  void disputeWonAfterCancellationCreatesPendingRefund() {
     received("c", 1_000);
     Order disputed = reversed("d1", 1_000);
     assertThat(disputed.toPay()).isEqualTo(Money.of(1_000));
@@ -42,7 +45,7 @@ public abstract class RepaymentsContract extends LedgerShopContract {
   }
 
   @Test
-  void moneyIsReturnedByHandAndThenRefunded() {
+  void earlierDashboardRefundOffsetsLaterRefund() {
     received("c", 1_000);
     refundInDashboard(100);
     refund(100);
@@ -51,9 +54,12 @@ public abstract class RepaymentsContract extends LedgerShopContract {
     assertThat(owed()).containsExactly("c 900");
   }
 
-  /** The oldest may be on its way: under a new key, it would be sent twice. */
+  /**
+   * The oldest pending refund may already be in flight. Replacing it would give it a new key, and
+   * it would be sent twice.
+   */
   @Test
-  void aReturnByHandWithdrawsTheNewestRepayment() {
+  void dashboardRefundReducesNewestPendingRefund() {
     received("c", 1_000);
     refund(600);
     PendingRefund underWay = pending().get(0);
@@ -64,7 +70,7 @@ public abstract class RepaymentsContract extends LedgerShopContract {
   }
 
   @Test
-  void allThatIsDueIsReturnedByHandAtOnce() {
+  void fullDashboardRefundClearsAllPendingRefunds() {
     received("c", 1_000);
     refund(40);
     cancel();
@@ -73,9 +79,12 @@ public abstract class RepaymentsContract extends LedgerShopContract {
     assertThat(owed()).isEmpty();
   }
 
-  /** Whatever is refunded, in whatever steps, adds up to what came from each side. */
+  /**
+   * Despite rounding in the individual refunds, the card and the balance must each get back exactly
+   * what they paid.
+   */
   @Test
-  void refundsGoBackInProportionIfTheShopPromisesThat() {
+  void sharedRefundsAreSplitProportionallyBetweenCardAndBalance() {
     engine.close();
     engine = anotherEngine().sharedRefunds(true).build();
     order = place(300);
@@ -92,9 +101,12 @@ public abstract class RepaymentsContract extends LedgerShopContract {
     assertThat(balance(ada)).isEqualTo(5_000);
   }
 
-  /** Two shops may have one account with a provider, or one shop a restored database. */
+  /**
+   * Keys must be globally unique, because two shops may share a provider account, and a shop may
+   * restore its database from a backup.
+   */
   @Test
-  void noOtherShopHasTheSameKeys() {
+  void refundKeyPrefixIsUniquePerEngine() {
     for (int i = 0; i < 3; i++) {
       order = place(0);
       received("c" + i, 1_001);
@@ -109,7 +121,7 @@ public abstract class RepaymentsContract extends LedgerShopContract {
   }
 
   @Test
-  void manyReportsOfOneMovementAtTheSameMomentCountOnce() {
+  void concurrentDuplicateWebhooksAreCountedOnce() {
     received("c", 1_000);
     IntStream.range(0, 20).parallel().forEach(i -> reversed("d1", 300));
     assertThat(engine.orders().find(order).orElseThrow().toPay()).isEqualTo(Money.of(300));

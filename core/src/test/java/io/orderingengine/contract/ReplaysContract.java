@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A caller can tell a first success from a replay. */
+/** Tests that {@code Outcome.wasReplayed()} distinguishes a first success from a replay. */
 public abstract class ReplaysContract extends StoreContract {
   private static final Money TEN = Money.of(10);
 
@@ -132,7 +132,7 @@ public abstract class ReplaysContract extends StoreContract {
   }
 
   @Test
-  void exactlyOneOfConcurrentCallsIsNoReplay() {
+  void concurrentCallsWithSameKeyAreReplaysExceptOne() {
     List<Outcome<Order>> outcomes =
         Crowd.of(16, caller -> engine.orders().checkout(cart(ada, mug, 1), "k"));
 

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The shop's totals and its open work. */
+/** Tests the reports of daily totals and of work that needs an operator. */
 public abstract class ReportsContract extends StoreContract {
   private static final ZoneId SEOUL = ZoneId.of("Asia/Seoul");
   private static final LocalDate FIRST = LocalDate.of(2026, 3, 1);
@@ -153,7 +153,7 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
-  void invalidPeriodNamesItsCause() {
+  void invalidPeriodIsRejectedWithFieldName() {
     Reports reports = engine.reports();
     assertBadArgument(() -> reports.totals(FIRST, FIRST.minusDays(1), SEOUL), "last", "1 to 366");
     assertBadArgument(() -> reports.totals(FIRST, FIRST.plusDays(366), SEOUL), "last", "1 to 366");
@@ -164,7 +164,7 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
-  void refundIsStuckAfterAnHour() {
+  void pendingRefundIsReportedAsStuckAfterOneHour() {
     OrderId order = payByCard("card");
     engine.orders().cancel(order).orElseThrow();
     clock.advance(Duration.ofMinutes(59));
@@ -177,7 +177,7 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
-  void refundThatNeedsAnOperatorIsStuckWithinTheHour() {
+  void refundNeedingOperatorIsReportedAsStuckImmediately() {
     engine.orders().cancel(payByCard("card")).orElseThrow();
     MaintenanceSettings.of(engine.maintenance())
         .refundHandler(
@@ -195,7 +195,7 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
-  void reversedOrdersIncludeCancelledOnesButNoneWithoutAnAmountDue() {
+  void reversedOrdersListsOnlyOrdersWithAmountDueEvenIfCancelled() {
     List<OrderId> orders = Stream.of("a", "b", "c", "d", "e").map(this::payByCard).toList();
     engine.orders().cancel(orders.get(1)).orElseThrow();
     engine
@@ -219,7 +219,7 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
-  void orderThatIsCancelledAfterItsChargebackIsNotListed() {
+  void reversedOrdersOmitsOrderCancelledAfterChargeback() {
     OrderId order = payByCard("card");
     chargeBack(order, "card");
     engine.orders().cancel(order).orElseThrow();
@@ -259,7 +259,7 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
-  void onlyEventsThatWereGivenUpAreDeadLetters() {
+  void eventsBecomeDeadLettersOnlyAfterLastAttempt() {
     delayEvents();
     assertThat(engine.reports().openWork()).isEqualTo(NOTHING);
     clock.advance(Duration.ofMinutes(1));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The best sellers of a day or a month, in the time zone of the shop. */
+/** Tests best sellers for calendar days and months in the shop's time zone. */
 public abstract class SalesPeriodsContract extends StoreContract {
   private static final ZoneId INDIA = ZoneId.of("Asia/Kolkata");
   private static final LocalDate DAY = LocalDate.of(2026, 7, 1);
@@ -52,7 +52,7 @@ public abstract class SalesPeriodsContract extends StoreContract {
     return day.atStartOfDay(zone).toInstant();
   }
 
-  /** Sells 3 units in a period, and others just before and after it. */
+  /** Sells 3 units within the period, 10 units just before it, and 100 units just after it. */
   private void sellAround(Instant from, Instant until) {
     sell(from.minus(MOMENT), 10);
     sell(from, 1);
@@ -62,14 +62,14 @@ public abstract class SalesPeriodsContract extends StoreContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"Asia/Seoul", "Asia/Kolkata", "Asia/Kathmandu", "Pacific/Chatham"})
-  void aDayBeginsAtMidnightInEachTimeZone(ZoneId zone) {
+  void dayBeginsAtLocalMidnightInEachTimeZone(ZoneId zone) {
     sellAround(start(DAY, zone), start(DAY.plusDays(1), zone));
     assertThat(sold(DAY.minusDays(1), DAY.plusDays(2), zone)).isEqualTo(113);
     assertThat(sold(DAY, DAY.plusDays(1), zone)).as("after rows were merged").isEqualTo(3);
   }
 
   @Test
-  void aMonthCanBeCountedUntilTheNextOneIsOver() {
+  void monthCanBeQueriedUntilEndOfNextMonth() {
     LocalDate august = DAY.plusMonths(1);
     sellAround(start(DAY, INDIA), start(august, INDIA));
     clock.advance(Duration.ofHours(9));
@@ -78,7 +78,7 @@ public abstract class SalesPeriodsContract extends StoreContract {
     assertThat(sold(DAY, august, INDIA)).as("at the end of the next month").isEqualTo(3);
   }
 
-  /** Replaces all counts with those that an earlier version would have written. */
+  /** Replaces all sales rows with the hourly rows that an earlier version would have written. */
   private void countByTheHour() {
     var changes = Changes.builder();
     for (SalesRow row : store.queries().chunk(Table.SALES, 0, 100)) {
@@ -91,7 +91,7 @@ public abstract class SalesPeriodsContract extends StoreContract {
   }
 
   @Test
-  void unitsThatWereCountedByTheHourStillCount() {
+  void hourlySalesRowsFromEarlierVersionAreCounted() {
     LocalDate next = DAY.plusDays(1);
     sell(start(DAY, INDIA).minus(MOMENT), 1);
     OrderId returned = sell(start(DAY, INDIA).plus(MOMENT), 20);

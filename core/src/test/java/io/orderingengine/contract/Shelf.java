@@ -9,22 +9,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The physical units of one option, and what the engine promises about them. Not thread-safe.
+ * A model of the physical units of one product option, with the invariants that the engine's stock
+ * level must satisfy. Not thread-safe.
  *
- * <p>The "last count" is the newest count that has arrived. The promises hold after every command:
+ * <p>The "last count" is the most recent stock count that the engine has received. A "mistake" is a
+ * shipment that was recorded although its units stayed on the shelf. These invariants hold after
+ * every command:
  *
  * <ol>
- *   <li>No more is for sale than the units that no order needs. The only exceptions are unnoticed
- *       losses since the last count, and shipments recorded by mistake that the last count saw and
- *       that are not voided yet.
- *   <li>The stock on hand equals the shelf, apart from the unnoticed losses and finds and the
- *       unvoided mistakes since the last count.
- *   <li>A write-off since the last count weakens the second promise by its quantity, if the engine
- *       cannot tell whether the units were missing or were thrown away. The first promise stays.
+ *   <li>The available stock never exceeds the unreserved units on the shelf. The only exceptions
+ *       are unrecorded losses since the last count, and unvoided mistakes from before the last
+ *       count.
+ *   <li>The stock on hand equals the units on the shelf, apart from unrecorded losses, unrecorded
+ *       finds and unvoided mistakes since the last count.
+ *   <li>A write-off since the last count adds its quantity as a tolerance to the second invariant,
+ *       if the engine cannot determine whether the units were missing or were discarded. The first
+ *       invariant still holds.
  * </ol>
  */
 final class Shelf {
-  /** The units that the shelf held at a time. */
+  /** A stock count: the number of units that were on the shelf at a given time. */
   record Count(Shelf shelf, long units, Instant at) {}
 
   private record Units(long units, Instant at) {}
@@ -52,7 +56,7 @@ final class Shelf {
     lines.add(line);
   }
 
-  /** Adds or removes units with the engine's knowledge. */
+  /** Adds or removes physical units, for a change that is also recorded in the engine. */
   void move(long difference) {
     units += difference;
   }
@@ -62,7 +66,10 @@ final class Shelf {
     unnoticed.add(new Units(difference, at));
   }
 
-  /** Writes off reserved units: first any that are missing, then units that are thrown away. */
+  /**
+   * Writes off reserved units. Units that are already missing are written off first, and the rest
+   * are removed from the shelf.
+   */
   void writeOff(long quantity, Instant at) {
     long missing = Math.min(quantity, Math.max(0, -free()));
     if (!unnoticed.isEmpty() || !doubtfulWriteOffs.isEmpty() || mistakesBefore(Instant.MAX) > 0) {
@@ -99,7 +106,10 @@ final class Shelf {
     assertThat(Math.min(level.available(), level.shortage())).as("sale in a shortage").isZero();
   }
 
-  /** Returns the units that no order needs; negative if some are missing. */
+  /**
+   * Returns the number of units on the shelf that no order needs, or a negative number if there is
+   * a shortage.
+   */
   private long free() {
     return units - reserved() - mistakesBefore(Instant.MAX);
   }

@@ -21,8 +21,8 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * Random commands on an existing order. Each calls the engine, and then changes the model. A
- * command that does not apply to the order does nothing. Not thread-safe.
+ * Runs random commands on an existing order. Each command calls the engine and then updates the
+ * model. A command that does not apply to the order's state does nothing. Not thread-safe.
  */
 final class ShelfCommands {
   private final Random random;
@@ -116,7 +116,7 @@ final class ShelfCommands {
     return new Parcel(shipment.id(), units, parcel.reference(), now, isMistake);
   }
 
-  /** Voids a mistake, which may have been voided before. */
+  /** Voids a random shipment that was recorded by mistake. The shipment may already be voided. */
   private void voidMistake() {
     List<Parcel> mistakes = order.parcels.stream().filter(parcel -> parcel.isMistake).toList();
     if (order.end == null && !mistakes.isEmpty()) {

@@ -5,22 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the engine with a model of the physical {@link Shelf}, over random histories. {@code
- * -Dshelf.seeds=N} runs more histories, and {@code -Dshelf.from=SEED} sets the first seed.
+ * Compares the engine's stock levels with a {@link Shelf} in random warehouse simulations. {@code
+ * -Dshelf.seeds=N} sets the number of simulations, and {@code -Dshelf.from=SEED} sets the first
+ * seed.
  */
 public abstract class ShelfContract extends StoreContract {
-  /** Slow stores run only two histories. These two have late counts, voids and races. */
+  /**
+   * Slow stores run only two simulations. Seeds 3 and 4 together cover late counts, voided
+   * shipments and races.
+   */
   private static final long FIRST_SEED = 3;
 
-  /** Returns the default number of histories. */
+  /** Returns the default number of simulations. */
   protected abstract int histories();
 
   @Test
-  void noMoreIsSoldThanExists() {
+  void stockLevelsMatchPhysicalShelfInRandomSimulations() {
     long from = Long.getLong("shelf.from", FIRST_SEED);
     for (long seed = from; seed < from + Long.getLong("shelf.seeds", histories()); seed++) {
       if (seed > from && seed % 10 == 0) {
-        // Fresh rows keep the audit of a long run fast.
+        // Switch to an empty store, so that the audit stays fast in a long run.
         proveAndClose();
         open();
       }

@@ -23,7 +23,10 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/** One random history of a warehouse with two engines. Not thread-safe. */
+/**
+ * One random sequence of orders, shipments and stock counts, run on two engines and checked against
+ * the model after each step. Not thread-safe.
+ */
 final class ShelfHistory {
   private static final int STEPS = 100;
   private static final int RECENT_ORDERS = 4;
@@ -54,7 +57,7 @@ final class ShelfHistory {
     }
   }
 
-  /** Returns what has happened so far. The first word of each entry names its kind. */
+  /** Returns the log of the steps so far. The first word of each entry is the kind of step. */
   List<String> log() {
     return log;
   }
@@ -111,8 +114,8 @@ final class ShelfHistory {
   }
 
   /**
-   * Runs a command that moves no unit. A count without a time may apply before or after a
-   * concurrent command, so only a count with a time can be right while units move.
+   * Runs a command that moves no physical units. A count without a timestamp may be applied before
+   * or after a concurrent command, so it is only reliable while no units move.
    */
   private void changeOnlyTheBooks() {
     if (random.nextBoolean()) {
@@ -122,7 +125,10 @@ final class ShelfHistory {
     }
   }
 
-  /** Runs a command of the first engine within a command of the second engine. */
+  /**
+   * Runs {@code slow} on the second engine, and runs {@code fast} on the first engine just before
+   * the slow command's commit or stock query.
+   */
   private void overtake(Runnable slow, Runnable fast) {
     Runnable overtaking =
         () -> {
@@ -230,7 +236,10 @@ final class ShelfHistory {
     engine.catalog().setStockOnHand(shelf.option, count.units()).orElseThrow();
   }
 
-  /** Sends a recent count, which may be outdated or may have been sent before. */
+  /**
+   * Sends one of the last three stock counts to the engine. The count may be outdated or a
+   * duplicate.
+   */
   private void sendLateCount(OrderingEngine engine) {
     if (!counts.isEmpty()) {
       send(engine, oneOfTheLast(3, counts));
@@ -262,7 +271,10 @@ final class ShelfHistory {
     assertThat(level(shelf).onHand()).as("on hand after a count of zero").isZero();
   }
 
-  /** Voids all mistakes and counts each shelf, after which the books must equal the shelves. */
+  /**
+   * Voids all mistaken shipments and counts each shelf, then asserts that the stock on hand equals
+   * the physical units.
+   */
   private void reportEverything() {
     expire(first);
     tick();

@@ -18,9 +18,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An order of a {@link ShelfHistory}, as the Javadoc describes it. Not thread-safe. */
+/**
+ * A model of one order in a {@link ShelfHistory}, which behaves as the public Javadoc specifies.
+ * Not thread-safe.
+ */
 final class ShelfOrder {
-  /** A recorded shipment. If it is a mistake, its units are still on the shelf. */
+  /** A recorded shipment. If it was recorded by mistake, its units are still on the shelf. */
   static final class Parcel {
     final long id;
     final Map<Line, Long> units;
@@ -79,7 +82,7 @@ final class ShelfOrder {
   boolean isAccepted;
   private @Nullable Instant shippedAt;
 
-  /** Null until the order is cancelled or has expired. */
+  /** The final state, CANCELLED or EXPIRED, or null if the order has reached neither. */
   @Nullable OrderState end;
 
   ShelfOrder(OrderId id, Map<Shelf, Long> cart, boolean isPaid) {
@@ -101,7 +104,7 @@ final class ShelfOrder {
     return validParcels().anyMatch(parcel -> parcel.isMistake);
   }
 
-  /** Returns the price of the units that are not refunded. */
+  /** Returns the total price of the units that have not been refunded. */
   long value() {
     return lines.stream()
         .mapToLong(line -> line.shelf.price * (line.quantity - line.returned - line.neverShipped))

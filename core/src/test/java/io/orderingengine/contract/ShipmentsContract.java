@@ -18,10 +18,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Orders that are shipped. */
+/** Tests shipping a whole order at once. */
 public abstract class ShipmentsContract extends StoreContract {
   @Test
-  void aShippedOrderIsReturnedButNotCancelled() {
+  void shippedOrderCanBeRefundedButNotCancelled() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     Order paid = engine.orders().checkout(cart(ada, red, 2)).orElseThrow();
@@ -50,7 +50,7 @@ public abstract class ShipmentsContract extends StoreContract {
   }
 
   @Test
-  void onlyWhatIsPaidAndLeftIsShipped() {
+  void unpaidRefundedOrCancelledOrderCannotBeShipped() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().place(cart(ada, red, 1)).orElseThrow().id();

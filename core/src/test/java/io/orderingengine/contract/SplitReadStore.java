@@ -9,8 +9,8 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 
 /**
- * A store that reads the idempotency key of a command apart from its other rows, and lets others
- * commit in between. Reading the key last is correct; reading it first is a bug.
+ * A store that reads a command's idempotency key and its other rows separately, and runs a hook
+ * between the two reads. Reading the key last is correct; reading it first is a seeded bug.
  */
 final class SplitReadStore extends PlantedStore {
   private final boolean keyFirst;
@@ -22,7 +22,10 @@ final class SplitReadStore extends PlantedStore {
     this.between = between;
   }
 
-  /** Two commands can always read at the same time, because each runs alone. */
+  /**
+   * Returns two commit threads with one command per group, so that two commands can always read
+   * concurrently.
+   */
   @Override
   public Grouping grouping() {
     return Grouping.of(2, 1);

@@ -19,23 +19,26 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Wraps a working store so that a test can watch groups, block them, or make them fail. */
+/**
+ * A store decorator that lets a test observe, block or fail each group of commands at a chosen
+ * step.
+ */
 final class StagedStore extends ForwardingStore {
-  /** What a group comes to, in this order. */
+  /** The steps of a group commit, in execution order. */
   enum Step {
-    /** It is about to read its rows. */
+    /** The group is about to read its rows. */
     READ,
-    /** It has read them, and decides next. */
+    /** The group has read its rows, and is about to decide its commands. */
     DECIDE,
-    /** It decides, and the engine has no ids left. */
+    /** The engine has run out of ids while deciding, and is about to reserve more. */
     RESERVE,
-    /** It has decided, and is about to commit. One that has nothing to write does not come here. */
+    /** The group is about to commit. A group with nothing to write skips this step. */
     COMMIT,
-    /** It is committed, and has not been told so. */
+    /** The delegate has committed, but {@code commit} has not yet returned to the engine. */
     END
   }
 
-  /** A group as it was seen, from its read on; one that is run again is seen again. */
+  /** One run of a group, recorded when it reads. A retried group is recorded once per run. */
   static final class Seen {
     private final Thread thread = Thread.currentThread();
     private final RowKeys keys;
@@ -48,7 +51,7 @@ final class StagedStore extends ForwardingStore {
       return thread;
     }
 
-    /** The users whose balances it has named, in ascending order. */
+    /** Returns the ids of the users whose balances the group requested, in ascending order. */
     List<Long> users() {
       return Arrays.stream(keys.ids(Table.BALANCES).toArray()).boxed().toList();
     }
@@ -57,7 +60,7 @@ final class StagedStore extends ForwardingStore {
   private final List<Seen> seen = new CopyOnWriteArrayList<>();
   private final Map<Step, Consumer<Seen>> acts = new ConcurrentHashMap<>();
 
-  /** What the thread's group has read: the same thread commits it. */
+  /** The group that the current thread is running. A group reads and commits on the same thread. */
   private final ThreadLocal<Seen> current =
       ThreadLocal.withInitial(() -> new Seen(RowKeys.builder().build()));
 
@@ -69,27 +72,33 @@ final class StagedStore extends ForwardingStore {
     super(store);
   }
 
-  /** Does this whenever a group comes to the step, in place of what was done there before. */
+  /**
+   * Runs the action whenever a group reaches {@code step}, replacing any earlier action for that
+   * step.
+   */
   void at(Step step, Consumer<Seen> act) {
     acts.put(step, act);
   }
 
-  /** Lets groups see their rows through this. */
+  /** Passes the result of every read through the given function before commands see it. */
   void through(UnaryOperator<Rows> bent) {
     lens = bent;
   }
 
-  /** Does this before each query. */
+  /** Runs the action before each query. */
   void beforeQueries(Runnable act) {
     beforeQueries = act;
   }
 
-  /** Has others hold these balances from now on. */
+  /**
+   * Simulates another transaction's lock on these balances, so that commits that update them time
+   * out.
+   */
   void holdBalances(RowIds ids) {
     heldBalances = ids;
   }
 
-  /** Throws for so many groups that come by. */
+  /** Returns an action that throws on its first {@code times} calls. */
   static Consumer<Seen> failing(int times, Supplier<? extends Throwable> failure) {
     var left = new AtomicInteger(times);
     return group -> {
@@ -106,7 +115,7 @@ final class StagedStore extends ForwardingStore {
     throw (RuntimeException) failure;
   }
 
-  /** The groups since {@link #forget}, in the order in which they began. */
+  /** Returns the groups that have started since the last {@link #forget}, in starting order. */
   List<Seen> seen() {
     return List.copyOf(seen);
   }

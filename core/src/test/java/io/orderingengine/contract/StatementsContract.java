@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The balance after each entry of a history. */
+/** Tests balance statements, which show the running balance after each history entry. */
 public abstract class StatementsContract extends StoreContract {
   private UserId ada;
 
-  /** The balances are 0, 10, 30, 60, 100 and 150. */
+  /** Creates a history whose running balances are 0, 10, 30, 60, 100 and 150. */
   @BeforeEach
   void topUp() {
     ada = user(0);
@@ -54,7 +54,7 @@ public abstract class StatementsContract extends StoreContract {
   }
 
   @Test
-  void pagesOfOldEntriesSumNothing() {
+  void laterPagesOfOldEntriesNeedNoSumQuery() {
     clock.advance(Duration.ofHours(1));
     PageRequest second = second(PageRequest.newestFirst(2));
     engine.balances().topUp(ada, Money.of(1)).orElseThrow();
@@ -72,7 +72,7 @@ public abstract class StatementsContract extends StoreContract {
   }
 
   @Test
-  void entryThatCommitsLateIsIncludedInFurtherPages() {
+  void lateCommittedEntryIsIncludedInLaterPages() {
     PageRequest second = second(PageRequest.newestFirst(2));
     clock.set(START.plusMillis(1));
     engine.balances().topUp(ada, Money.of(1)).orElseThrow();
@@ -81,7 +81,7 @@ public abstract class StatementsContract extends StoreContract {
   }
 
   @Test
-  void requestsOfOtherListsAndUsersGiveTheRightBalances() {
+  void pageRequestFromOtherListOrUserGivesCorrectBalances() {
     UserId bob = user(7);
     clock.advance(Duration.ofHours(1));
     PageRequest ofHistory =

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Why stocks and balances changed, and stocks that were counted. */
+/** Tests the orders and reasons recorded in stock and balance histories, and {@code setStock}. */
 public abstract class StockHistoryContract extends StoreContract {
   private List<StockEntry> history(ProductOptionId option) {
     return Page.stream(
@@ -30,7 +30,7 @@ public abstract class StockHistoryContract extends StoreContract {
   }
 
   @Test
-  void theHistoryOfAStockNamesItsOrdersAndReasons() {
+  void stockHistoryRecordsOrdersAndReasons() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 5);
     option(10, 9);
@@ -73,7 +73,7 @@ public abstract class StockHistoryContract extends StoreContract {
   }
 
   @Test
-  void theHistoryOfABalanceKeepsReasons() {
+  void balanceHistoryRecordsReasons() {
     UserId ada = user(10);
     engine.balances().withReason("ticket 4711").topUp(ada, Money.of(5), "key").orElseThrow();
     engine.balances().withReason("said twice").topUp(ada, Money.of(5), "key").orElseThrow();
@@ -88,7 +88,7 @@ public abstract class StockHistoryContract extends StoreContract {
   }
 
   @Test
-  void aStockIsSetToWhatWasCounted() {
+  void setStockRecordsDifferenceInHistory() {
     ProductOptionId red = option(10, 5);
     Catalog catalog = engine.catalog();
     assertThat(catalog.setStock(red, 12).orElseThrow().stock()).isEqualTo(12);

@@ -19,7 +19,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Counts of the shelf. It holds 5 mugs: 1 in a paid order, 2 in an unpaid one, and 2 for sale. */
+/**
+ * Tests physical stock counts. Each test starts with 5 mugs on the shelf: 1 in a paid order, 2 in
+ * an unpaid order, and 2 available.
+ */
 public abstract class StockOnHandContract extends StoreContract {
   private UserId ada;
   private ProductOptionId mug;
@@ -71,7 +74,7 @@ public abstract class StockOnHandContract extends StoreContract {
   }
 
   @Test
-  void unitsThatComeBackOrArriveCoverTheShortageFirst() {
+  void releasedAndDeliveredUnitsCoverShortageFirst() {
     assertThat(count(0)).isEqualTo(new StockLevel(mug, 0, 3, 0, 3));
     clock.advance(UNPAID_FOR);
     assertThat(expire(engine)).isEqualTo(1);
@@ -84,7 +87,7 @@ public abstract class StockOnHandContract extends StoreContract {
   }
 
   @Test
-  void shippingUnitsThatWereNotCountedMakesTheShelfNegativeUntilTheNextCount() {
+  void shippingUncountedUnitsMakesStockOnHandNegative() {
     count(0);
     engine.orders().ship(paid).orElseThrow();
     assertLevel(-1, 2, 0, 3);
@@ -112,7 +115,7 @@ public abstract class StockOnHandContract extends StoreContract {
   }
 
   @Test
-  void countHoldsWhateverCommitsDuringIt() {
+  void stockCountStaysCorrectWhenOtherCommandsCommitFirst() {
     countWhile(9, () -> count(9));
     assertLevel(9, 3, 6, 0);
     countWhile(8, () -> buy(1));
@@ -125,7 +128,7 @@ public abstract class StockOnHandContract extends StoreContract {
   }
 
   @Test
-  void countsAmongOrdersAndCancellationsNeverSellMoreThanTheShelfHolds() {
+  void concurrentCountsOrdersAndCancellationsDoNotOversell() {
     count(12);
     Crowd.of(
         10,

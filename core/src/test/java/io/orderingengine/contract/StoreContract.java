@@ -39,8 +39,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * The base of all suites of the contract: opens an engine on a fresh store, and finally opens the
- * store again and checks that its rows add up.
+ * Base class for contract tests. Opens an engine on an empty store before each test. After each
+ * test, reopens the store and checks that its rows are consistent.
  */
 public abstract class StoreContract {
   static final Instant START = Instant.parse("2026-03-01T10:00:00.123456Z");
@@ -51,7 +51,7 @@ public abstract class StoreContract {
   OrderingStore store;
   OrderingEngine engine;
 
-  /** A fresh set of rows. */
+  /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();
 
   @BeforeEach
@@ -68,7 +68,7 @@ public abstract class StoreContract {
     fixture.close();
   }
 
-  /** Closes the engine, and builds another over the rows as the store kept them. */
+  /** Closes the engine, reopens the store, and builds a new engine on the persisted rows. */
   final void reopen() {
     if (engine != null) {
       engine.close();
@@ -117,24 +117,27 @@ public abstract class StoreContract {
     return Checkout.by(user).item(option, quantity);
   }
 
-  /** Records the total that a provider has received under a payment. */
+  /** Records the total amount that the provider has received so far for a payment. */
   static Order receive(OrderingEngine engine, OrderId order, String paymentId, long total) {
     PaymentEvent event = PaymentEvent.received(paymentId, Money.of(total));
     return engine.payments().record(order, event).orElseThrow();
   }
 
-  /** Cancels the orders that were not paid in time, and returns their number. */
+  /** Runs the expiry task, and returns the number of unpaid orders that it cancelled. */
   static int expire(OrderingEngine engine) {
     return engine.maintenance().runOnce(MaintenanceTask.EXPIRY).orElseThrow().expiredOrders();
   }
 
-  /** Deletes the idempotency keys that have reached an age, and returns their number. */
+  /**
+   * Deletes the idempotency keys that have reached the given age, and returns how many were
+   * deleted.
+   */
   final int purgeKeys(Duration age) {
     MaintenanceSettings.of(engine.maintenance()).forgetKeysAfter(age);
     return engine.maintenance().runOnce(MaintenanceTask.KEY_PURGE).orElseThrow().purgedKeys();
   }
 
-  /** Makes the delivery of all events fail, so that each has a delay. */
+  /** Fails one delivery of all waiting events, so that their next delivery is delayed. */
   final void delayEvents() {
     Delivery inVain =
         Delivery.to(
@@ -144,7 +147,10 @@ public abstract class StoreContract {
     assertThat(engine.events().deliver(inVain)).as("delivered events").isZero();
   }
 
-  /** Adds a payment that must go back, as an engine with repayments does. */
+  /**
+   * Inserts an unusable provider payment and its pending refund, as an engine with refund tracking
+   * would.
+   */
   final void owe(OrderId order) {
     long id = store.reserveIds(2);
     String reason = RepaymentReason.UNUSABLE_PAYMENT.name();
@@ -159,21 +165,24 @@ public abstract class StoreContract {
             .build());
   }
 
-  /** Every row that has an id. */
+  /** Returns all rows of all tables that have an id column. */
   final List<Row> rows() {
     List<Row> rows = new ArrayList<>();
     Table.WITH_ID.forEach(table -> rows.addAll(Conservation.rows(store.queries(), table)));
     return rows;
   }
 
-  /** Asserts that the command is rejected for this reason, and that it changes no row. */
+  /** Asserts that the command is rejected with {@code reason}, and that it changes no row. */
   final void assertRejected(Supplier<? extends Outcome<?>> command, Rejection reason) {
     List<Row> before = rows();
     assertThat(command.get()).isEqualTo(Outcome.rejected(reason));
     assertThat(rows()).as("rows after the rejection").isEqualTo(before);
   }
 
-  /** Asserts that the call fails with this message for an invalid argument, and changes no row. */
+  /**
+   * Asserts that the call throws an {@link InvalidArgumentException} for {@code field} whose
+   * message contains all {@code words}, and that it changes no row.
+   */
   final void assertBadArgument(ThrowingCallable call, String field, String... words) {
     List<Row> before = rows();
     assertThatThrownBy(call)

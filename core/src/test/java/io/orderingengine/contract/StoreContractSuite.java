@@ -3,8 +3,8 @@ package io.orderingengine.contract;
 import org.junit.jupiter.api.Nested;
 
 /**
- * The whole contract of a store. To test a store, extend this class once and provide fresh sets of
- * rows. Suites that are added later are included.
+ * The complete store contract. To test a store, extend this class and implement {@link
+ * #newFixture}. The subclass also runs any tests that later versions add.
  */
 public abstract class StoreContractSuite extends CommandContractSuite {
   @Nested

@@ -2,13 +2,13 @@ package io.orderingengine.contract;
 
 import io.orderingengine.spi.OrderingStore;
 
-/** One set of rows, empty at first, that a test may open, close and open again. */
+/** The initially empty storage of one test. The test may open and close stores on it repeatedly. */
 @FunctionalInterface
 public interface StoreFixture extends AutoCloseable {
-  /** A store over the rows as they are now. */
+  /** Opens a store on the current data. */
   OrderingStore open();
 
-  /** Throws the rows away. */
+  /** Discards the data. */
   @Override
   default void close() {}
 }

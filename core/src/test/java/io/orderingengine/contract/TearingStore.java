@@ -9,7 +9,10 @@ import io.orderingengine.spi.Table;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/** Planted bug: commits the stock of a second option a moment after everything else. */
+/**
+ * Seeded bug: commits only the first product option update with the other changes, and the
+ * remaining option updates in a second transaction.
+ */
 final class TearingStore extends PlantedStore {
   private static final long A_MOMENT = 50_000;
 

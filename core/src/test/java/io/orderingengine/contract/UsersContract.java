@@ -21,11 +21,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Registering and finding users. */
+/** Tests registering, changing, erasing and searching for users. */
 public abstract class UsersContract extends StoreContract {
 
   @Test
-  void aUserIsFoundAsRegistered() {
+  void registeredUserIsFoundByIdAndExternalId() {
     NewUser ada = NewUser.named("Ada 러브레이스 🦉").email("ada@example.com").externalId("u-17");
     User registered = engine.users().register(ada).orElseThrow();
     reopen();
@@ -37,7 +37,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void aBalanceOpensWithItsFirstEntry() {
+  void openingBalanceIsFirstHistoryEntry() {
     NewUser rich = NewUser.named("Ada").openingBalance(Money.of(700));
     UserId id = engine.users().register(rich).orElseThrow().id();
     assertThat(balance(id)).isEqualTo(700);
@@ -50,7 +50,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void theSameExternalIdIsTheSameUser() {
+  void registeringSameExternalIdReturnsExistingUser() {
     User first = engine.users().register(NewUser.named("Ada").externalId("u-1")).orElseThrow();
     User again =
         engine
@@ -64,7 +64,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void manyRegistrationsOfOneExternalIdMakeOneUser() {
+  void concurrentRegistrationsWithSameExternalIdCreateOneUser() {
     NewUser user = NewUser.named("Ada").externalId("u-1").openingBalance(Money.of(5));
     List<UserId> ids = Crowd.of(16, i -> engine.users().register(user).orElseThrow().id());
     assertThat(ids).containsOnly(ids.get(0));
@@ -72,7 +72,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void aKeyRegistersOnce() {
+  void sameKeyRegistersOneUser() {
     NewUser user = NewUser.named("Ada");
     User first = engine.users().register(user, "form-1").orElseThrow();
     reopen();
@@ -82,7 +82,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void aKeyAndAnExternalIdMayMeet() {
+  void keyedRegistrationWithExistingExternalIdReturnsExistingUser() {
     User first = engine.users().register(NewUser.named("Ada").externalId("u-1")).orElseThrow();
     NewUser retried = NewUser.named("Ada").externalId("u-1");
     assertThat(engine.users().register(retried, "form-2").orElseThrow()).isEqualTo(first);
@@ -90,7 +90,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void aUserChanges() {
+  void nameAndEmailCanBeChanged() {
     User ada = engine.users().register(NewUser.named("Ada").externalId("u-1")).orElseThrow();
     clock.advance(Duration.ofSeconds(5));
     User married = engine.users().change(ada.id(), "Ada King", "ada@example.com").orElseThrow();
@@ -106,7 +106,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void anErasedUserLeavesTheBooksBehind() {
+  void erasingUserKeepsOrdersAndBalance() {
     NewUser ada = NewUser.named("Ada").email("ada@example.com").externalId("u-1");
     User first = engine.users().register(ada.openingBalance(Money.of(7))).orElseThrow();
     OrderId order = engine.orders().checkout(cart(first.id(), option(5, 1), 1)).orElseThrow().id();
@@ -132,7 +132,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void usersAreFoundByAPartOfTheirNameOrEmail() {
+  void searchMatchesSubstringOfNameOrEmail() {
     register("Ada Lovelace", "ada@example.com");
     register("김에이다 🦉", "Lady.LOVELACE@example.com");
     register("Bob", null);
@@ -147,7 +147,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void lettersAreTheSameInEitherCase() {
+  void searchIgnoresCaseOfNonAsciiLetters() {
     List<String> names = List.of("ΚΩΣΤΑΣ", "Νίκος Κώστας", "Jürgen Özdemir", "İpek IŞIK", "Weiß");
     names.forEach(name -> register(name, null));
     assertThat(List.of("ΚΩΣ", "κωσ", "κως")).allSatisfy(text -> assertFound(text, "ΚΩΣΤΑΣ"));
@@ -163,7 +163,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void everyLetterHasBothCases() {
+  void searchIgnoresCaseOfEveryUnicodeLetter() {
     int[] letters =
         IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
             .filter(c -> Character.toUpperCase(c) != c || Character.toLowerCase(c) != c)
@@ -183,7 +183,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void anyNameCanBeFound() {
+  void searchFindsLongNamesAndSpecialCharacters() {
     String longest = "k".repeat(255);
     List<String> names =
         List.of("a\tb\r\nc", "\u0001\u001f\u007f\u0085\u2028", "👩\u200d🚀", "Rene\u0301", longest);
@@ -195,7 +195,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void wildcardsAreCharactersLikeOthers() {
+  void searchTreatsWildcardsAsLiterals() {
     String syntax =
         "100% a_b a\\b a!b it's a\\% [a]*? (x|y) ^c-d$ {2} \"e\" ]&&[f #1+g. ***:h \\1 <i~j> k,l;m=n/o`p";
     List<String> names = List.of(syntax.split(" "));
@@ -212,7 +212,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void theNewestUsersAreFoundFirst() {
+  void searchReturnsTwentyNewestMatches() {
     for (int i = 0; i < 22; i++) {
       clock.set(START.plusSeconds(i == 10 ? 100 : i / 2));
       register("Ada " + i, null);

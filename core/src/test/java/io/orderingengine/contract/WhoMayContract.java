@@ -17,14 +17,14 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /**
- * On behalf of a user, what belongs to another does not exist: no answer tells whether an id, a
- * coupon or a key is in use.
+ * Tests that calls on behalf of a user treat other users' data as nonexistent, so that no result
+ * reveals whether an order id, coupon or idempotency key is in use.
  */
 public abstract class WhoMayContract extends StoreContract {
   private static final String KEY = "cart-1";
 
   @Test
-  void ordersOfOthersDoNotExist() {
+  void ordersOfOtherUsersAreNotFound() {
     UserId bob = user(100);
     UserOrders eve = engine.orders().forUser(user(100));
     ProductOptionId red = option(10, 5);
@@ -49,7 +49,7 @@ public abstract class WhoMayContract extends StoreContract {
   }
 
   @Test
-  void couponsOfOthersDoNotExist() {
+  void couponsOfOtherUsersAreNotFound() {
     IssuedCouponId bobs = issued(user(100), 5);
     UserId eve = user(100);
     ProductOptionId red = option(10, 5);
@@ -64,7 +64,7 @@ public abstract class WhoMayContract extends StoreContract {
   }
 
   @Test
-  void keysOfOthersAreFree() {
+  void idempotencyKeysAreScopedPerUser() {
     ProductOptionId red = option(10, 5);
     Order bobs = engine.orders().checkout(cart(user(100), red, 1), KEY).orElseThrow();
     Order eves = engine.orders().checkout(cart(user(100), red, 2), KEY).orElseThrow();
