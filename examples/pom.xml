@@ -108,7 +108,7 @@
   </build>
 
   <profiles>
-    <!-- The other half of each stands in the root pom. -->
+    <!-- Each profile extends the profile with the same id in the root pom. -->
     <profile>
       <id>flash-sale</id>
       <build>

@@ -72,7 +72,7 @@
 
   <build>
     <plugins>
-      <!-- For .ci/soak, which runs the classes with what is in target/lib. -->
+      <!-- Copies the dependencies to target/lib, which .ci/soak puts on the class path. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

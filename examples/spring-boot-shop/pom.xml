@@ -102,7 +102,7 @@
   </build>
 
   <profiles>
-    <!-- mvn -q -P shop: the other half stands in the root pom. -->
+    <!-- For mvn -q -P shop. Extends the profile with the same id in the root pom. -->
     <profile>
       <id>shop</id>
       <build>

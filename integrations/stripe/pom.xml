@@ -16,7 +16,7 @@
   <description>Payments, webhooks and refunds through Stripe, in plain Java or on Spring Boot.</description>
 
   <properties>
-    <!-- Compiled against the older Spring of the two that it runs on -->
+    <!-- Compiled against the older of the two supported Spring versions -->
     <spring.version>${spring-6.version}</spring.version>
   </properties>
 
@@ -99,7 +99,7 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
       </plugin>
-      <!-- A shop on each Spring Boot, with the published jars -->
+      <!-- Tests a shop on each supported Spring Boot version, with the published jars -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-invoker-plugin</artifactId>

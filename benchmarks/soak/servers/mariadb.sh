@@ -1,4 +1,4 @@
-# Read by mariadb and mariadb-cluster.
+# Sourced by mariadb and mariadb-cluster.
 # shellcheck shell=bash
 
 # create DATA

@@ -1,4 +1,4 @@
-# Read by postgresql and postgresql-cluster.
+# Sourced by postgresql and postgresql-cluster.
 # shellcheck shell=bash
 bin=$(find /usr/lib/postgresql -name pg_ctl -printf '%h\n' | sort -V | tail -1)
 

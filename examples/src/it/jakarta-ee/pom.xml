@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A new project for any Jakarta EE server. ../frameworks/prebuild.groovy adds what the documents say. -->
+<!-- A new project for any Jakarta EE server. ../frameworks/prebuild.groovy adds the documented code. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">

@@ -13,7 +13,7 @@ def tests = new File(basedir, 'src/test/java')
 tests.mkdirs()
 new File(tests, 'ShopTest.java').text = 'class ShopTest { @org.junit.jupiter.api.Test void runs() { Shop.main(null); } }'
 
-/* Every dependency that a page shows, for Maven or for Gradle, is one of this build. */
+/* Checks that every Maven or Gradle dependency in the documents is an artifact of this build. */
 def root = new File(basedir, '../../../..')
 def version = (new File(root, 'pom.xml').text =~ /<version>(.*?)</)[0][1]
 def modules = [root, new File(root, 'integrations')].collectMany { it.listFiles() as List }.collect { new File(it, 'pom.xml') }.findAll { it.exists() }

@@ -1,4 +1,4 @@
-/* The commands print what docs/tutorial.md shows. */
+/* Checks that the commands print what docs/tutorial.md shows. */
 def page = new File(basedir, '../../../../docs/tutorial.md').getText('UTF-8')
 def log = new File(basedir, 'build.log').readLines().join('\n')
 def outputs = (page =~ /(?ms)^```text\n(.*?)\n```$/).collect { it[1] }

@@ -6,11 +6,11 @@ const pause = millis => new Promise(done => setTimeout(done, millis));
 let basket = new Map(); // option id -> quantity, and the price that the customer has seen
 let options = new Map(); // option id -> the option, with its full name
 let customer; // the customer's id
-let shop; // what everybody sees
+let shop; // the storefront: products, coupon and best sellers
 let purse; // the customer's points, coupons and orders
-let asked; // the new total that the customer was asked about, if prices have changed
-let busy = false; // whether an action is under way
-let away = false; // whether the shop does not answer
+let asked; // the new total shown to the customer for confirmation after a price change
+let busy = false; // whether an action is in progress
+let away = false; // whether the server is unreachable
 
 /**
  * Calls the shop, and repeats the call if there is no answer. The key makes this safe: an order
@@ -278,7 +278,7 @@ async function pay() {
     if (placed.status === 'PAID') emptyBasket();
     return result(placed);
   } catch (problem) {
-    if (problem.code === 'CARD_DECLINED') emptyBasket(); // its units are in the unpaid order
+    if (problem.code === 'CARD_DECLINED') emptyBasket(); // the items are now in the unpaid order
     if (problem.code === 'PAYMENT_AMOUNT_CHANGED') asked = problem.facts.actual;
     throw problem;
   } finally {
@@ -298,7 +298,7 @@ on('crowd', async () => {
 
 for (const id of ['use-coupon', 'use-points', 'card']) element(id).addEventListener('change', showBasket);
 
-// The same key returns the same customer, so a reload keeps points and orders.
+// The same idempotency key returns the same customer, so a reload keeps points and orders.
 localStorage.customerKey ??= crypto.randomUUID();
 customer = (await call('customers?name=You', 'POST', undefined, localStorage.customerKey)).id;
 if (localStorage.begun) act(pay);

@@ -15,11 +15,12 @@ import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.util.ListStatistics;
 
 /**
- * The figures of several rounds: the median for each arm, the least and the most, and the ratio of
- * the first arm to each other in the same round.
+ * A text table of JMH results over several rounds. It shows the median, minimum and maximum for
+ * each implementation, and the per-round ratio of the first implementation to every other
+ * implementation.
  */
 final class ArmTable {
-  /** By figure and arm, a value for each round. */
+  /** One value per round, keyed by metric and then by implementation. */
   private final Map<String, Map<String, List<Double>>> figures = new LinkedHashMap<>();
 
   void add(RunResult result) {

@@ -9,8 +9,8 @@ import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 
 /**
- * Runs the {@link Report} or {@link Turns} if the first argument is {@code report} or {@code
- * turns}, and otherwise JMH.
+ * The entry point of the benchmark jar. The first argument {@code report} runs {@link Report}, and
+ * {@code turns} runs {@link Turns}. Any other command line is passed to JMH.
  */
 public final class Main {
   private Main() {}

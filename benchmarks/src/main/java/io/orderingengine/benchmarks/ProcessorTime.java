@@ -11,18 +11,18 @@ import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.ScalarResult;
 
 /**
- * Reports the processor time of an operation: in this process, with its callers and garbage
- * collection, and in the database's. The benchmark says when it starts and stops, because for JMH
- * the last iteration includes the checks after it.
+ * A JMH profiler that reports the CPU time per operation, both of this JVM (including caller
+ * threads and garbage collection) and of the database. The benchmark calls {@link #start} and
+ * {@link #stop} itself, because JMH's last iteration would include the final row checks.
  */
 public final class ProcessorTime implements InternalProfiler {
   private static long own;
   private static long database;
 
   /**
-   * Starts to count.
+   * Starts measuring.
    *
-   * @param databaseNanos the processor time of the database so far; 0 if unknown
+   * @param databaseNanos the database's total CPU time so far, or 0 if unknown
    */
   public static void start(long databaseNanos) {
     own = -ownNanos();
@@ -34,7 +34,7 @@ public final class ProcessorTime implements InternalProfiler {
     database += databaseNanos;
   }
 
-  /** Returns the processor time of this JVM so far. */
+  /** Returns the total CPU time of this JVM so far. */
   public static long ownNanos() {
     return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
   }

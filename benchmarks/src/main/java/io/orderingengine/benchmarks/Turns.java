@@ -13,11 +13,12 @@ import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /**
- * Runs the values of the parameter {@code arm} in turns. JMH would run all forks of one before the
- * next, and a machine that slows down would be unfair to the last. Here each round has one fork of
- * each, and begins with another.
+ * The {@code turns} command, which interleaves the JMH forks of the implementations listed in the
+ * {@code arm} parameter. Plain JMH runs all forks of one implementation before the next, so a
+ * machine that slows down penalizes the last implementation. Here, each round runs one fork per
+ * implementation, and the order rotates between rounds.
  *
- * @param options of JMH; the number of forks is that of the rounds
+ * @param options the JMH options; the fork count sets the number of rounds
  */
 record Turns(Options options) {
   private static final int DEFAULT_ROUNDS = 3;

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class ArmTableTest {
   @Test
-  void comparesTheFirstArmWithTheOthersInTheSameRound() {
+  void computesRatiosToFirstImplementationPerRound() {
     var table = new ArmTable();
     table.add("orders a second", "ours", 4_000);
     table.add("orders a second", "jdbc", 1_000);

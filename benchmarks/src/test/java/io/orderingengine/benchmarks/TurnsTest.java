@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 
-/** Real runs of JMH, as short as they can be. */
+/** Tests the {@code turns} command with real, very short JMH runs. */
 @Tag("everything")
 class TurnsTest {
   @BeforeAll
@@ -23,7 +23,7 @@ class TurnsTest {
   }
 
   @Test
-  void runsEachArmInEachRound(@TempDir Path directory) throws Exception {
+  void runsEveryImplementationInEveryRound(@TempDir Path directory) throws Exception {
     Path json = directory.resolve("figures.json");
     ArmTable table =
         run(
@@ -43,14 +43,14 @@ class TurnsTest {
   }
 
   @Test
-  void failsWithAnArm() {
+  void failsIfStoreDoesNotSupportImplementation() {
     assertThatThrownBy(() -> run("[.]checkout$", "-p", "store=memory", "-p", "arm=jdbc"))
         .isInstanceOf(RunnerException.class);
   }
 
   @Test
   @Tag("everything")
-  void measuresAServerBehindANetwork() throws Exception {
+  void simulatedNetworkDelayIncreasesMeasuredLatency() throws Exception {
     ArmTable table =
         run("shownCheckout", "-p", "arm=ours", "-f", "1", "-jvmArgsAppend", "-Dnetwork=20");
     assertThat(table.toString())

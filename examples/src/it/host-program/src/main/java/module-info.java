@@ -1,4 +1,4 @@
-/** A host that is a module. */
+/** An application that uses the engine on the module path. */
 module com.example.host {
   requires io.orderingengine.core;
   requires io.orderingengine.memory;

@@ -19,8 +19,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Orders that are paid by card. The provider may report a payment twice, or after the customer has
- * cancelled. The maintenance sends the refund that is owed, and does not pay twice after a lost
+ * Demonstrates card payments. The provider's webhook may arrive twice, or after the customer has
+ * cancelled. Maintenance sends the resulting refund, and does not refund twice after a lost
  * response.
  */
 public final class CardPaymentMain {
@@ -53,19 +53,19 @@ public final class CardPaymentMain {
       for (int run = 0; run < 3; run++) {
         System.out.println("the job runs");
         engine.maintenance().runOnce(); // a real shop calls start() once
-        clock.advance(provider.lease()); // a failed attempt blocks the next one for this long
+        clock.advance(provider.lease()); // a failed attempt blocks retries until its lease ends
       }
     }
   }
 
-  /** Records a payment. Money that the order does not need becomes a pending refund. */
+  /** Records a payment. Any amount that is not due becomes a pending refund. */
   private static void report(OrderingEngine engine, String label, Order order, String paymentId) {
     PaymentEvent received = PaymentEvent.received(paymentId, Money.of(4_000));
     Order now = engine.payments().record(order.id(), received).orElseThrow();
     System.out.println(label + now.status());
   }
 
-  /** Imitates a payment provider whose first response is lost. */
+  /** A fake payment provider whose first response is lost. */
   private static final class Provider implements RefundHandler {
     private final Set<String> keys = new HashSet<>();
 
@@ -80,7 +80,10 @@ public final class CardPaymentMain {
       return "refund-" + request.key();
     }
 
-    /** Lets the engine repeat a request whose outcome is unknown. */
+    /**
+     * Returns how long the provider keeps idempotency keys. Within that time, the engine can retry
+     * a request whose outcome is unknown.
+     */
     @Override
     public Duration keyLifetime() {
       return Duration.ofDays(1);

@@ -13,7 +13,10 @@ import io.orderingengine.value.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Coupons, first come first served: the window of issue, one of a kind each, and none left. */
+/**
+ * Demonstrates first-come, first-served coupons: the issue period, the limit of one per user, and
+ * selling out.
+ */
 public final class CouponsMain {
   private static final Instant NOON = Instant.parse("2030-06-01T12:00:00Z");
 

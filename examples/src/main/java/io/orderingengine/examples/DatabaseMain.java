@@ -16,8 +16,8 @@ import io.orderingengine.value.Money;
 import javax.sql.DataSource;
 
 /**
- * A shop in a database, here a file of H2: what was acknowledged is there when it is opened again.
- * Each command has a key, so that running the program again changes nothing.
+ * Demonstrates the engine on an H2 file database: acknowledged orders survive a restart. Each
+ * command is idempotent, so running the program again changes nothing.
  */
 public final class DatabaseMain {
   private DatabaseMain() {}
@@ -30,7 +30,7 @@ public final class DatabaseMain {
       }
     }
 
-    // All is closed: from here on, only what is in the file can be found.
+    // The pool and the engine are closed, so the following reads can only come from the file.
     try (HikariDataSource pool = pool();
         OrderingEngine engine = open(pool)) {
       UserId ada = engine.users().findByExternalId("u-17").orElseThrow().id();
@@ -40,10 +40,14 @@ public final class DatabaseMain {
     }
   }
 
-  /** The pool is the host's: the engine opens none and closes none. */
+  /**
+   * Creates the connection pool. The application owns the pool; the engine never creates or closes
+   * one.
+   */
   private static HikariDataSource pool() {
     var config = new HikariConfig();
-    // A commit is written before it is acknowledged, and no thread's interrupt closes the file.
+    // WRITE_DELAY=0 writes each commit before it is acknowledged. With async:, an interrupted
+    // thread does not close the file.
     config.setJdbcUrl("jdbc:h2:async:./target/first-shop;WRITE_DELAY=0");
     return new HikariDataSource(config);
   }

@@ -16,8 +16,8 @@ import io.orderingengine.value.Money;
 import java.util.List;
 
 /**
- * Every amount of one order: delivery, tax, and a coupon for shoes, paid with points and a card.
- * Then a part comes back, the support desk gives the delivery fee back, and the rest is cancelled.
+ * Prints the amounts of an order with delivery, tax and a discount, paid with points and a card.
+ * One item is then returned, the delivery fee is refunded, and the rest of the order is cancelled.
  */
 public final class DeliveryAndTaxMain {
   private DeliveryAndTaxMain() {}

@@ -21,8 +21,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Posts each order to a warehouse, over HTTP. The warehouse is down at first, so the event comes
- * again after a second.
+ * Demonstrates event delivery by sending each order to a warehouse over HTTP. The first request
+ * fails, so the engine retries the event after a second.
  */
 public final class EventsMain {
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -52,7 +52,10 @@ public final class EventsMain {
     }
   }
 
-  /** An exception makes the engine deliver the event again later. */
+  /**
+   * Sends an order event to the warehouse. If this method throws, the engine delivers the event
+   * again later.
+   */
   private static void post(String url, OrderingEvent event)
       throws IOException, InterruptedException {
     if (event.orderId() == null) {
@@ -66,7 +69,7 @@ public final class EventsMain {
     }
   }
 
-  /** Somebody else's service. */
+  /** Starts a fake warehouse service, which fails its first request with status 503. */
   private static HttpServer warehouse(CountDownLatch requests) throws IOException {
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     HttpServer server = HttpServer.create(address, 0);

@@ -19,11 +19,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * An application that writes a row of its own and checks out in one transaction: either both are
- * stored, or nothing is.
+ * Demonstrates a checkout inside the application's transaction. The application's own row and the
+ * order are committed or rolled back together.
  */
 public final class HostTransactionMain {
-  /** The connection of the transaction that a thread has open. */
+  /** The connection of the current thread's open transaction. */
   private static final ThreadLocal<Connection> CURRENT = new ThreadLocal<>();
 
   private HostTransactionMain() {}
@@ -56,9 +56,10 @@ public final class HostTransactionMain {
   }
 
   /**
-   * Writes a parcel and checks out.
+   * Inserts a parcel row and checks out in one transaction.
    *
-   * @throws HostTransactionLostException if the database gave up the transaction: run it again
+   * @throws HostTransactionLostException if the database has rolled the transaction back; retry the
+   *     whole transaction
    */
   private static String ship(Checkout cart, OrderingEngine engine, HikariDataSource pool)
       throws SQLException {

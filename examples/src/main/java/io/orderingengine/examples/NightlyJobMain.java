@@ -10,7 +10,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 
-/** A nightly job that can be stopped and started again at any point: nothing is done twice. */
+/** Demonstrates an idempotent nightly job, which can be stopped at any point and run again. */
 public final class NightlyJobMain {
   private static final int LOW = 10;
 
@@ -30,7 +30,7 @@ public final class NightlyJobMain {
 
   private static void runJob(OrderingEngine engine) {
     while (engine.maintenance().runOnce().orElseThrow().hasMore()) {
-      // Each run is bounded.
+      // Each run does a limited amount of work, so repeat until none is left.
     }
 
     Catalog catalog = engine.catalog();

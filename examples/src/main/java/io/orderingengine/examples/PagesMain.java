@@ -15,7 +15,7 @@ import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.util.Optional;
 
-/** Long lists, page by page: in one loop, and across web requests with a token. */
+/** Demonstrates pagination, both within one loop and across web requests with a page token. */
 public final class PagesMain {
   private PagesMain() {}
 
@@ -37,14 +37,17 @@ public final class PagesMain {
     }
   }
 
-  /** What a web request does: takes the token that the client sent, and returns the next one. */
+  /**
+   * Prints one page of orders, like a web request that receives a page token, and returns the next
+   * token.
+   */
   private static Optional<String> printOrders(OrderingEngine engine, UserId user, String token) {
     Page<Order> page = engine.orders().page(OrderQuery.all().ofUser(user), PageRequest.of(token));
     System.out.println("orders: " + page.map(Order::totalAmount).items());
     return page.next().map(PageRequest::token);
   }
 
-  /** A user who ordered one pen, then two, and so on. */
+  /** Registers a user and places {@code times} orders, for one pen, two pens, and so on. */
   private static UserId shopped(OrderingEngine engine, int times) {
     NewUser rich = NewUser.named("Ada").openingBalance(Money.of(10_000));
     UserId ada = engine.users().register(rich).orElseThrow().id();

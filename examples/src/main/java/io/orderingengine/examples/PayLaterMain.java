@@ -14,7 +14,7 @@ import io.orderingengine.value.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Orders that are placed now and paid later: paid, cancelled, or expired. */
+/** Demonstrates unpaid orders: one is paid later, one is cancelled, and one expires. */
 public final class PayLaterMain {
   private static final Instant NOON = Instant.parse("2030-06-01T12:00:00Z");
 

@@ -23,7 +23,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import javax.sql.DataSource;
 
-/** A shop without a framework: a database, card payments, events and maintenance. */
+/**
+ * Demonstrates a complete setup without a framework: a database, card payments, events and
+ * maintenance.
+ */
 public final class PlainShopMain {
   private PlainShopMain() {}
 
@@ -60,7 +63,7 @@ public final class PlainShopMain {
         }
         System.out.println("the warehouse ships the order");
         engine.orders().cancel(order).orElseThrow();
-        engine.maintenance().runOnce().orElseThrow(); // instead of waiting for up to a minute
+        engine.maintenance().runOnce().orElseThrow(); // scheduled maintenance could take a minute
       }
     }
   }

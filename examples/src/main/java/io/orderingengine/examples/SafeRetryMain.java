@@ -12,7 +12,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 
-/** Retries that are safe: one idempotency key, one order, however often it is sent. */
+/** Demonstrates idempotency keys: repeating a checkout with the same key creates only one order. */
 public final class SafeRetryMain {
   private SafeRetryMain() {}
 

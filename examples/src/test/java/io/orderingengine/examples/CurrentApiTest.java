@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Examples, documents, benchmarks and integrations use no deprecated API. Tests may, except in the
- * parts that a document shows.
+ * Checks that examples, documents, benchmarks and integrations use no deprecated API. Tests may use
+ * deprecated API, except in snippets that a document quotes.
  */
 final class CurrentApiTest {
   private static final Path ROOT = Path.of("..");
@@ -39,11 +39,14 @@ final class CurrentApiTest {
           CONSOLE,
           STARTER);
 
-  /** The folders whose tests contain the snippets of the documents. */
+  /** The folders whose tests contain the snippets that the documents quote. */
   private static final List<String> SNIPPETS =
       List.of("examples/src/test", "in-memory-store/src/test", "integrations/stripe/src");
 
-  /** The compatibility adapters, which keep shops on the deprecated API working. */
+  /**
+   * The compatibility adapters, which may use the deprecated API because they support applications
+   * that still depend on it.
+   */
   private static final Set<String> ADAPTERS =
       Stream.concat(
               inStarter("RepaymentHandler", "RepaymentJob").stream(),
@@ -51,7 +54,10 @@ final class CurrentApiTest {
                   CONSOLE + "/main/java/io/orderingengine/spring/console/DeprecatedPayments.java"))
           .collect(toSet());
 
-  /** The classes that connect the adapters, and may use only {@link #WIRING_NAMES} to do so. */
+  /**
+   * The classes that wire up the adapters. The only deprecated names that they may use are {@link
+   * #WIRING_NAMES}.
+   */
   private static final Set<String> WIRING =
       inStarter("OrderingEngineAutoConfiguration", "RepaymentMetrics", "ShopJobs");
 
@@ -100,7 +106,7 @@ final class CurrentApiTest {
   }
 
   @Test
-  void documentsNameADeprecatedMethodOnlyInASectionThatSaysSo() {
+  void docsMentionDeprecatedMethodsOnlyInDeprecationSections() {
     Set<String> names = DeprecatedUses.DEPRECATED_NAMES;
     Pattern deprecated = Pattern.compile("[`.](" + String.join("|", names) + ")[`(]");
     List<String> found = new ArrayList<>();
@@ -116,7 +122,7 @@ final class CurrentApiTest {
   }
 
   @Test
-  void findsSuppressedAndUnresolvedUses() {
+  void scannerFindsSuppressedAndUnresolvedUses() {
     String code =
         """
         import io.orderingengine.jdbi.Schema;
@@ -184,7 +190,10 @@ final class CurrentApiTest {
     return Stream.concat(files("README.md", ".md"), files("docs", ".md"));
   }
 
-  /** Returns the whole classes that a page shows, at the line numbers that they have there. */
+  /**
+   * Returns the complete classes in a page's code blocks. Each is padded with blank lines, so that
+   * its line numbers match the page.
+   */
   private static Stream<Source> classesOf(Source page) {
     List<Source> classes = new ArrayList<>();
     for (MatchResult block : JAVA_BLOCK.matcher(page.code()).results().toList()) {

@@ -40,11 +40,11 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 /**
- * Finds uses of the engine's deprecated API in Java source. It asks the compiler what each name
- * refers to and ignores the compiler's warnings, so {@code @SuppressWarnings} has no effect.
+ * Finds uses of the engine's deprecated API in Java source. It resolves names with the compiler API
+ * instead of reading warnings, so {@code @SuppressWarnings} has no effect.
  *
- * <p>Spring, Quarkus and the other frameworks are not on the class path. If the compiler cannot
- * resolve a call for that reason, the call is judged by its name and its number of arguments.
+ * <p>Spring, Quarkus and the other frameworks are not on the class path. A call that the compiler
+ * therefore cannot resolve is matched by its name and argument count.
  */
 final class DeprecatedUses {
   private static final List<String> OPTIONS =
@@ -67,10 +67,10 @@ final class DeprecatedUses {
   private static final Set<String> DEPRECATED_CALLS =
       onlyDeprecated(method -> method.getName() + "/" + method.getParameterCount());
 
-  /** The names that only deprecated methods of the user API have. */
+  /** The method names in the user API for which every method is deprecated. */
   static final Set<String> DEPRECATED_NAMES = onlyDeprecated(Method::getName);
 
-  /** A Java file, or a class that a document shows. */
+  /** A Java file, or a class from a document's code block. */
   record Source(String path, String code) {}
 
   /** A use of a deprecated type or member. */
@@ -83,7 +83,10 @@ final class DeprecatedUses {
 
   private DeprecatedUses() {}
 
-  /** Returns the keys that deprecated methods of the user API have, and no current method has. */
+  /**
+   * Maps each user API method to a key, and returns the keys that belong only to deprecated
+   * methods.
+   */
   private static Set<String> onlyDeprecated(Function<Method, String> key) {
     Set<String> current =
         USER_METHODS.stream()
@@ -93,7 +96,10 @@ final class DeprecatedUses {
     return USER_METHODS.stream().map(key).filter(each -> !current.contains(each)).collect(toSet());
   }
 
-  /** Returns the uses in these sources, which may declare classes with the same name. */
+  /**
+   * Returns the deprecated API uses in these sources. Sources with the same file name are compiled
+   * in separate batches.
+   */
   static List<Use> in(List<Source> sources) {
     Map<String, Integer> namesakes = new HashMap<>();
     Map<Integer, List<File>> batches = new HashMap<>();
@@ -106,9 +112,9 @@ final class DeprecatedUses {
   }
 
   /**
-   * Returns the uses in files with distinct names. The compiler can crash on unresolved types, as
-   * in a switch expression on JDK 17. The rest of that file is then judged by names, and a new
-   * compiler takes the files that the first has not reached.
+   * Returns the deprecated API uses in files with distinct names. The compiler can crash on
+   * unresolved types, as JDK 17 does in a switch expression. The rest of that file is then matched
+   * by name only, and a new compiler task analyzes the remaining files.
    */
   private static Stream<Use> analyze(List<File> files) {
     var task =
@@ -128,7 +134,8 @@ final class DeprecatedUses {
   }
 
   /**
-   * Resolves the names in the task's files, and returns the files that the compiler has reached.
+   * Resolves the names in the task's files. Returns all files, or after a compiler crash only the
+   * files whose analysis had started.
    */
   private static Iterable<? extends CompilationUnitTree> attribute(JavacTask task) {
     Set<CompilationUnitTree> reached = new LinkedHashSet<>();
@@ -249,7 +256,7 @@ final class DeprecatedUses {
     private void add(Tree tree, String name) {
       CompilationUnitTree unit = getCurrentPath().getCompilationUnit();
       long end = trees.getSourcePositions().getEndPosition(unit, tree);
-      if (end >= 0) { // otherwise the compiler has generated the tree
+      if (end >= 0) { // compiler-generated trees have no position
         uses.add(new Use(source, (int) unit.getLineMap().getLineNumber(end), name));
       }
     }

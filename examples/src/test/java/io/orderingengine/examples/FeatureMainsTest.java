@@ -8,18 +8,18 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Each small example prints what its reader is told to expect. */
+/** Runs each example program, and checks its output. */
 final class FeatureMainsTest {
   private static final String[] NO_ARGS = {};
 
   @Test
-  void theFirstTenMinutesEndWithAPaidOrder() throws Exception {
+  void readmeExampleEndsWithPaidOrder() throws Exception {
     assertThat(Printed.by(out -> FirstTenMinutesMain.main(NO_ARGS)))
         .containsExactly("AWAITING_SHIPMENT");
   }
 
   @Test
-  void anOrderInADatabaseIsReadBackAndMadeOnce() throws Exception {
+  void databaseExamplePersistsOrderAndIsIdempotent() throws Exception {
     List<String> lines = Printed.by(out -> DatabaseMain.main(NO_ARGS));
 
     assertThat(lines).hasSize(3);
@@ -30,7 +30,7 @@ final class FeatureMainsTest {
   }
 
   @Test
-  void anOrderIsPartOfTheHostsTransaction() throws Exception {
+  void transactionExampleCommitsOrRollsBackBothWrites() throws Exception {
     List<String> lines = Printed.by(out -> HostTransactionMain.main(NO_ARGS));
 
     assertThat(lines).hasSize(2);
@@ -39,7 +39,7 @@ final class FeatureMainsTest {
   }
 
   @Test
-  void couponsAreIssuedInTheirWindowOnceToEachUntilNoneIsLeft() throws Exception {
+  void couponExampleEnforcesIssuePeriodAndLimits() throws Exception {
     List<String> lines = Printed.by(out -> CouponsMain.main(NO_ARGS));
 
     assertThat(lines).hasSize(5);
@@ -52,7 +52,7 @@ final class FeatureMainsTest {
   }
 
   @Test
-  void aCardPaymentCountsOnceAndGoesBackOnceIfItIsLate() throws Exception {
+  void cardExampleIgnoresDuplicatesAndRefundsLatePaymentOnce() throws Exception {
     assertThat(Printed.by(out -> CardPaymentMain.main(NO_ARGS)))
         .containsExactly(
             "reported:     PAID",
@@ -69,20 +69,20 @@ final class FeatureMainsTest {
 
   @Test
   @Timeout(60)
-  void aPlainShopDeliversEventsAndSendsRefunds() throws Exception {
+  void plainShopExampleDeliversEventsAndSendsRefunds() throws Exception {
     assertThat(Printed.by(out -> PlainShopMain.main(NO_ARGS)))
         .containsExactly("the warehouse ships the order", "refunded 4000 to charge-1");
   }
 
   @Test
-  void thePaymentsPageShowsEveryAmountOfAnOrder() throws Exception {
+  void deliveryAndTaxExampleMatchesTableInDocs() throws Exception {
     List<String> table = Printed.by(out -> DeliveryAndTaxMain.main(NO_ARGS));
     assertThat(Files.readAllLines(Path.of("../docs/payments.md"))).containsSequence(table);
   }
 
-  /** Takes a second, the pause after a failure. */
+  /** Takes one second, which is the backoff after the failed delivery. */
   @Test
-  void theWarehouseGetsAnOrderThatItMissed() throws Exception {
+  void eventsExampleRetriesFailedDelivery() throws Exception {
     List<String> lines = Printed.by(out -> EventsMain.main(NO_ARGS));
 
     assertThat(lines).hasSize(3);
@@ -92,7 +92,7 @@ final class FeatureMainsTest {
   }
 
   @Test
-  void ordersArePaidLaterCancelledOrExpired() throws Exception {
+  void payLaterExamplePaysCancelsAndExpiresOrders() throws Exception {
     List<String> lines = Printed.by(out -> PayLaterMain.main(NO_ARGS));
 
     assertThat(lines).hasSize(5);
@@ -104,7 +104,7 @@ final class FeatureMainsTest {
   }
 
   @Test
-  void aRetryIsTheSameOrder() throws Exception {
+  void retryExampleReturnsSameOrderForSameKey() throws Exception {
     List<String> lines = Printed.by(out -> SafeRetryMain.main(NO_ARGS));
 
     assertThat(lines).hasSize(6);
@@ -117,14 +117,14 @@ final class FeatureMainsTest {
   }
 
   @Test
-  void aNightlyJobThatRunsTwiceBooksADeliveryOnce() throws Exception {
+  void nightlyJobExampleAdjustsStockOnceInTwoRuns() throws Exception {
     assertThat(Printed.by(out -> NightlyJobMain.main(NO_ARGS)))
         .containsExactly(
             "in stock: 103 MUG-R", "order more: MUG-B", "in stock: 103 MUG-R", "order more: MUG-B");
   }
 
   @Test
-  void pagesShowEachRowOnce() throws Exception {
+  void paginationExampleListsEachRowOnce() throws Exception {
     assertThat(Printed.by(out -> PagesMain.main(NO_ARGS)))
         .containsExactly(
             "orders: [700, 600, 500]",

@@ -5,11 +5,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** What a program printed. */
+/** Runs a program, and captures the lines that it prints. */
 public final class Printed {
   private Printed() {}
 
-  /** What prints to the stream that it is given, or to {@link System#out}. */
+  /** A program that prints to the given stream or to {@link System#out}. */
   @FunctionalInterface
   public interface Program {
     void run(PrintStream out) throws Exception;

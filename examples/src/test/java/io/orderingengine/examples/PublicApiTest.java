@@ -27,18 +27,19 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Keeps the public API in {@code docs/api}, so that a change of it shows in the review: a file for
- * the user API of each module, one for the store SPI, and one for everything that is deprecated. To
- * accept a change, run this test with {@code -Dapi.accept}, and commit the files.
+ * Compares the public API with the snapshots in {@code docs/api}, so that API changes show up in
+ * code review. There is one file for each module's user API, one for the store SPI, and one for all
+ * deprecated API. To accept a change, run this test with {@code -Dapi.accept}, and commit the
+ * files.
  */
 final class PublicApiTest {
   private static final Path FOLDER = Path.of("..", "docs", "api");
   private static final ToolProvider JAVAP = ToolProvider.findFirst("javap").orElseThrow();
 
-  /** How many current methods the engine's interfaces may have together. */
+  /** The maximum total number of non-deprecated methods in the engine's interfaces. */
   private static final int MAX_METHODS = 150;
 
-  /** A member in the output of {@code javap -s}. */
+  /** Matches a member in the output of {@code javap -s}. */
   private static final Pattern MEMBER =
       Pattern.compile("(?m)^(?<line>  .*?(?<name>[\\w$]+)(?:\\(.*)?;)\\R +descriptor: (?<type>.*)");
 
@@ -46,7 +47,7 @@ final class PublicApiTest {
       Set.of("toString", "hashCode", "equals", "values", "valueOf");
 
   @Test
-  void theApiIsAsReviewed() throws IOException {
+  void publicApiMatchesCommittedSnapshots() throws IOException {
     Map<String, String> files = new TreeMap<>();
     PublishedTypes.byModule()
         .forEach(
@@ -69,7 +70,7 @@ final class PublicApiTest {
   }
 
   @Test
-  void theEnginesInterfacesStaySmall() {
+  void engineInterfacesStayWithinMethodLimit() {
     Map<String, Long> counts = new TreeMap<>();
     Stream<Class<?>> features = currentMethods(OrderingEngine.class).map(Method::getReturnType);
     Stream.concat(
@@ -87,7 +88,10 @@ final class PublicApiTest {
         .filter(method -> !PublishedTypes.isDeprecated(method));
   }
 
-  /** Appends the current members of a type to one file, and its deprecated members to another. */
+  /**
+   * Appends a type's non-deprecated members to its snapshot file, and its deprecated members to
+   * {@code deprecated.txt}.
+   */
   private static void describe(
       String module, Class<?> type, String text, Map<String, String> files) {
     Set<String> deprecatedMembers = deprecatedMembers(type);
@@ -136,7 +140,10 @@ final class PublicApiTest {
     return MethodType.methodType(result, parameters).descriptorString();
   }
 
-  /** Returns a type with these members, without the packages of the types that they name. */
+  /**
+   * Formats a type and its members for a snapshot file, with package names removed from the
+   * signatures.
+   */
   private static String block(Class<?> type, String head, List<String> members) {
     var text = new StringBuilder(head).append('\n');
     members.forEach(member -> text.append(member).append('\n'));

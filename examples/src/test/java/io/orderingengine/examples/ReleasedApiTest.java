@@ -18,14 +18,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A program that was written against an earlier version compiles and links with this one. The files
- * under {@code released} are the {@code docs/api} of those versions, and never change.
+ * Checks that the API is source and binary compatible with earlier releases. The files under {@code
+ * released} are those releases' {@code docs/api} snapshots, and must never change.
  */
 final class ReleasedApiTest {
   private static final Path NOW = Path.of("..", "docs", "api");
   private static final Path RELEASED = Path.of("src", "test", "resources", "released");
 
-  /** What hosts implement: a method that is added needs a default. */
+  /**
+   * The interfaces that applications implement. Any new method in them must be a default method.
+   */
   private static final List<String> IMPLEMENTED_BY_HOSTS =
       List.of(
           "io.orderingengine.event.OrderingEventHandler",
@@ -52,7 +54,7 @@ final class ReleasedApiTest {
 
   @ParameterizedTest
   @MethodSource("released")
-  void everythingIsStillThere(Path then) throws IOException {
+  void currentApiIsCompatibleWithEarlierRelease(Path then) throws IOException {
     assertThat(breaks(types(files(then)), types(files(NOW)))).isEmpty();
   }
 
@@ -63,7 +65,7 @@ final class ReleasedApiTest {
     "io.orderingengine.spring.RepaymentHandler, (",
     "io.orderingengine.stripe.StripePayments$Builder, build("
   })
-  void removalIsFound(String type, String member) throws IOException {
+  void detectsRemovedMemberOrType(String type, String member) throws IOException {
     Map<String, Set<String>> then = types(files(RELEASED));
     Map<String, Set<String>> now = types(files(NOW));
     now.get(type).removeIf(each -> each.contains(member));
@@ -73,7 +75,7 @@ final class ReleasedApiTest {
   }
 
   @Test
-  void newMethodWithoutDefaultIsFound() throws IOException {
+  void detectsNewInterfaceMethodWithoutDefault() throws IOException {
     Map<String, Set<String>> now = types(files(NOW));
     IMPLEMENTED_BY_HOSTS.forEach(type -> now.get(type).add("void planted();"));
     assertThat(breaks(types(files(RELEASED)), now))
@@ -83,7 +85,7 @@ final class ReleasedApiTest {
                 .toList());
   }
 
-  /** Returns the changes that would break a program. */
+  /** Returns the API changes that would break an existing application. */
   private static List<String> breaks(Map<String, Set<String>> then, Map<String, Set<String>> now) {
     return then.keySet().stream()
         .flatMap(
@@ -106,7 +108,7 @@ final class ReleasedApiTest {
         unimplemented.map(member -> type + " needs a default for " + member));
   }
 
-  /** The members of each type, and its supertypes. */
+  /** Parses API snapshots into a map from each type's name to its members and supertypes. */
   private static Map<String, Set<String>> types(List<Path> files) throws IOException {
     Map<String, Set<String>> types = new TreeMap<>();
     for (Path file : files) {
@@ -125,7 +127,9 @@ final class ReleasedApiTest {
     return members.stream().map(ReleasedApiTest::name).collect(toSet());
   }
 
-  /** A method may get a default. */
+  /**
+   * Strips the {@code default} modifier, because giving a method a default is a compatible change.
+   */
   private static String name(String member) {
     return member.replaceFirst("^default ", "");
   }

@@ -25,11 +25,12 @@ import java.util.concurrent.TimeoutException;
 import javax.sql.DataSource;
 
 /**
- * Looks for the anomalies of Adya's thesis, as the public Hermitage tests do, at the isolation
- * levels that the store uses: it writes at READ COMMITTED, and reads at REPEATABLE READ. The
- * database must prevent some of them; the store prevents the others with its guards. Where the
- * store depends on its guards or on the higher level, plain SQL without them must show the anomaly:
- * this proves that the test can see it.
+ * Tests for the isolation anomalies of Adya's thesis, as the Hermitage test suite does. The checks
+ * run at the store's isolation levels: READ COMMITTED for writes and REPEATABLE READ for reads.
+ *
+ * <p>The database must prevent some anomalies, and the store's guards (optimistic checks) prevent
+ * the rest. If an anomaly is prevented only by guards or by REPEATABLE READ, a control run without
+ * that protection must reproduce the anomaly, which proves that the check can detect it.
  */
 final class Anomalies {
   private static final int WRITE = Connection.TRANSACTION_READ_COMMITTED;
@@ -47,13 +48,13 @@ final class Anomalies {
     this.options = options;
   }
 
-  /** Tries each of them once. */
+  /** A transaction interleaving that tries to produce one anomaly. */
   @FunctionalInterface
   private interface Attempt {
     boolean happens() throws Exception;
   }
 
-  /** Looks for each of them so many times. */
+  /** Runs every anomaly check {@code times} times. */
   static Finding run(Server server, int times) throws Exception {
     try (HikariDataSource pool = Shop.pool(server.url())) {
       Shop.open(pool);
@@ -134,7 +135,7 @@ final class Anomalies {
       try {
         other.get(200, TimeUnit.MILLISECONDS);
       } catch (TimeoutException waitsForTheFirst) {
-        // As it should.
+        // Expected: the second transaction is blocked by the first transaction's row lock.
       }
       first.set(2, 21);
       first.commit();
@@ -210,7 +211,7 @@ final class Anomalies {
     }
   }
 
-  /** Two commands have seen the same price, and both raise it. */
+  /** Returns whether the store accepts two price increases that are based on the same read. */
   private boolean guardedLostUpdate() {
     ProductOptionRow seen = option(0);
     return areBothAccepted(
@@ -218,7 +219,10 @@ final class Anomalies {
         Changes.builder().update(Table.PRODUCT_OPTIONS, seen, raised(seen)));
   }
 
-  /** Two commands have seen the same two prices, and each raises another one. */
+  /**
+   * Returns whether the store accepts two commits that both read two prices and each raise a
+   * different price.
+   */
   private boolean guardedWriteSkew() {
     ProductOptionRow red = option(0);
     ProductOptionRow blue = option(1);
@@ -249,7 +253,9 @@ final class Anomalies {
     }
   }
 
-  /** Two rows, with 10 and 20 in the beginning. */
+  /**
+   * A plain JDBC transaction on the test table, whose two rows start with the amounts 10 and 20.
+   */
   private final class Transaction implements AutoCloseable {
     private final Connection connection;
 

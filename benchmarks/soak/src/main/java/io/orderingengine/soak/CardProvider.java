@@ -20,20 +20,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A payment provider whose books are kept outside of the database. It loses some requests and some
- * responses. Thread-safe: its monitor guards all state.
+ * A fake payment provider that keeps its records in memory, independent of the database under test.
+ * It drops some refund requests and some responses. Thread-safe: its monitor guards all state.
  */
 final class CardProvider implements RefundHandler {
-  /** Longer than a commit during a restart of the database, and a request. */
+  /**
+   * The refund lease. It must outlast a commit during a database restart plus one provider request.
+   */
   static final Duration LEASE = Duration.ofMinutes(1);
 
-  /** One of this many refunds fails, and one of this many orders is refunded by a clerk. */
+  /** One in this many refunds fails, and one in this many orders gets a dashboard refund. */
   private static final int SELDOM = 10;
 
-  /** Of this many requests, one is lost, and the response to another. */
+  /** In each cycle of this many refund requests, one request and one response are dropped. */
   private static final int LOSS_CYCLE = 5;
 
-  /** The providers that are tested. */
+  /** The provider limitations to simulate. */
   enum Kind {
     FORGETS_KEYS("forgets keys", Duration.ZERO),
     CANNOT_LIST("cannot list refunds", Duration.ofMinutes(4));
@@ -47,14 +49,14 @@ final class CardProvider implements RefundHandler {
     }
   }
 
-  /** The books of one payment. */
+  /** The events and the running totals of one payment. */
   private static final class Payment {
     final List<PaymentEvent> events = new ArrayList<>();
     long received;
     long held;
   }
 
-  /** A refund and the time at which its key expires. */
+  /** A refund id and the expiry of its idempotency key. */
   private record KeyedRefund(String id, Instant expiresAt) {}
 
   private final Kind kind;
@@ -98,7 +100,12 @@ final class CardProvider implements RefundHandler {
     return refund(request.paymentId(), request.amount().amount(), request.key());
   }
 
-  /** Returns the id of the refund with this key, unless the request or the response is lost. */
+  /**
+   * Makes a refund and returns its id. An unexpired idempotency key returns the earlier refund's
+   * id.
+   *
+   * @throws IOException if the request or the response is dropped
+   */
   synchronized String refund(String paymentId, long amount, String key) throws IOException {
     long fate = requests++ % LOSS_CYCLE;
     if (fate == 0) {
@@ -116,7 +123,10 @@ final class CardProvider implements RefundHandler {
     return refund.id();
   }
 
-  /** Refunds even more than a payment holds, so that {@link #compare} finds every such request. */
+  /**
+   * Makes a refund without checking the remaining amount, so that {@link #compare} detects excess
+   * refunds.
+   */
   synchronized String payOut(String paymentId, long amount) {
     PaymentEvent refund =
         PaymentEvent.refunded(paymentId, "re_" + refunds.size(), Money.of(amount));
@@ -146,12 +156,12 @@ final class CardProvider implements RefundHandler {
     return List.copyOf(orders.keySet());
   }
 
-  /** Returns the events of an order, as webhooks and the dashboard report them. */
+  /** Returns all payment events of an order, as webhooks and the dashboard would show them. */
   synchronized List<PaymentEvent> dashboard(OrderId order) {
     return payments(order).stream().flatMap(payment -> payment.events.stream()).toList();
   }
 
-  /** Lets some of the refunds so far fail. Call it once. */
+  /** Marks every tenth refund as failed. Must be called only once. */
   synchronized void failSomeRefunds() {
     for (int i = SELDOM - 1; i < refunds.size(); i += SELDOM) {
       PaymentEvent refund = refunds.get(i);
@@ -161,7 +171,10 @@ final class CardProvider implements RefundHandler {
     }
   }
 
-  /** Lets a clerk refund 1 of some orders that hold money. */
+  /**
+   * Simulates a manual dashboard refund of amount 1 on every tenth order, unless its first payment
+   * is fully refunded.
+   */
   synchronized void refundSomeInDashboard() {
     List<OrderId> all = orders();
     for (int i = SELDOM - 1; i < all.size(); i += SELDOM) {
@@ -188,7 +201,9 @@ final class CardProvider implements RefundHandler {
     payment.events.add(event);
   }
 
-  /** Compares the money of each order with what the shop may keep. */
+  /**
+   * Checks that the provider holds exactly the amount that the shop is entitled to for each order.
+   */
   synchronized Finding compare(OrderingEngine engine) {
     long forgotten = 0;
     long twice = 0;
@@ -207,7 +222,7 @@ final class CardProvider implements RefundHandler {
             .formatted(payments.size(), refunds.size(), lostResponses, forgotten, twice));
   }
 
-  /** Returns the card money that the shop may keep. */
+  /** Returns the part of an order's card payments that the shop is entitled to keep. */
   private static long entitled(Order order) {
     Money paid = order.paymentAmount().minus(order.balanceAmount());
     return order.status() == OrderStatus.CANCELLED

@@ -22,8 +22,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sells to customers who pay by card, refunds and cancels their orders, and sends the refunds from
- * two threads, in a process of its own.
+ * A child process that places card orders and then refunds or cancels most of them. Two of its
+ * threads send the pending refunds to the provider.
  */
 final class CardSeller {
   private static final int SENDERS = 2;
@@ -51,8 +51,8 @@ final class CardSeller {
   }
 
   /**
-   * The arguments are a URL, the ids of a user and an option, a name for the keys, and the port and
-   * the kind of the provider.
+   * Runs the worker. The arguments are the JDBC URL, the user id, the option id, the idempotency
+   * key prefix, the provider's port and the provider's kind.
    */
   public static void main(String[] arguments) throws Exception {
     Refunds.hideFailedAttempts();
@@ -92,7 +92,10 @@ final class CardSeller {
     }
   }
 
-  /** Charges a card, and records the payment's total. */
+  /**
+   * Charges {@code amount} at the provider, and records the payment's new {@code total} in the
+   * engine.
+   */
   private void charge(Order order, String paymentId, Money amount, Money total) {
     provider.charge(order.id(), paymentId, amount);
     PaymentEvent received = PaymentEvent.received(paymentId, total);

@@ -13,7 +13,7 @@ import io.orderingengine.value.PageRequest;
 import java.util.List;
 import java.util.Random;
 
-/** Somebody who buys, pays, waits too long, returns and looks around. */
+/** A simulated customer who randomly orders, pays, abandons orders, returns items and browses. */
 final class Customer {
   private final OrderingEngine engine;
   private final List<ProductOptionId> options;
@@ -21,7 +21,7 @@ final class Customer {
   private final UserId id;
   private int requests;
 
-  /** Registers a customer, whose calls depend on the seed. */
+  /** Registers a new user. The seed determines the sequence of calls. */
   Customer(OrderingEngine engine, List<ProductOptionId> options, long seed) {
     this.engine = engine;
     this.options = options;
@@ -30,10 +30,11 @@ final class Customer {
     id = engine.users().register(rich).orElseThrow().id();
   }
 
-  /** Makes some calls, as one visit to the shop. */
+  /** Performs one random action, which consists of one or two engine calls. */
   void visit() {
     switch (random.nextInt(10)) {
-      case 0 -> engine.orders().place(cart(), key()).orElseThrow(); // and is never paid
+      case 0 ->
+          engine.orders().place(cart(), key()).orElseThrow(); // left unpaid, so that it expires
       case 1 -> {
         Order order = engine.orders().place(cart(), key()).orElseThrow();
         engine.orders().pay(order.id(), key()).orElseThrow();

@@ -11,33 +11,33 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** A proxy to a database server, whose connections fail during commits. */
+/** A TCP proxy in front of a database server that injects connection faults during commits. */
 final class FaultyProxy implements AutoCloseable {
   private static final long FROZEN = TimeUnit.SECONDS.toNanos(2);
   private static final int BUFFER = 1 << 16;
 
-  /** A column that each commit writes. */
+  /** The name of a column that every commit writes, which identifies commit requests. */
   private static final String COMMIT = "transaction_number";
 
-  /** A part of the query for the outcome of a commit, which always gets its response. */
+  /** An SQL fragment that identifies the query for a commit's outcome. That query gets no fault. */
   private static final String OUTCOME = COMMIT + " <";
 
-  /** What happens to a commit, or to its response. */
+  /** The fault to inject into a commit. */
   enum Fault {
     NONE,
-    /** The response never arrives, and the connection stays open. */
+    /** The response is dropped, and the connection stays open. */
     SWALLOWED,
-    /** The connection ends before all of the commit has reached the server. */
+    /** The connection is closed before the server has received the whole commit. */
     CUT_BEFORE,
-    /** The connection ends before the response has reached the client. */
+    /** The connection is closed before the client has received the response. */
     CUT_AFTER,
-    /** The client sees the end of the stream, but can still send. */
+    /** The client reads end-of-stream, but can still write. */
     HALF_CLOSED,
-    /** The response arrives late. */
+    /** The response is delayed by two seconds. */
     FROZEN
   }
 
-  /** Passes on what one side has sent, or returns false to end the connection. */
+  /** Forwards bytes in one direction, or returns false to close the connection. */
   @FunctionalInterface
   private interface Direction {
     boolean pass(byte[] bytes, int size, OutputStream out) throws IOException;
@@ -47,7 +47,7 @@ final class FaultyProxy implements AutoCloseable {
   private final int server;
   private final Supplier<Fault> faults;
 
-  /** Opens a proxy on a free port of this machine, which asks for the fault of each commit. */
+  /** Starts a proxy on a free loopback port. It calls {@code faults} once for each commit. */
   FaultyProxy(int server, Supplier<Fault> faults) throws IOException {
     this.server = server;
     this.faults = faults;
@@ -66,7 +66,7 @@ final class FaultyProxy implements AutoCloseable {
         new Link(client, new Socket(InetAddress.getLoopbackAddress(), server)).start();
       }
     } catch (IOException closed) {
-      // Nobody needs it any more.
+      // The proxy was closed.
     }
   }
 
@@ -81,7 +81,7 @@ final class FaultyProxy implements AutoCloseable {
     entrance.close();
   }
 
-  /** One connection. It ends when one side hangs up. */
+  /** A proxied connection, which ends when either side disconnects. */
   private final class Link {
     private final Socket client;
     private final Socket toServer;
@@ -110,7 +110,7 @@ final class FaultyProxy implements AutoCloseable {
           size = in.read(buffer);
         }
       } catch (IOException e) {
-        // One side hung up.
+        // One side disconnected.
       }
     }
 

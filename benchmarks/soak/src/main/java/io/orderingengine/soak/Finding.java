@@ -1,9 +1,9 @@
 package io.orderingengine.soak;
 
 /**
- * What a run has found.
+ * The result of a soak run.
  *
- * @param isRight whether everything that was promised has held
- * @param figures what happened, and how often
+ * @param isRight whether all checked guarantees held
+ * @param figures a one-line summary with the run's counts
  */
 record Finding(boolean isRight, String figures) {}

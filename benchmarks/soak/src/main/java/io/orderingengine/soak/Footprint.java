@@ -14,9 +14,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a running shop needs, looked at again and again. It must not need more and more. */
+/**
+ * Samples the heap, connections, threads, temporary rows and latency of a running engine, and
+ * checks that they do not keep growing.
+ */
 final class Footprint {
-  /** The tables whose rows are deleted when they are no longer needed. */
+  /** A query that counts the rows of the tables that the engine purges. */
   private static final String ROWS =
       Stream.of("event", "event_delay", "sales", "command_key", "commit_marker")
           .map(table -> "(SELECT COUNT(*) FROM ordering_" + table + ")")
@@ -26,7 +29,7 @@ final class Footprint {
   private final ThreadCounts threads;
   private final List<Map<Need, Long>> samples = new ArrayList<>();
 
-  /** What is looked at, and how far it may grow: by a factor, and by a little more. */
+  /** A sampled metric. Its late value may be at most {@code factor * early value + slack}. */
   private enum Need {
     HEAP("MB of heap", 1.2, 10),
     CONNECTIONS("connections", 1, 2),
@@ -44,7 +47,7 @@ final class Footprint {
     }
   }
 
-  /** The median of a need in an early and in a late part of the run. */
+  /** The medians of a metric in an early and a late part of the run. */
   private record Growth(Need need, long early, long late) {
     boolean isFlat() {
       return late <= need.factor * early + need.slack;
@@ -62,9 +65,9 @@ final class Footprint {
   }
 
   /**
-   * Returns the bounds of the engine's thread pools. Commit threads use at most half of the
-   * connections. The reserve has a timer, and a thread for each connection that it waits for. The
-   * relay has two dispatchers besides its handler threads.
+   * Returns the maximum sizes of the engine's thread pools. Commit threads use at most half of the
+   * connections. The connection reserve has a timer thread, and one thread for each connection that
+   * it waits for. The event relay has two dispatcher threads in addition to its handler threads.
    */
   private static Map<String, Integer> threadBounds(int connections) {
     return Map.of(
@@ -73,7 +76,11 @@ final class Footprint {
         "ordering-engine-events", 2 + Delivery.to(event -> {}).threads());
   }
 
-  /** Looks once; the time is that of the slower calls since the last look. */
+  /**
+   * Takes one sample.
+   *
+   * @param micros the 99th percentile of the latency since the previous sample
+   */
   void look(long micros) throws SQLException {
     System.gc();
     threads.sample();
@@ -98,7 +105,7 @@ final class Footprint {
     }
   }
 
-  /** Compares the second quarter of the run with the last one: the first one warms up. */
+  /** Compares the run's second quarter with its last quarter. The first quarter is warm-up. */
   Finding growth() {
     int quarter = samples.size() / 4;
     List<Growth> all =

@@ -13,11 +13,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
- * Kills a database server and a selling process, in turn and in the middle of a sale. There is a
- * seller for each server that takes writes.
+ * Alternately kills a database server and a worker process while orders are being placed. One
+ * worker runs for each server that accepts writes.
  */
 final class Kills {
-  /** The orders between two kills, at least. */
+  /** The minimum number of orders between two kills. */
   private static final int ORDERS = 20;
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -29,7 +29,10 @@ final class Kills {
   private final List<ShopProcess> sellers = new ArrayList<>();
   private int started;
 
-  /** Starts a shop on the server with this URL, with a new name for its keys. */
+  /**
+   * Starts a worker process that connects to {@code url} and prefixes its idempotency keys with
+   * {@code name}.
+   */
   @FunctionalInterface
   interface Starter {
     ShopProcess start(String url, String name) throws IOException;
@@ -52,9 +55,9 @@ final class Kills {
   }
 
   /**
-   * Kills the server and the shops in turn.
+   * Alternately kills the server and a worker, {@code kills} times each.
    *
-   * @param told how much was sold so far
+   * @param told supplies the number of orders so far, which shows whether the workers make progress
    */
   static void run(Server server, int kills, Starter starter, LongSupplier told) throws Exception {
     var run = new Kills(server, starter, told);
@@ -86,7 +89,9 @@ final class Kills {
     }
   }
 
-  /** Waits until the sale goes on, and then for a moment, so that kills meet every step. */
+  /**
+   * Waits for new orders, and then for a random delay, so that kills hit every phase of a command.
+   */
   private void awaitOrders() {
     long enough = told.getAsLong() + ORDERS;
     Instant end = Instant.now().plus(PATIENCE);

@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Loses the responses to commits, and cuts, freezes and half-closes connections. Every caller must
- * get a result in time, and it must be true.
+ * Drops commit responses, and cuts, freezes and half-closes connections. Checks that every call
+ * returns in time, and that its result matches the stored rows.
  */
 final class LostResponses {
   private static final int ENGINES = 6;
@@ -33,8 +33,8 @@ final class LostResponses {
   private static final Duration OUTCOME = Duration.ofSeconds(5);
 
   /**
-   * The command waits for its turn, reads, commits, and asks for the outcome; and each of these may
-   * have just begun its last round trip.
+   * The maximum duration of a call. A command has four phases: queueing, reading, committing and
+   * querying the outcome. Each phase can overrun its timeout by one round trip.
    */
   private static final Duration LONGEST =
       COMMAND.plus(OUTCOME).plus(ROUND_TRIP.multipliedBy(4)).plus(Duration.ofSeconds(1));
@@ -56,7 +56,7 @@ final class LostResponses {
     left = new AtomicInteger(swallowed);
   }
 
-  /** Runs until that many responses are lost. */
+  /** Runs until {@code swallowed} commit responses have been dropped. */
   static Finding run(Server server, int swallowed) throws Exception {
     return new LostResponses(swallowed).run(server);
   }
@@ -115,7 +115,7 @@ final class LostResponses {
     }
   }
 
-  /** Makes calls at the same time, and waits for all. */
+  /** Runs {@code call} on {@code calls} threads concurrently, and waits until all have finished. */
   private static void together(int calls, IntConsumer call) {
     ExecutorService threads = Executors.newFixedThreadPool(calls);
     try {

@@ -2,11 +2,14 @@ package io.orderingengine.soak;
 
 import java.util.Map;
 
-/** Pursues one goal on one server, and prints what it has found. {@code .ci/soak} calls it. */
+/**
+ * Runs one soak goal against one database server, and prints the result. Called by {@code
+ * .ci/soak}.
+ */
 public final class Main {
   private Main() {}
 
-  /** Breaks a server so many times, or for so long. */
+  /** A soak test. {@code amount} sets its length, such as a number of kills or of minutes. */
   @FunctionalInterface
   private interface Goal {
     Finding run(Server server, int much) throws Exception;
@@ -21,7 +24,10 @@ public final class Main {
           "refunds", Refunds::run,
           "stale-reads", StaleReads::run);
 
-  /** The arguments are the name of a goal, the script of a server, and a number. */
+  /**
+   * Runs a goal. The arguments are the goal's name, the server's control script, and the length of
+   * the run.
+   */
   public static void main(String[] arguments) throws Exception {
     Goal goal = GOALS.get(arguments[0]);
     if (goal == null) {

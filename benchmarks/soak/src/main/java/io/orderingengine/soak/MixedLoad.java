@@ -22,8 +22,8 @@ import java.util.function.LongSupplier;
 import org.HdrHistogram.Recorder;
 
 /**
- * An open shop with customers, event relays, audits, and what a shop does every night. Its
- * footprint must not grow.
+ * Runs customers, event delivery, audits and maintenance tasks concurrently, and checks that
+ * resource usage does not grow.
  */
 final class MixedLoad {
   private static final int CUSTOMERS = 16;
@@ -65,7 +65,7 @@ final class MixedLoad {
     }
   }
 
-  @SuppressWarnings("try") // the relay works by itself
+  @SuppressWarnings("try") // the relay runs in the background
   private Finding run(Duration time) throws Exception {
     List<ProductOptionId> options = new ArrayList<>();
     for (int i = 0; i < PRODUCTS; i++) {
@@ -108,7 +108,7 @@ final class MixedLoad {
                 growth.figures()));
   }
 
-  /** Does some work again and again, with pauses, while the shop is open. */
+  /** Starts a thread that repeats {@code work}, with pauses, until the run ends. */
   private Thread repeat(Runnable work, LongSupplier pause) {
     var thread =
         new Thread(

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Serves a {@link CardProvider} on loopback to the {@link ProviderClient}s of other processes, one
- * request per connection. A lost request or response closes the connection. Thread-safe.
+ * Exposes a {@link CardProvider} on a loopback port to {@link ProviderClient}s in other processes,
+ * with one request per connection. A dropped request or response closes the connection.
+ * Thread-safe.
  */
 final class ProviderServer implements AutoCloseable {
   static final String CANNOT_LIST = "-";
@@ -44,7 +45,7 @@ final class ProviderServer implements AutoCloseable {
         String response = respond(List.of(request.split(" ", -1)));
         new DataOutputStream(client.getOutputStream()).writeUTF(response);
       } catch (IOException lost) {
-        // The client gets no response, or was killed.
+        // The provider dropped the request or the response, or the client was killed.
       }
     }
   }

@@ -9,24 +9,24 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Kills a database server and a shop while the shop refunds and cancels orders that were paid by
- * card, and sends the refunds. Each refund must be made once, with each kind of provider.
+ * Kills a database server and a worker process while the worker refunds and cancels card orders and
+ * sends the refunds. Checks that each refund is made exactly once, with each kind of provider.
  */
 final class Refunds {
-  /** A logger keeps its level only while it is referenced. */
+  /** Held in a field, because a logger that is garbage collected loses its level. */
   private static final Logger MAINTENANCE_LOG = Logger.getLogger("io.orderingengine.maintenance");
 
   private static final Logger PAYMENTS_LOG = Logger.getLogger("io.orderingengine.payments");
 
   private Refunds() {}
 
-  /** Hides the warnings about attempts that the provider loses on purpose. */
+  /** Suppresses the warnings about refund attempts that the fake provider drops on purpose. */
   static void hideFailedAttempts() {
     PAYMENTS_LOG.setLevel(Level.SEVERE);
     MAINTENANCE_LOG.setLevel(Level.SEVERE);
   }
 
-  /** Gives each provider half of the kills, rounded up. */
+  /** Runs once for each of the two provider kinds, with half of the kills each, rounded up. */
   static Finding run(Server server, int kills) throws Exception {
     hideFailedAttempts();
     int each = (kills + 1) / 2;

@@ -10,13 +10,16 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sells in a process of its own, and prints each order that was acknowledged. An order whose answer
- * is lost is asked for again, under its key.
+ * A child process that runs checkouts and prints each acknowledged order. A checkout that fails or
+ * has an unknown outcome is retried with the same idempotency key.
  */
 final class Seller {
   private Seller() {}
 
-  /** Starts a process that sells over a URL, and tells the shop what it has sold. */
+  /**
+   * Starts a worker that connects to {@code url}, and records its acknowledged orders in {@code
+   * shop}.
+   */
   static ShopProcess start(Shop shop, String url, String name) throws IOException {
     List<String> arguments = List.of(url, "" + shop.customer(), "" + shop.mug(), name);
     return ShopProcess.start(
@@ -25,7 +28,10 @@ final class Seller {
         order -> shop.acknowledge(order.get(0), Long.parseLong(order.get(1))));
   }
 
-  /** The arguments are a URL, the ids of a user and an option, and a name for the keys. */
+  /**
+   * Runs the worker. The arguments are the JDBC URL, the user id, the option id and the idempotency
+   * key prefix.
+   */
   public static void main(String[] arguments) throws Exception {
     Checkout cart = Checkout.by(UserId.of(arguments[1])).item(ProductOptionId.of(arguments[2]), 1);
     ShopProcess.work(

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A database server, or a cluster of them, that a script of {@code servers} controls. Every commit
- * is on the disk, or on another server, before it is acknowledged.
+ * A database server or cluster, controlled by a script in the {@code servers} directory. Every
+ * commit is written to disk or replicated before it is acknowledged.
  */
 final class Server implements AutoCloseable {
   private final String script;
@@ -18,12 +18,12 @@ final class Server implements AutoCloseable {
     urls = run("start").lines().toList();
   }
 
-  /** Starts the server, and creates its data if there are none. */
+  /** Starts the server, and creates its data directory if necessary. */
   static Server start(String script) throws IOException {
     return new Server(script);
   }
 
-  /** The URL of each server that takes writes. */
+  /** Returns the JDBC URL of each server that accepts writes. */
   List<String> urls() {
     return urls;
   }
@@ -32,12 +32,12 @@ final class Server implements AutoCloseable {
     return urls.get(0);
   }
 
-  /** Kills the server, or one of the cluster. */
+  /** Kills the server, or one node of the cluster. */
   void kill() throws IOException {
     run("kill");
   }
 
-  /** Brings back what was killed. */
+  /** Restarts the killed server or node. */
   void restart() throws IOException {
     run("start");
   }

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The days after a sale, on a clock that skips the waiting: pending refunds are sent, an operator
- * resolves those with an unknown outcome, webhooks arrive, refunds fail, and clerks refund in the
- * dashboard. Only the clock is thread-safe.
+ * Simulates the days after a sale by advancing a clock. Pending refunds are sent, an operator
+ * resolves refunds with an unknown outcome, webhooks arrive, some refunds fail, and some orders are
+ * refunded in the provider's dashboard. Only the clock is thread-safe.
  */
 final class Settlement {
   private static final int MAX_ROUNDS = 12;
@@ -38,12 +38,15 @@ final class Settlement {
     return time.withZone(ZoneOffset.UTC);
   }
 
-  /** Returns how many refunds the operator has looked up. */
+  /** Returns the number of refunds that the simulated operator has looked up at the provider. */
   long lookups() {
     return lookups;
   }
 
-  /** Sends refunds before the first webhooks, which would resolve the lost responses. */
+  /**
+   * Runs the simulation. Refunds are sent before any webhook is delivered, because the webhooks
+   * would otherwise resolve the attempts whose response was lost.
+   */
   void run(OrderingEngine engine, CardProvider provider) {
     MaintenanceSettings.of(engine.maintenance()).refundHandler(provider);
     Payments payments = engine.payments();
@@ -57,7 +60,7 @@ final class Settlement {
     sendAll(engine, provider, AFTER_KEYS_EXPIRED);
   }
 
-  /** Delivers the new events of each order, newest first. */
+  /** Delivers each order's undelivered events, newest first. */
   private void deliverWebhooks(Payments payments, CardProvider provider) {
     for (OrderId order : provider.orders()) {
       List<PaymentEvent> events = provider.dashboard(order);
@@ -69,13 +72,16 @@ final class Settlement {
     }
   }
 
-  /** Sends until nothing is pending. The pause doubles with each round, as the backoff does. */
+  /**
+   * Sends refunds until none is pending. The clock advances twice as far in each round, to keep up
+   * with the engine's backoff.
+   */
   private void sendAll(OrderingEngine engine, CardProvider provider, Duration firstPause) {
     Payments payments = engine.payments();
     for (int round = 0; round < MAX_ROUNDS && !pending(payments).isEmpty(); round++) {
       skipped = skipped.plus(firstPause.multipliedBy(1L << round));
       while (engine.maintenance().runOnce(MaintenanceTask.REFUNDS).hasMore()) {
-        // More may be ready.
+        // Repeats until no more refunds are due.
       }
       pending(payments).stream()
           .filter(refund -> refund.status() == PendingRefund.Status.NEEDS_OPERATOR)
@@ -87,7 +93,10 @@ final class Settlement {
     return Page.stream(PageRequest.oldestFirst(PAGE), payments::pendingRefunds).toList();
   }
 
-  /** The retry is rejected if the dashboard shows that the refund was made. */
+  /**
+   * Records the order's events from the provider's dashboard, and then retries the refund. The
+   * engine rejects the retry if those events show that the refund was made.
+   */
   private void resolve(Payments payments, CardProvider provider, PendingRefund refund) {
     lookups++;
     for (PaymentEvent event : provider.dashboard(refund.orderId())) {

@@ -25,8 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A shop with a rich customer and a mug, and the log of the orders that were acknowledged, which is
- * kept outside of the database.
+ * The soak fixture: one user with a large balance, one product, and an in-memory log of the results
+ * that callers received. The log is compared with the database after a run.
  */
 final class Shop {
   private static final int PAGE = 10_000;
@@ -43,7 +43,7 @@ final class Shop {
     this.mug = mug;
   }
 
-  /** Opens a new shop in an empty database, or in place of an earlier one. */
+  /** Migrates the schema, deletes all existing rows, and creates the fixture. */
   static Shop open(HikariDataSource pool) {
     Schema schema = Schema.in(pool);
     schema.migrate();
@@ -60,7 +60,10 @@ final class Shop {
     }
   }
 
-  /** A pool that waits for a server that is down, and notices when it is back. */
+  /**
+   * Returns a connection pool that can start while the server is down, and reconnects after a
+   * restart.
+   */
   static HikariDataSource pool(String url) {
     var config = new HikariConfig();
     config.setJdbcUrl(url);
@@ -68,7 +71,8 @@ final class Shop {
     config.setMinimumIdle(1);
     config.setConnectionTimeout(Duration.ofSeconds(5).toMillis());
     config.setInitializationFailTimeout(-1);
-    // Otherwise the pool asks its first connection, and is of no use if that breaks.
+    // Otherwise the pool reads the default isolation level from its first connection, and becomes
+    // unusable if that connection breaks.
     config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
     return new HikariDataSource(config);
   }
@@ -81,23 +85,23 @@ final class Shop {
     return mug;
   }
 
-  /** An order was acknowledged to somebody who had asked for it under this key. */
+  /** Records that the checkout with this idempotency key returned this order id. */
   void acknowledge(String key, long order) {
     acknowledged.put(key, order);
     told.incrementAndGet();
   }
 
-  /** Somebody was told that nothing was ordered under this key, and has not asked again. */
+  /** Records that the checkout with this idempotency key definitely failed and was not retried. */
   void deny(String key) {
     denied.add(key);
   }
 
-  /** How many orders were acknowledged. */
+  /** Returns the number of acknowledged orders. */
   long told() {
     return told.get();
   }
 
-  /** Compares what was acknowledged with the rows. */
+  /** Compares the recorded checkout results with the stored rows, and runs the audit. */
   Finding compare(OrderingStore store) {
     Map<String, Long> written = new HashMap<>();
     store

@@ -20,8 +20,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A process with an engine, which works until its input ends, or somebody kills it. It prints what
- * others must know even if it dies: each line ends with a dot, because the last one may be cut.
+ * A child JVM that runs an engine until its standard input is closed or it is killed. The child
+ * prints its results, so that they survive a kill. Each line ends with a dot, so that the parent
+ * can detect a truncated last line.
  */
 final class ShopProcess {
   private static final int CALLERS = 8;
@@ -36,7 +37,10 @@ final class ShopProcess {
     this.reader = reader;
   }
 
-  /** Starts a main class, and passes on the words of each line that it prints. */
+  /**
+   * Starts {@code main} in a new JVM, and passes the words of each complete output line to {@code
+   * told}.
+   */
   static ShopProcess start(Class<?> main, List<String> arguments, Consumer<List<String>> told)
       throws IOException {
     List<String> command = new ArrayList<>();
@@ -60,17 +64,17 @@ final class ShopProcess {
         }
       }
     } catch (IOException killed) {
-      // What it has told is here.
+      // The process was killed. The lines read so far are already processed.
     }
   }
 
-  /** Kills it, and waits until all that it has told is known. */
+  /** Kills the process, and waits until its output has been processed. */
   void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
     reader.join();
   }
 
-  /** Lets it finish what it has begun. */
+  /** Shuts the process down gracefully, and waits until it exits. */
   void end() throws IOException, InterruptedException {
     process.outputWriter().close();
     if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
@@ -82,13 +86,13 @@ final class ShopProcess {
     }
   }
 
-  /** What each of the callers in such a process does. */
+  /** The task that each caller thread of the child process runs. */
   @FunctionalInterface
   interface Work {
     void run(OrderingEngine engine, int caller, BooleanSupplier isOpen);
   }
 
-  /** Works in this process, until its input ends. */
+  /** Runs {@code work} on several threads of the current JVM until standard input is closed. */
   static void work(String url, Work work) throws InterruptedException {
     Thread.setDefaultUncaughtExceptionHandler(ShopProcess::fail);
     try (HikariDataSource pool = Shop.pool(url);
@@ -112,7 +116,7 @@ final class ShopProcess {
   private static void awaitEndOfInput() {
     try {
       while (System.in.read() >= 0) {
-        // Nobody writes anything.
+        // The parent sends no data; only the end of the stream matters.
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Customers who pay in at one server of a cluster, and at once order at the next, which may not yet
- * have applied what the first has committed.
+ * Checks a cluster for stale reads. Each customer tops up a balance on one node and immediately
+ * orders on the next node, which may not have applied the top-up yet.
  */
 final class StaleReads implements AutoCloseable {
   private final List<HikariDataSource> pools = new ArrayList<>();

@@ -9,20 +9,20 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * The live threads by name, sampled during a run. A thread pool starts threads on demand, so it may
- * grow at any time up to its bound. The number of all other threads must stay flat.
+ * Samples the number of live threads by name. A thread pool starts threads on demand, so it may
+ * grow up to its maximum size at any time. The number of all other threads must not grow.
  */
 final class ThreadCounts {
-  /** For threads that the JVM and the driver start on demand. */
+  /** The allowance for threads that the JVM and the JDBC driver start on demand. */
   private static final int SLACK = 2;
 
   private final Map<String, Integer> bounds;
   private final List<Map<String, Long>> samples = new ArrayList<>();
 
   /**
-   * Creates the counts.
+   * Creates a monitor.
    *
-   * @param bounds the maximum size of each thread pool, by the name of its threads
+   * @param bounds the maximum size of each thread pool, by thread name
    */
   ThreadCounts(Map<String, Integer> bounds) {
     this.bounds = bounds;
@@ -35,7 +35,10 @@ final class ThreadCounts {
             .collect(Collectors.groupingBy(name -> name, Collectors.counting())));
   }
 
-  /** Compares the second quarter of the run with the last quarter, and names what has grown. */
+  /**
+   * Compares the run's second quarter with its last quarter, and lists the thread names whose count
+   * grew.
+   */
   Finding growth() {
     List<Finding> all = new ArrayList<>();
     new TreeMap<>(bounds).forEach((name, bound) -> all.add(pool(name, bound)));

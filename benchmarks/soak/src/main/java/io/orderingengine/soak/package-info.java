@@ -1,4 +1,4 @@
-/** Long runs against database servers that are killed, cut off and frozen. */
+/** Soak tests: long runs against database servers that are killed, disconnected and frozen. */
 @NullMarked
 package io.orderingengine.soak;
 

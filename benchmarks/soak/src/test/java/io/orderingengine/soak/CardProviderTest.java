@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The provider's books reveal a refund that was forgotten or made twice. */
+/** Tests that the fake provider detects missing and duplicate refunds. */
 @Tag("everything")
 class CardProviderTest {
   private final HikariDataSource pool = Shop.pool("jdbc:h2:mem:cards;DB_CLOSE_DELAY=-1");
@@ -23,7 +23,7 @@ class CardProviderTest {
   private final OrderingEngine engine =
       OrderingEngine.builder().store(JdbiStore.of(pool).build()).clock(settlement.clock()).build();
 
-  /** Returns a provider at which each order was paid twice. */
+  /** Returns a provider with {@code orders} new orders, each of which was charged twice. */
   private CardProvider provider(Kind kind, int orders) {
     Refunds.hideFailedAttempts();
     var provider = new CardProvider(kind, settlement.clock());
@@ -44,7 +44,7 @@ class CardProviderTest {
 
   @ParameterizedTest
   @EnumSource(Kind.class)
-  void secondPaymentsAreRefundedOnce(Kind kind) {
+  void duplicatePaymentsAreRefundedExactlyOnce(Kind kind) {
     CardProvider provider = provider(kind, 30);
     settlement.run(engine, provider);
     assertThat(provider.compare(engine).figures())
@@ -54,12 +54,12 @@ class CardProviderTest {
   }
 
   @Test
-  void aForgottenRefundIsFound() {
+  void detectsMissingRefund() {
     assertFound(provider(Kind.FORGETS_KEYS, 1), "1 forgotten, 0 refunded twice");
   }
 
   @Test
-  void aSecondRefundIsFound() {
+  void detectsDuplicateRefund() {
     CardProvider provider = provider(Kind.FORGETS_KEYS, 1);
     settlement.run(engine, provider);
     provider.payOut("first-0", 3);

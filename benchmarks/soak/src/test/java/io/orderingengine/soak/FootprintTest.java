@@ -44,12 +44,12 @@ class FootprintTest {
   }
 
   @Test
-  void aShopThatNeedsNoMoreIsFlat() throws SQLException {
+  void constantUsagePasses() throws SQLException {
     assertThat(look(0).isRight()).isTrue();
   }
 
   @Test
-  void aLeakIsFound() throws SQLException {
+  void detectsHeapLeak() throws SQLException {
     Finding found = look(10 << 20);
     assertThat(kept).hasSize(LOOKS);
     assertThat(found.isRight()).isFalse();
@@ -72,14 +72,14 @@ class FootprintTest {
   }
 
   @Test
-  void threadPoolAboveItsBoundIsNamed() throws SQLException {
+  void reportsThreadPoolAboveItsBound() throws SQLException {
     Finding found = look(() -> start("ordering-engine-events", 2));
     assertThat(found.figures()).contains("8 → 16 of at most 10 ordering-engine-events (TOO MUCH)");
     assertThat(found.isRight()).isFalse();
   }
 
   @Test
-  void otherLeakedThreadsAreNamed() throws SQLException {
+  void reportsLeakedThreadsOutsideKnownPools() throws SQLException {
     Finding found = look(() -> start("leak-" + threads.size(), 1));
     assertThat(found.figures()).contains("4 → 8 leak-N").endsWith("(TOO MUCH)");
     assertThat(found.isRight()).isFalse();

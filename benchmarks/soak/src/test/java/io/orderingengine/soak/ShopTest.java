@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Each kind of loss is found. */
+/** Tests that the soak fixture detects lost, duplicated and wrongly denied orders. */
 @Tag("everything")
 class ShopTest {
   private final HikariDataSource pool = Shop.pool("jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1");
@@ -31,7 +31,7 @@ class ShopTest {
   }
 
   @Test
-  void aSaleAddsUp() {
+  void passesWhenResultsMatchStoredOrders() {
     shop.acknowledge("one", buy("one"));
     shop.deny("two");
     assertThat(shop.compare(store))
@@ -42,14 +42,14 @@ class ShopTest {
   }
 
   @Test
-  void anOrderWasAcknowledgedButIsNotThere() {
+  void detectsAcknowledgedOrderMissingFromStore() {
     shop.acknowledge("one", buy("one"));
     shop.acknowledge("two", 99);
     assertFound("1 lost, 0 doubled");
   }
 
   @Test
-  void anOrderIsThereTwice() {
+  void detectsDuplicateOrder() {
     shop.acknowledge("one", buy("one"));
     try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
       engine.orders().checkout(Checkout.by(shop.customer()).item(shop.mug(), 1)).orElseThrow();
@@ -58,7 +58,7 @@ class ShopTest {
   }
 
   @Test
-  void anOrderWasDeniedButIsThere() {
+  void detectsOrderStoredDespiteReportedFailure() {
     buy("one");
     shop.deny("one");
     assertFound("1 of 1 denied were written");

@@ -3,22 +3,32 @@ package io.orderingengine.benchmarks.checkout;
 import java.sql.SQLException;
 import java.time.Duration;
 
-/** One way to write a shop. When a call returns, its changes are committed. Thread-safe. */
+/**
+ * The shop operations that the benchmarks measure, implemented by the engine and by each baseline.
+ * A call's changes are committed when the call returns. Thread-safe.
+ */
 interface Arm extends AutoCloseable {
-  /** Places and pays an order, and returns its id; the same one for the same key. */
+  /**
+   * Places and pays an order, and returns its id. A repeated idempotency key returns the same id.
+   */
   long checkout(Cart cart) throws SQLException;
 
-  /** Places an order, records its card payment in a second transaction, and returns its id. */
+  /**
+   * Places an order, records its card payment in a second transaction, and returns the order's id.
+   */
   default long placeAndPay(Cart cart) throws SQLException {
     throw unsupported();
   }
 
-  /** Cancels an order that the balance has paid, and returns its id. */
+  /** Cancels an order that was paid from the balance, and returns the order's id. */
   default long cancel(long order) throws SQLException {
     throw unsupported();
   }
 
-  /** Runs {@link #checkout} inside a {@link HostTransaction} that then works for this long. */
+  /**
+   * Runs {@link #checkout} in an application transaction that stays open for another {@code
+   * hostWork} before it commits.
+   */
   default long checkoutInTransaction(Cart cart, Duration hostWork) throws SQLException {
     throw unsupported();
   }
@@ -39,7 +49,7 @@ interface Arm extends AutoCloseable {
             + " does not implement this path: use ours, jpa, or jdbc on PostgreSQL");
   }
 
-  /** Shows a customer the cart before the order: what the SKUs cost, and the coupon. */
+  /** Reads the cart's prices and coupon, as a cart page does before the checkout. */
   default void show(Cart cart) throws SQLException {}
 
   @Override

@@ -5,18 +5,21 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * What a user wants to buy.
+ * The input of a checkout.
  *
- * @param lines of distinct SKUs, in ascending order of their ids
+ * @param lines the items, with distinct SKUs in ascending id order
  * @param coupon the id of an issued coupon
- * @param total what the user expects to pay before the discount
+ * @param total the expected total before the discount
  * @param key the idempotency key
  */
 record Cart(long user, List<Line> lines, long coupon, long total, String key) {
-  /** Units of one SKU. */
+  /** A quantity of one SKU. */
   record Line(long sku, long quantity) {}
 
-  /** A digest of the content, kept beside the key to tell a retry from another cart. */
+  /**
+   * Returns a hash of the cart. It is stored with the idempotency key to distinguish a retry from a
+   * different cart.
+   */
   String digest() {
     return UUID.nameUUIDFromBytes(toString().getBytes(StandardCharsets.UTF_8)).toString();
   }

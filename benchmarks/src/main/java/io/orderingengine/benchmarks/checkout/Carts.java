@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** What customers order: the same carts for every arm. */
+/** Generates carts deterministically, so that every implementation gets the same input. */
 record Carts(Workload workload, InitialRows rows) {
   private static final int LINES = 3;
   private static final int MAX_UNITS = 2;
 
   /**
-   * The cart with this number, counted from 0: always the same one. It has a SKU from each third of
-   * the catalog. The hot one is the last of all: whoever locks in the order of ids holds it the
-   * shortest.
+   * Returns the cart with this zero-based number. A cart has one SKU from each third of the
+   * catalog. The hot SKU has the highest id, so an implementation that locks in id order holds its
+   * lock for the shortest time.
    */
   Cart get(int number) {
     var random = new SplittableRandom(number);

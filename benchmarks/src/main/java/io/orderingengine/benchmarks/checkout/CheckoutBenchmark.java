@@ -25,28 +25,28 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 
 /**
- * Measures each {@link SalePath}. An order has three SKUs, a coupon and an idempotency key. At the
- * end, the stored rows are checked.
+ * Measures each {@link SalePath}. An order has three SKUs, a coupon and an idempotency key. The
+ * stored rows are verified after the last iteration.
  */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Fork(value = 1, jvmArgsAppend = "-Xmx8g")
-@Warmup(iterations = 15, time = 2) // on two cores, the JIT compiler needs that long
+@Warmup(iterations = 15, time = 2) // the JIT compiler needs this long on two cores
 @Measurement(iterations = 5, time = 2)
 @Threads(128)
-@Timeout(time = 3, timeUnit = TimeUnit.HOURS) // old orders take long to prepare
+@Timeout(time = 3, timeUnit = TimeUnit.HOURS) // inserting the existing orders is slow
 @State(Scope.Benchmark)
 @SuppressWarnings("NullAway.Init") // JMH calls open() first
 public class CheckoutBenchmark {
-  /** One of {@link StoreKind}. */
+  /** The name of a {@link StoreKind}, in lower case. */
   @Param("postgresql")
   public String store;
 
-  /** One of {@link Implementation}. */
+  /** The name of an {@link Implementation}, in lower case. */
   @Param({"ours", "jdbc"})
   public String arm;
 
-  /** One of {@link Workload}. */
+  /** The name of a {@link Workload}, in lower case. */
   @Param("hot")
   public String workload;
 
@@ -63,7 +63,7 @@ public class CheckoutBenchmark {
             settings);
   }
 
-  /** Prepares the path that the benchmark's method is named after. */
+  /** Prepares the operation whose name matches the current benchmark method. */
   @Setup(Level.Iteration)
   public void prepare(BenchmarkParams benchmark, IterationParams iteration) {
     String method =
@@ -80,7 +80,7 @@ public class CheckoutBenchmark {
     ProcessorTime.stop(trial.databaseNanos());
   }
 
-  /** The constant that a parameter names in lower case. */
+  /** Returns the enum constant for a lower-case parameter value, such as {@code h2-file}. */
   static <E extends Enum<E>> E constant(Class<E> type, String name) {
     return Enum.valueOf(type, name.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
@@ -116,8 +116,8 @@ public class CheckoutBenchmark {
   }
 
   /**
-   * A cart that its customer has looked at, as in a shop. The processor time includes that look;
-   * the wait does not.
+   * A cart that is read before each checkout, as a cart page would do. That read counts toward the
+   * CPU time, but not toward the measured latency.
    */
   @State(Scope.Thread)
   public static class ShownCart {

@@ -10,9 +10,9 @@ import org.openjdk.jmh.util.ListStatistics;
 import org.openjdk.jmh.util.Statistics;
 
 /**
- * The rates of the engine and of its baselines in one scenario.
+ * The throughput of the engine and its baselines in one scenario.
  *
- * @param turns the scenario's lines in the file with all turns
+ * @param turns the scenario's lines of {@code turns.csv}, one per measurement
  */
 record Comparison(Scenario scenario, List<String> turns) {
   static final String HEADER = "scenario,arm,path,per_second,own_micros,database_micros";
@@ -23,7 +23,7 @@ record Comparison(Scenario scenario, List<String> turns) {
       |---|--:|--:|--:|--:|--:|--:|
       """;
 
-  /** Returns a line of the file with all turns. */
+  /** Formats a measurement as a line of {@code turns.csv}. */
   static String line(Scenario scenario, Implementation arm, Turn turn) {
     return String.format(
         Locale.ROOT,
@@ -40,7 +40,7 @@ record Comparison(Scenario scenario, List<String> turns) {
     return line.startsWith(scenario.name() + ",");
   }
 
-  /** Returns a comparison for each scenario that has turns in these lines. */
+  /** Returns a comparison for each scenario that has measurements in these CSV lines. */
   static List<Comparison> of(List<String> lines) {
     return Scenario.ALL.stream()
         .map(
@@ -54,7 +54,7 @@ record Comparison(Scenario scenario, List<String> turns) {
     return scenario.arms().stream().skip(1).toList();
   }
 
-  /** Returns the calls per second, round by round. */
+  /** Returns an implementation's calls per second in each round. */
   double[] rates(Implementation arm) {
     return turns.stream()
         .map(line -> line.split(",", -1))
@@ -63,7 +63,10 @@ record Comparison(Scenario scenario, List<String> turns) {
         .toArray();
   }
 
-  /** Returns the ratios of the rates within each round. */
+  /**
+   * Returns statistics over the per-round ratios of the engine's throughput to the baseline's
+   * throughput.
+   */
   Statistics ratios(Implementation baseline) {
     double[] ours = rates(Implementation.OURS);
     double[] theirs = rates(baseline);
@@ -77,7 +80,7 @@ record Comparison(Scenario scenario, List<String> turns) {
     return String.format(Locale.ROOT, value < 2 ? "%.2f" : "%.1f", value);
   }
 
-  /** Returns a Markdown table. */
+  /** Formats the comparisons as a Markdown table. */
   static String table(List<Comparison> comparisons) {
     return TABLE_HEAD + comparisons.stream().map(Comparison::row).collect(Collectors.joining());
   }
@@ -102,12 +105,18 @@ record Comparison(Scenario scenario, List<String> turns) {
             ratio(ratios.getMax()));
   }
 
-  /** Returns a label for the plain maps, which are shown in place of JDBC. */
+  /**
+   * Returns a label that marks the plain-maps baseline, because that baseline appears in the JDBC
+   * column.
+   */
   static String note(Implementation baseline) {
     return baseline == Implementation.MAPS ? " (plain maps)" : "";
   }
 
-  /** Returns the engine's median with two significant digits, because a third would be noise. */
+  /**
+   * Returns the engine's median throughput, rounded to two significant digits because a third digit
+   * would be noise.
+   */
   private String rate() {
     double median = new ListStatistics(rates(Implementation.OURS)).getPercentile(50);
     return String.format(Locale.ENGLISH, "%,.0f", new BigDecimal(median, new MathContext(2)));

@@ -3,7 +3,7 @@ package io.orderingengine.benchmarks.checkout;
 import java.util.Locale;
 import java.util.Map;
 
-/** How the databases differ. */
+/** The supported databases, with their vendor-specific SQL and driver settings. */
 enum Database {
   H2(
       """
@@ -27,10 +27,10 @@ enum Database {
 
   MYSQL(MARIADB.settingsQuery, MARIADB.analyze);
 
-  /** Selects the names and values of what speed and durability depend on. */
+  /** A query for the server settings that affect speed and durability. */
   final String settingsQuery;
 
-  /** Updates the statistics of the table whose name follows. */
+  /** The prefix of the statement that updates a table's statistics. The table name is appended. */
   final String analyze;
 
   Database(String settingsQuery, String analyze) {
@@ -42,7 +42,7 @@ enum Database {
     return valueOf(jdbcUrl.split(":", 3)[1].toUpperCase(Locale.ROOT));
   }
 
-  /** The driver's settings that serve hand-written JDBC and Hibernate best. */
+  /** Returns the driver properties with which the JDBC or JPA baseline runs fastest. */
   Map<String, String> rivalsSettings(Implementation kind) {
     return switch (this) {
       case H2, MARIADB -> Map.of();
@@ -52,7 +52,8 @@ enum Database {
               : Map.of(
                   "prepareThreshold", "1",
                   "options", "-c plan_cache_mode=force_generic_plan");
-      // Without local states the driver asks the server for them in each transaction.
+      // Without useLocalTransactionState, the driver queries the server's state in every
+      // transaction.
       case MYSQL ->
           Map.of(
               "useLocalTransactionState", "true",

@@ -22,9 +22,10 @@ import org.apache.commons.io.FileUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running database, which syncs every commit to the disk if it has one. It ends with this JVM.
+ * A running database. On-disk databases sync every commit. A server started here stops when this
+ * JVM exits.
  *
- * @param process the main one; null if it is unknown
+ * @param process the server's main process, or null if unknown
  */
 record DatabaseServer(String url, @Nullable ProcessHandle process) {
   private static final String H2_OPTIONS =
@@ -37,7 +38,10 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
 
   private static final AtomicInteger MYSQL_DATABASES = new AtomicInteger();
 
-  /** Starts a new one, unless it is the one that the settings name. */
+  /**
+   * Starts a new database, or returns the existing database from the settings for {@link
+   * StoreKind#URL}.
+   */
   static synchronized DatabaseServer start(StoreKind kind, Settings settings) throws IOException {
     Path directory = target().resolve("servers").resolve(kind.toString());
     DatabaseServer server =
@@ -53,7 +57,7 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
     return settings.network() == 0 ? server : Network.before(server, settings.network());
   }
 
-  /** The directory of the jar, or of the classes. */
+  /** Returns the directory that contains the benchmark jar or the classes directory. */
   static Path target() {
     var code = DatabaseServer.class.getProtectionDomain().getCodeSource().getLocation();
     return Path.of(URI.create(code.toString())).resolveSibling("");
@@ -68,7 +72,10 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
     return h2("async:" + data.resolve("shop") + ";WRITE_DELAY=0");
   }
 
-  /** PostgreSQL from Maven Central, which is a part of this jar. It stops by itself. */
+  /**
+   * Starts the embedded PostgreSQL that is bundled in the benchmark jar. Its library stops the
+   * server at exit.
+   */
   private static DatabaseServer postgreSql(Path directory) throws IOException {
     Path data = Files.createDirectories(directory).resolve("data-" + UUID.randomUUID());
     Redirect log = Redirect.appendTo(directory.resolve("postgresql.log").toFile());
@@ -90,7 +97,7 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
     return new DatabaseServer(url, process(data.resolve("postmaster.pid")));
   }
 
-  /** MariaDB from Maven Central, which is in a jar beside this one. */
+  /** Starts MariaDB, whose binaries come from Maven Central in a separate jar. */
   private static DatabaseServer mariaDb(Path directory) throws IOException {
     Path data = directory.resolve("data-" + UUID.randomUUID());
     String user = "--user=" + System.getProperty("user.name");
@@ -128,8 +135,9 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
   }
 
   /**
-   * MySQL from Debian's packages, as they ship it: with a binary log. All callers share one server,
-   * with a buffer pool for three, and each gets its own database.
+   * Starts MySQL from Debian's packages, with the binary log enabled as in their default
+   * configuration. All callers share one server, whose buffer pool is sized for three databases.
+   * Each caller gets its own database.
    */
   private static DatabaseServer mySql(Path directory) throws IOException {
     String script = target().resolve("../../.ci/mysql").normalize().toString();
@@ -164,7 +172,7 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
     Runtime.getRuntime().addShutdownHook(new Thread(new FutureTask<>(end)));
   }
 
-  /** The process whose id is in the first line. */
+  /** Returns the process whose id is on the first line of a pid file. */
   private static ProcessHandle process(Path file) throws IOException {
     long id = Long.parseLong(Files.readAllLines(file).get(0).strip());
     return ProcessHandle.of(id).orElseThrow();

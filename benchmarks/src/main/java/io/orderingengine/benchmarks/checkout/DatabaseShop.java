@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The engine's tables in a database. The arm has a pool of its own. */
+/** The engine's tables in a database. Each implementation opens its own connection pool. */
 final class DatabaseShop implements Shop {
   static {
-    // Without this the pool would still be opening connections while the arm is measured.
+    // Otherwise the pool would still be opening connections during the measurement.
     System.setProperty("com.zaxxer.hikari.blockUntilFilled", "true");
   }
 
@@ -41,7 +41,10 @@ final class DatabaseShop implements Shop {
   private final HikariDataSource single;
   private final OrderingStore rows;
 
-  /** With the last times of processes that have ended, such as a vacuum. */
+  /**
+   * The last CPU time read for each database process. Processes that have exited, such as vacuum
+   * workers, keep their entry.
+   */
   private final Map<ProcessHandle, Duration> cpuTimes = new HashMap<>();
 
   DatabaseShop(DatabaseServer server, InitialRows initial, Settings settings) throws SQLException {
@@ -79,13 +82,16 @@ final class DatabaseShop implements Shop {
     Schema.in(single).migrate();
   }
 
-  /** Updates the statistics, and prints the settings that speed and durability depend on. */
+  /**
+   * Updates the table statistics, and prints the server settings that affect speed and durability.
+   */
   private void analyze() throws SQLException {
     try (Connection connection = single.getConnection();
         Statement statement = connection.createStatement()) {
       for (Table<?> table : Table.ALL) {
         String name = "ordering_" + table.name();
-        // PostgreSQL would go on to scan a table whose statistics say that it is empty.
+        // Empty tables are skipped: with statistics for an empty table, PostgreSQL would keep using
+        // sequential scans as the table grows.
         if (statement.executeQuery("SELECT 1 FROM " + name + " LIMIT 1").next()) {
           statement.execute(database.analyze + name);
         }

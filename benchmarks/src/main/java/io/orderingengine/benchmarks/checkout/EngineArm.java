@@ -24,17 +24,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine, called as a host calls it.
+ * The implementation that calls the engine through its public API, as an application does.
  *
- * @param relays more engines, which deliver its events as fast as they can
- * @param host the transactions that the engine joins, or null
+ * @param relays additional engines that deliver the events as fast as possible
+ * @param host the application transaction that the engine joins, or null if the store has no
+ *     transactions
  */
 record EngineArm(OrderingEngine engine, List<OrderingEngine> relays, @Nullable HostTransaction host)
     implements Arm {
   private static final int RELAYS = 3;
   private static final Delivery DELIVERY = Delivery.to(event -> {});
 
-  /** Opens an arm on a store, and its relays on another one with the same rows. */
+  /**
+   * Builds an engine on {@code own}. For {@link Implementation#RELAYED}, also starts relays on a
+   * second store from {@code stores}, which must share the same rows.
+   */
   static EngineArm of(
       Implementation kind,
       OrderingStore own,
@@ -113,7 +117,7 @@ record EngineArm(OrderingEngine engine, List<OrderingEngine> relays, @Nullable H
     return engine.catalog().findOption(ProductOptionId.of(line.sku())).isPresent();
   }
 
-  /** Returns when the relays have delivered all events. */
+  /** Closes the engine, and blocks until the relays have delivered all events. */
   @Override
   public void close() {
     engine.close();

@@ -8,7 +8,10 @@ import java.sql.SQLException;
 import java.time.Instant;
 import javax.sql.DataSource;
 
-/** H2 in this process: a prepared statement for each row, as there is no round trip to save. */
+/**
+ * The JDBC baseline for embedded H2. It runs one prepared statement per row, because there are no
+ * network round trips to save.
+ */
 final class H2JdbcArm extends JdbcArm {
   private static final String SKU =
       "SELECT price, stock FROM ordering_product_details WHERE id = ? AND on_sale";
@@ -116,7 +119,7 @@ final class H2JdbcArm extends JdbcArm {
     }
   }
 
-  /** Changes exactly one row. */
+  /** Executes a statement, and throws unless it changed exactly one row. */
   private static void change(Connection connection, String sql, Object... arguments)
       throws SQLException {
     if (execute(connection, sql, arguments) != 1) {

@@ -8,13 +8,13 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction of the application, in which it orders and then inserts a row of its own.
- * Thread-safe.
+ * Simulates an application's transaction, which places an order and then inserts a row into the
+ * application's own table. Thread-safe.
  */
 final class HostTransaction {
   static final String TABLE = "benchmark_shipment";
 
-  @SuppressWarnings("ThreadLocalUsage") // one for each pool
+  @SuppressWarnings("ThreadLocalUsage") // each pool needs its own ThreadLocal
   private final ThreadLocal<@Nullable Connection> current = new ThreadLocal<>();
 
   private final DataSource pool;
@@ -32,7 +32,10 @@ final class HostTransaction {
     return current.get();
   }
 
-  /** The pool rolls back a connection that is closed after a failure. */
+  /**
+   * Runs {@code work} in a new transaction, waits for {@code hostWork}, and commits. After a
+   * failure, the pool rolls the transaction back when the connection is closed.
+   */
   long run(Duration hostWork, Work work) throws SQLException {
     try (Connection connection = pool.getConnection()) {
       connection.setAutoCommit(false);
@@ -47,7 +50,9 @@ final class HostTransaction {
     }
   }
 
-  /** Simulates the application's work. Loops because a thread can be unparked early. */
+  /**
+   * Sleeps to simulate the application's work. Loops because {@code parkNanos} can return early.
+   */
   static void park(Duration time) {
     long end = System.nanoTime() + time.toNanos();
     for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {

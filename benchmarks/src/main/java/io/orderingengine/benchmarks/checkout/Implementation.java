@@ -1,14 +1,14 @@
 package io.orderingengine.benchmarks.checkout;
 
-/** The ways to write a checkout. */
+/** The checkout implementations that the benchmarks compare. */
 enum Implementation {
   /** The engine. */
   OURS,
 
-  /** The engine without events. */
+  /** The engine with events disabled. */
   SILENT,
 
-  /** The engine, and relays that deliver its events. */
+  /** The engine with relays that deliver its events concurrently. */
   RELAYED,
 
   /** Hand-written JDBC. */
@@ -17,10 +17,10 @@ enum Implementation {
   /** Hibernate ORM. */
   JPA,
 
-  /** Updates of a single row instead of orders: the database without an engine. */
+  /** One single-row UPDATE instead of an order, which shows the speed of the database alone. */
   UPDATE,
 
-  /** Plain maps under one lock, for the in-memory store. */
+  /** Plain maps under one lock, as the baseline for the in-memory store. */
   MAPS;
 
   boolean isEngine() {

@@ -29,20 +29,23 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The rows that every arm starts with. In each table they are numbered from 0, and have the ids
- * from 1 on.
+ * The seed data that every implementation starts with. In each table, row number {@code n} (from 0)
+ * has the id {@code n + 1}.
  *
- * @param users each with a balance
- * @param skus ten to a product
- * @param issued the issued coupons at the start, a multiple of the users. Each checkout uses one
- * @param orders old orders of one free unit, which was returned
+ * @param users the number of users, each with a balance
+ * @param skus the number of SKUs, ten per product
+ * @param issued the initial number of issued coupons, a multiple of {@code users}; each checkout
+ *     uses one coupon
+ * @param orders the number of existing orders, each for one free unit that was returned
  */
 record InitialRows(int users, int skus, int issued, int orders) {
   static final long STOCK = 1_000_000_000;
   static final long DISCOUNT = 50;
   static final long BALANCE = 1_000_000_000_000L;
 
-  /** The ids that are kept free for issued coupons, which are added while a benchmark runs. */
+  /**
+   * The size of the id range reserved for issued coupons, which are added while a benchmark runs.
+   */
   private static final int MAX_ISSUED = 100_000_000;
 
   private static final int SKUS_PER_PRODUCT = 10;
@@ -50,13 +53,13 @@ record InitialRows(int users, int skus, int issued, int orders) {
   private static final int PRODUCTS_PER_SALES_ROW = 20;
   private static final int ROWS_PER_COMMIT = 2_000;
 
-  /** A prime, which spreads consecutive coupons over users far apart. */
+  /** A prime multiplier that assigns consecutive coupons to users whose ids are far apart. */
   private static final long STRIDE = 7_919;
 
   private static final Instant TIME = Instant.parse("2025-01-01T00:00:00Z");
   private static final Instant EXPIRY = Instant.parse("2100-01-01T00:00:00Z");
 
-  /** Returns the rows of the benchmarks. */
+  /** Returns the standard data set, with {@code oldOrders} existing orders. */
   static InitialRows of(int oldOrders) {
     return new InitialRows(10_000, 100_000, 10_000, oldOrders);
   }
@@ -69,7 +72,9 @@ record InitialRows(int users, int skus, int issued, int orders) {
     return 100 + sku * STRIDE % 900;
   }
 
-  /** The id of the user who has an issued coupon, and who had the order with that number. */
+  /**
+   * Returns the id of the user who owns the issued coupon, or the existing order, with this number.
+   */
   long owner(int issuedCoupon) {
     return id((int) (issuedCoupon * STRIDE % users));
   }
@@ -82,7 +87,10 @@ record InitialRows(int users, int skus, int issued, int orders) {
     return orders == 0 ? 0 : HOURS_OF_SALES * products() / PRODUCTS_PER_SALES_ROW;
   }
 
-  /** Later rows have higher ids. */
+  /**
+   * Returns an upper bound of the seed data's ids. Rows that an implementation creates have higher
+   * ids.
+   */
   long lastId() {
     return (long) users + skus + MAX_ISSUED + orders + salesRows();
   }
@@ -104,13 +112,19 @@ record InitialRows(int users, int skus, int issued, int orders) {
     insert(store, salesRows(), this::addSales);
   }
 
-  /** Adds a coupon that was issued to each user, for the checkouts from this number on. */
+  /**
+   * Inserts a coupon and issues it to every user. The checkouts numbered from {@code first} use
+   * these issued coupons.
+   */
   void insertIssuedCoupons(OrderingStore store, int first) {
     insert(store, 1, (changes, n) -> addCoupon(changes, id(first / users), 0));
     insert(store, users, (changes, n) -> addIssuedCoupon(changes, first + n));
   }
 
-  /** Returns the coupon for a claim. Each has one unit per user. */
+  /**
+   * Returns the id of the first-come coupon for this claim number. Each such coupon has one unit
+   * per user.
+   */
   long firstComeCoupon(int claim) {
     return id(MAX_ISSUED / 2 + claim / users);
   }
@@ -119,7 +133,7 @@ record InitialRows(int users, int skus, int issued, int orders) {
     insert(store, 1, (changes, n) -> addCoupon(changes, firstComeCoupon(claim), users));
   }
 
-  /** Adds a SKU without stock after all others. */
+  /** Inserts a sold-out SKU, whose id follows the ids of all other SKUs. */
   void insertSoldOutSku(OrderingStore store) {
     insert(store, 1, (changes, n) -> changes.insert(Table.PRODUCT_OPTIONS, sku(skus, id(0), 0)));
   }
@@ -259,7 +273,10 @@ record InitialRows(int users, int skus, int issued, int orders) {
         .insert(Table.COMMAND_KEYS, new CommandKeyRow(user, "order", "old-" + n, "none", id, TIME));
   }
 
-  /** Every product is sold in every hour: the most that best sellers have to add up. */
+  /**
+   * Adds a sales row. Every product sells in every hour, which is the worst case for the
+   * best-seller query.
+   */
   private void addSales(Changes.Builder changes, int n) {
     int first = n * PRODUCTS_PER_SALES_ROW % products();
     String units =

@@ -16,8 +16,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hand-written JDBC: one statement reads without locks what the rules need, and guarded changes
- * write the result, the most contended rows last.
+ * The base class of the hand-written JDBC baselines. One query reads the cart's data without locks.
+ * Conditional updates then write the order, with the most contended rows last.
  */
 abstract class JdbcArm extends RivalArm {
   static final String OUT_OF_STOCK = "out of stock";
@@ -41,7 +41,7 @@ abstract class JdbcArm extends RivalArm {
   final DataSource pool;
   private final HostTransaction host;
 
-  /** By the number of lines. */
+  /** The SQL text, cached by the number of cart lines. */
   private final Map<Integer, String> cartQueries = new ConcurrentHashMap<>();
 
   JdbcArm(DataSource pool) {
@@ -80,12 +80,12 @@ abstract class JdbcArm extends RivalArm {
         });
   }
 
-  /** Returns whether this thread is in a {@link HostTransaction}. */
+  /** Returns whether the current thread is in an application transaction. */
   final boolean isJoined() {
     return host.current() != null;
   }
 
-  /** Needs one query, because it does not check whether the key belongs to an earlier order. */
+  /** Runs only one query, because the idempotency key is not checked. */
   @Override
   public final boolean isSoldOut(Cart cart) throws SQLException {
     try {
@@ -110,7 +110,7 @@ abstract class JdbcArm extends RivalArm {
     }
   }
 
-  /** Reads what the rules need, and applies them. */
+  /** Reads the prices, stock, balance and coupon for a cart, and applies the business rules. */
   NewOrder read(Connection connection, Cart cart) throws SQLException {
     int lines = cart.lines().size();
     String sql = cartQueries.computeIfAbsent(lines, n -> CART.formatted(repeat("?", n, ", ")));
@@ -135,15 +135,18 @@ abstract class JdbcArm extends RivalArm {
     }
   }
 
-  /** Writes an order under its key, and commits unless the transaction is joined. */
+  /**
+   * Writes an order and its idempotency key. Commits unless the call is in an application
+   * transaction.
+   */
   abstract void write(Connection connection, NewOrder order, String digest) throws SQLException;
 
-  /** A time as the driver wants it. */
+  /** Converts an instant to the type that the JDBC driver expects. */
   Object timestamp(Instant time) {
     return time.atOffset(ZoneOffset.UTC);
   }
 
-  /** Runs a change, and returns how many rows it has changed. */
+  /** Executes a statement, and returns the update count. */
   static int execute(Connection connection, String sql, Object... arguments) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       bind(statement, arguments);

@@ -24,10 +24,12 @@ import org.hibernate.cfg.AvailableSettings;
 import org.hibernate.jpa.HibernatePersistenceConfiguration;
 
 /**
- * Hibernate ORM, in the style of a Spring service: entities are loaded under pessimistic locks and
- * changed as objects, and what is flushed is ordered and batched. The lock of the balance guards
- * the user's coupons too. The SKUs are read first without a lock, and locked when all else but the
- * rows that refer to them is written, in the order of their ids.
+ * The Hibernate ORM baseline, written like a typical Spring service. Entities are loaded with
+ * pessimistic locks and modified as objects; inserts and updates are ordered and batched.
+ *
+ * <p>The lock on a user's balance also protects the user's coupons. SKUs are first read without a
+ * lock. They are locked late and in id order, after all rows except those that reference the SKUs
+ * have been written.
  */
 final class JpaArm extends RivalArm {
   private static final String COUPON =
@@ -47,7 +49,7 @@ final class JpaArm extends RivalArm {
       "FROM ordering_order_item i WHERE i.orderId = :id ORDER BY i.productDetailId";
 
   static {
-    // Without this Hibernate logs to the terminal.
+    // Otherwise Hibernate logs to the terminal.
     System.setProperty("org.jboss.logging.provider", "slf4j");
   }
 
@@ -145,7 +147,7 @@ final class JpaArm extends RivalArm {
     return id;
   }
 
-  /** Needs one query, because it takes no locks and does not check the idempotency key. */
+  /** Runs only one query, because no locks are taken and the idempotency key is not checked. */
   @Override
   public boolean isSoldOut(Cart cart) {
     try {
@@ -210,7 +212,10 @@ final class JpaArm extends RivalArm {
     }
   }
 
-  /** Flushes first, so that the SKUs are locked as briefly as possible. */
+  /**
+   * Flushes pending writes and then locks the SKUs, so that the locks are held as briefly as
+   * possible.
+   */
   private static List<ProductDetails> flushAndLock(EntityManager entities, List<Long> skus) {
     entities.flush();
     return entities

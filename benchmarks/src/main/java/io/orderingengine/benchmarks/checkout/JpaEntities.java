@@ -15,14 +15,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine's tables as entities, with the columns that {@link JpaArm} needs. An entity is named
- * like its table.
+ * JPA entities for the engine's tables, limited to the columns that {@link JpaArm} needs. Each
+ * entity name is its table name.
  */
-@SuppressWarnings("NullAway.Init") // Hibernate or the arm fills the fields
+@SuppressWarnings("NullAway.Init") // Hibernate or the factory methods set the fields
 final class JpaEntities {
   private JpaEntities() {}
 
-  /** The rows of an order, but not its items. */
+  /** Returns the entities to persist for a new order, except its items. */
   static List<Object> order(NewOrder from, String digest, boolean isPaid) {
     long user = from.cart.user();
     var order = newRow(new Order(), from.id, from.time);
@@ -92,7 +92,7 @@ final class JpaEntities {
     return adjustment;
   }
 
-  /** Returns an issued coupon and its event. */
+  /** Returns the entities for a newly issued coupon and its event. */
   static List<Object> issue(Coupon coupon, long id, long user) {
     var issued = newRow(new IssuedCoupon(), id, coupon.modifiedAt);
     issued.userId = user;
@@ -127,7 +127,7 @@ final class JpaEntities {
     return row;
   }
 
-  /** What all rows with an id have. */
+  /** The base class of the entities that have an id and a creation time. */
   @MappedSuperclass
   static class Row {
     @Id long id;
@@ -257,7 +257,7 @@ final class JpaEntities {
     long orderId;
   }
 
-  /** The application's own row in a joined transaction. */
+  /** The row that the application inserts in a joined transaction. */
   @Entity(name = HostTransaction.TABLE)
   static class Shipment {
     @Id long orderId;

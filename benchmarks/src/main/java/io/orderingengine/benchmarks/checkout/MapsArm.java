@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Plain maps under one lock: the least that a checkout in memory costs. No store has its orders,
- * which are numbered from 0.
+ * A baseline of plain maps under one lock, which shows the minimum cost of an in-memory checkout.
+ * Its orders are numbered from 0, and are not written to a store.
  */
 final class MapsArm implements Arm {
   private static final int KEPT_ORDERS = 1_000_000;
@@ -18,10 +18,13 @@ final class MapsArm implements Arm {
   private final BitSet usedCoupons = new BitSet();
   private final InitialRows rows;
 
-  /** The last ones, by their keys, so that a long run fits into memory. */
+  /**
+   * The most recent orders by idempotency key. Older orders are evicted, so that a long run fits in
+   * memory.
+   */
   private final Map<String, Order> orders = new LinkedHashMap<>();
 
-  /** What all orders have taken from the stocks and the balances. */
+  /** The total units sold and money charged, which {@link #close} checks against the maps. */
   private long units;
 
   private long money;

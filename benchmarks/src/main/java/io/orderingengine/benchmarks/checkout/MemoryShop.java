@@ -2,7 +2,7 @@ package io.orderingengine.benchmarks.checkout;
 
 import io.orderingengine.spi.OrderingStore;
 
-/** The engine's in-memory store. */
+/** The engine's in-memory store, filled with the seed data. */
 record MemoryShop(OrderingStore rows, InitialRows initial) implements Shop {
   @Override
   public Arm open(Implementation kind) {

@@ -14,11 +14,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 
 /**
- * MariaDB and MySQL: a single text writes everything and commits, so that no lock waits for this
- * process. {@code ROWS(n)} in it is a guard: the statement before must have changed n rows. The
- * stocks are updated as late as possible, but before the items are inserted: these take shared
- * locks on the SKUs, and two callers who both had one could not update. In a joined transaction,
- * the application commits.
+ * The JDBC baseline for MariaDB and MySQL. One multi-statement script writes the order and commits,
+ * so that no lock is held across a round trip. In a joined transaction, the application commits
+ * instead.
+ *
+ * <p>{@code ROWS(n)} in the script expands to a check that the previous statement changed n rows.
+ * Stock is updated as late as possible, but before the items are inserted: the inserts take shared
+ * locks on the SKUs, and two callers with shared locks would deadlock on the update.
  */
 final class MySqlJdbcArm extends JdbcArm {
   private static final String CHECKOUT =
@@ -50,15 +52,16 @@ final class MySqlJdbcArm extends JdbcArm {
 
   private final boolean hasBlocks;
 
-  /** By the number of lines. */
+  /** The scripts, cached by the number of cart lines. */
   private final Map<Integer, String> checkouts = new ConcurrentHashMap<>();
 
   private final Map<Integer, String> joinedCheckouts = new ConcurrentHashMap<>();
 
   /**
-   * An arm for one of the two.
+   * Creates the baseline for MariaDB or MySQL.
    *
-   * @param hasBlocks as MariaDB has; MySQL gets a guard that selects two values as one if it fails
+   * @param hasBlocks whether the server supports anonymous compound statements, as MariaDB does. On
+   *     MySQL, a failed check raises an error through a scalar subquery that returns two rows
    */
   MySqlJdbcArm(DataSource pool, boolean hasBlocks) {
     super(pool);

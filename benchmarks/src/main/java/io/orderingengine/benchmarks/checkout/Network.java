@@ -19,24 +19,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A network in front of a server that runs on this machine. It listens on loopback, and forwards
- * what it receives, in both directions, half a round trip later.
+ * A loopback TCP proxy that simulates network latency in front of a local database server. It
+ * delays the data in each direction by half of the round-trip time.
  */
 final class Network {
   private static final int MAX_CONNECTIONS = 1_000;
 
-  /** How late a parked thread may wake; the rest of the time it spins. */
+  /**
+   * The time by which a parked thread may oversleep. The last part of each delay is therefore spent
+   * spinning.
+   */
   private static final long LATE = TimeUnit.MICROSECONDS.toNanos(60);
 
   private Network() {}
 
-  /** Some bytes, and when they arrive; none at the end. */
+  /**
+   * Buffered bytes and the time at which to forward them. An empty buffer marks the end of the
+   * stream.
+   */
   private record Chunk(ByteBuffer bytes, long due) {}
 
   /**
-   * Puts a network in front of a server.
+   * Starts a proxy for {@code server}, and returns a server whose URL points to the proxy.
    *
-   * @throws IllegalArgumentException if its URL has no port
+   * @throws IllegalArgumentException if the server's URL has no port
    */
   static DatabaseServer before(DatabaseServer server, double roundTripMillis) throws IOException {
     URI address = URI.create(server.url().substring("jdbc:".length()));
@@ -57,7 +63,7 @@ final class Network {
     return new DatabaseServer(server.url().replace(there, here), server.process());
   }
 
-  /** Connects a client, or closes its connection if the server is not up yet. */
+  /** Connects a client to the server, or closes the client's socket if the server is not up yet. */
   private static Socket connect(Socket client, URI address, long nanos) throws IOException {
     try {
       var server = new Socket(address.getHost(), address.getPort());
@@ -108,7 +114,10 @@ final class Network {
     }
   }
 
-  /** Starts work that ends with its connection. Its failure closes that, so the other end knows. */
+  /**
+   * Runs a task on a daemon thread. Exceptions are ignored, because a forwarding task closes its
+   * socket when it fails, and the peer detects that.
+   */
   private static void start(Callable<?> work) {
     var thread = new Thread(new FutureTask<>(work), "network");
     thread.setDaemon(true);

@@ -3,7 +3,10 @@ package io.orderingengine.benchmarks.checkout;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** An order that the rules allow. Its payment, balance entry and event have the same id. */
+/**
+ * A baseline's order after validation and pricing, ready to be written. Its payment, balance entry
+ * and event reuse the order's id.
+ */
 final class NewOrder {
   final Cart cart;
   final long id;
@@ -14,10 +17,10 @@ final class NewOrder {
   final long paid;
 
   /**
-   * Applies the rules.
+   * Validates the cart, and splits the discount over its lines.
    *
-   * @param prices of the SKUs, in the order of the cart's lines
-   * @throws RefusedException if a rule forbids the order
+   * @param prices the unit prices, in the order of the cart's lines
+   * @throws RefusedException if the total has changed or the balance is too low
    */
   NewOrder(Cart cart, long id, long[] prices, long balance, long couponDiscount) {
     this.cart = cart;

@@ -10,9 +10,9 @@ import java.util.function.ToLongFunction;
 import javax.sql.DataSource;
 
 /**
- * PostgreSQL: one round trip writes everything and commits by itself. It updates the stocks after
- * all other writes, in the order of their ids, and divides by zero if a guard fails. Callers queue
- * for a hot SKU or coupon on an advisory lock.
+ * The JDBC baseline for PostgreSQL. One auto-committed round trip writes the whole order. Stock is
+ * updated last, in id order. If a conditional update misses its row, the statement aborts with a
+ * division by zero. Callers queue on an advisory lock for a hot SKU or coupon.
  */
 final class PostgreSqlJdbcArm extends JdbcArm {
   private static final String VALUES =
@@ -24,8 +24,8 @@ final class PostgreSqlJdbcArm extends JdbcArm {
       """;
 
   /**
-   * Writes all rows but the items and stocks. The arguments are the balance's part, the status, the
-   * expiry, and the payment's columns.
+   * The SQL template that writes all rows except the items and the stock. Its format arguments are
+   * the balance CTEs, the status, the expiry and the payment's values.
    */
   private static final String ORDER =
       """
@@ -55,7 +55,10 @@ final class PostgreSqlJdbcArm extends JdbcArm {
         RETURNING 1)
       """;
 
-  /** Writes the items and stocks. The argument counts the rows that must be written first. */
+  /**
+   * The SQL template that writes the items and the stock. Its format argument is an expression that
+   * counts the other written rows, which forces those writes to run first.
+   */
   private static final String ITEMS =
       """
       i AS (
@@ -98,7 +101,10 @@ final class PostgreSqlJdbcArm extends JdbcArm {
               "NULL",
               "'PAID', paid, at"));
 
-  /** Counts two rows in place of the balance's. */
+  /**
+   * The script for an unpaid order. Two dummy CTEs replace the balance writes, so that the expected
+   * row count stays the same.
+   */
   private static final Script PLACE =
       Script.of(
           ORDER.formatted(
@@ -122,7 +128,10 @@ final class PostgreSqlJdbcArm extends JdbcArm {
       INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version, created_at)
       SELECT id + 1, id % 13, 'ORDER_PAID', id, user_id, payment_amount, version, now() FROM o""";
 
-  /** Locks in the same order as a checkout: the balance, the coupon, and then the stocks. */
+  /**
+   * The SQL that cancels an order. It locks in the same order as a checkout: balance, coupon,
+   * stock.
+   */
   private static final String CANCEL =
       """
       WITH o AS (
@@ -157,7 +166,10 @@ final class PostgreSqlJdbcArm extends JdbcArm {
       INSERT INTO ordering_stock_adjustment (id, product_detail_id, units, created_at, order_id)
       SELECT id, sku, quantity, now(), order_id FROM s""";
 
-  /** Queues on an advisory lock. Its key is negative, unlike a SKU's. */
+  /**
+   * The SQL that issues a coupon under an advisory lock. The lock key is the negated coupon id, so
+   * that it cannot collide with a SKU's lock key.
+   */
   private static final String ISSUE =
       """
       SELECT pg_advisory_xact_lock(?);
@@ -174,18 +186,21 @@ final class PostgreSqlJdbcArm extends JdbcArm {
         RETURNING 1)
       SELECT 1 / COUNT(*) FROM e""";
 
-  /** The rows that a checkout writes besides its items and its stocks. */
+  /** The number of rows that a checkout writes, excluding items and stock. */
   private static final long OTHER_ROWS = 7;
 
-  /** The last SKU of the previous order. A SKU counts as hot if the next order repeats it. */
+  /**
+   * The last SKU of the previous order. A SKU is treated as hot if two consecutive orders end with
+   * it.
+   */
   private final AtomicLong previousSku = new AtomicLong();
 
   /**
    * The SQL that writes an order in one round trip.
    *
-   * @param plain a single statement
-   * @param queued for a hot SKU: writes the other rows, waits for an advisory lock, and then writes
-   *     the items and stocks
+   * @param plain the variant for ordinary SKUs, which is a single statement
+   * @param queued the variant for a hot SKU, which waits for an advisory lock before it writes the
+   *     items and the stock
    */
   private record Script(String plain, String queued) {
     static Script of(String order) {

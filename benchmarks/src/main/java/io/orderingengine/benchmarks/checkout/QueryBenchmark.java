@@ -32,20 +32,23 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Timeout;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Queries and an audit of a shop with many orders. Without forks, all of them share one shop. */
+/**
+ * Measures queries and the audit on a store with many orders. Forking is off, so that all benchmark
+ * methods share one populated store.
+ */
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Fork(0)
 @Warmup(iterations = 1, time = 1)
 @Measurement(iterations = 2, time = 1)
-@Timeout(time = 3, timeUnit = TimeUnit.HOURS) // old orders take long to prepare
+@Timeout(time = 3, timeUnit = TimeUnit.HOURS) // inserting the existing orders is slow
 @State(Scope.Benchmark)
 @SuppressWarnings("NullAway.Init") // JMH calls open() first
 public class QueryBenchmark {
   private static final PageRequest NEWEST = PageRequest.newestFirst(20);
   private static final Map<String, OrderingEngine> ENGINES = new ConcurrentHashMap<>();
 
-  /** One of {@link StoreKind}. */
+  /** The name of a {@link StoreKind}, in lower case. */
   @Param("postgresql")
   public String store;
 
@@ -96,7 +99,7 @@ public class QueryBenchmark {
     return engine.balances().history(user(), NEWEST);
   }
 
-  /** Counted anew, for another time each time. */
+  /** Uses a random period for each call, so that the result is not served from a cache. */
   @Benchmark
   public List<BestSeller> bestSellersOfThreeDays() {
     return engine.catalog().bestSellers(Duration.ofDays(3).plusSeconds(random(3_600)), 5);

@@ -4,14 +4,17 @@ import com.google.errorprone.annotations.FormatMethod;
 import java.util.List;
 import org.openjdk.jmh.util.Statistics;
 
-/** Draws the comparisons with other implementations as bars on a logarithmic axis, in SVG. */
+/**
+ * Draws the engine's throughput relative to each baseline as an SVG bar chart with a logarithmic
+ * axis.
+ */
 final class RatioChart {
   private static final int WIDTH = 960;
   private static final int TOP = 80;
   private static final int ROW = 38;
   private static final int BAR = 14;
 
-  /** The position of a ratio of 1, and the width of a factor of 2. */
+  /** The x coordinate of the ratio 1. */
   private static final int EVEN = 630;
 
   private static final int DOUBLING = 52;

@@ -1,6 +1,8 @@
 package io.orderingengine.benchmarks.checkout;
 
-/** A rule forbids what was asked for; nothing was written. */
+/**
+ * Thrown when a request violates a business rule, such as insufficient stock. Nothing was written.
+ */
 final class RefusedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

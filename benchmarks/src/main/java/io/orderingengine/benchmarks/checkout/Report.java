@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Measures the {@linkplain Scenario scenarios}, each store in a fresh JVM, and writes a table and a
- * chart.
+ * The {@code report} command, which measures the {@linkplain Scenario scenarios} and writes a table
+ * and a chart. Each store is measured in a fresh JVM.
  */
 public final class Report {
   private static final String PUBLISH = "--publish";
@@ -22,11 +22,12 @@ public final class Report {
   private Report() {}
 
   /**
-   * Writes to {@code benchmarks/target/report}.
+   * Runs the scenarios, and writes the results to {@code benchmarks/target/report}.
    *
-   * @param args the names of scenarios, or none for all. With {@code --resume}, the turns of the
-   *     last run are kept, and only the named scenarios are measured, or else the missing ones.
-   *     With {@code --publish}, the documents are updated, which needs turns of all scenarios.
+   * @param args scenario names, or none for all scenarios. {@code --resume} keeps the previous
+   *     run's measurements, and measures only the named scenarios, or the missing scenarios if none
+   *     is named. {@code --publish} updates the documentation, and requires measurements for all
+   *     scenarios.
    */
   public static void run(List<String> args) throws IOException, InterruptedException {
     Path folder = Files.createDirectories(DatabaseServer.target().resolve("report"));
@@ -58,7 +59,7 @@ public final class Report {
     }
   }
 
-  /** Returns the scenarios to measure, and leaves only the turns to keep in the file. */
+  /** Returns the scenarios to measure, and removes outdated measurements from the CSV file. */
   static List<Scenario> select(List<String> args, Path turns) throws IOException {
     List<Scenario> named =
         args.stream()
@@ -78,7 +79,7 @@ public final class Report {
     return named.isEmpty() ? missing : named;
   }
 
-  /** Measures the scenarios in a new JVM, and returns whether it has succeeded. */
+  /** Measures the scenarios in a new JVM, and returns whether that JVM exited successfully. */
   private static boolean measure(Path turns, List<Scenario> scenarios)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
@@ -95,7 +96,7 @@ public final class Report {
     return new ProcessBuilder(command).inheritIO().start().waitFor() == 0;
   }
 
-  /** Replaces the table and the chart in the documents. */
+  /** Replaces the table in {@code performance.md} and the chart in {@code performance.svg}. */
   static void publish(List<Comparison> comparisons, Path docs) throws IOException {
     Path page = docs.resolve("performance.md");
     Matcher table = TABLE.matcher(Files.readString(page));

@@ -8,17 +8,21 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A checkout that competes with the engine's. After a conflict it is repeated, as often as the
- * engine does it and after shorter pauses. Its key is looked up only then.
+ * The base class of the JDBC and JPA baselines. It retries a checkout after a conflict, with as
+ * many attempts as the engine but a shorter backoff. The idempotency key is looked up only on a
+ * retry.
  */
 abstract class RivalArm implements Arm {
   private static final int ATTEMPTS = 10;
   private static final int MAX_DOUBLINGS = 6;
 
-  /** Far above the ids of the engine. */
+  /** The next row id. It starts far above the engine's ids to avoid collisions. */
   private final AtomicLong nextId = new AtomicLong(1L << 48);
 
-  /** A refusal is repeated once too: an earlier call with the same key may be the reason for it. */
+  /**
+   * Runs a checkout with retries. A rejection is also retried once, because an earlier call with
+   * the same idempotency key may have caused it.
+   */
   @Override
   public final long checkout(Cart cart) throws SQLException {
     String digest = cart.digest();
@@ -39,10 +43,16 @@ abstract class RivalArm implements Arm {
     }
   }
 
-  /** Orders a cart in one transaction, unless it was tried before and has succeeded. */
+  /**
+   * Runs one checkout attempt in one transaction. If {@code again} is set and the idempotency key
+   * is already stored, returns the existing order's id.
+   */
   abstract long checkout(Cart cart, String digest, boolean again) throws SQLException;
 
-  /** An unused id for an order, and for its items those from there on. */
+  /**
+   * Reserves one id per cart line, and returns the first. The order uses the first id, and its
+   * items use the whole range.
+   */
   final long newId(Cart cart) {
     return newIds(cart.lines().size());
   }

@@ -19,11 +19,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Measures scenarios of one store in this JVM. Each implementation has its own database. They take
- * turns, so that a machine whose speed drifts affects all alike.
+ * Measures the scenarios of one store in this JVM. Each implementation has its own database. The
+ * implementations take turns, so that drift in the machine's speed affects them equally.
  */
 public final class Rounds {
-  /** The most warm-up turns per implementation in a new JVM, and in each later scenario. */
+  /**
+   * The maximum number of warm-up rounds for a JVM's first scenario. Later scenarios need fewer.
+   */
   private static final int FIRST_WARM_UP = 45;
 
   private static final int LATER_WARM_UP = 18;
@@ -32,7 +34,10 @@ public final class Rounds {
   private final Map<CodePath, List<Turn>> history = new HashMap<>();
   private final int rounds = Integer.getInteger("rounds", 7);
 
-  /** The code that a turn runs. It stays warm from one scenario to the next. */
+  /**
+   * An implementation and an operation. Warm-up is tracked per pair, because JIT-compiled code
+   * carries over between scenarios.
+   */
   private record CodePath(Implementation arm, SalePath path) {}
 
   private interface ArmTask {
@@ -42,9 +47,9 @@ public final class Rounds {
   private Rounds() {}
 
   /**
-   * Runs in a JVM that {@link Report} starts.
+   * Runs the scenarios in the child JVM that {@link Report} starts.
    *
-   * @param args the file to which the rates are appended, and the names of the scenarios
+   * @param args the CSV file to append the measurements to, followed by the scenario names
    */
   public static void main(String[] args) {
     try {
@@ -56,7 +61,10 @@ public final class Rounds {
     }
   }
 
-  /** Puts the scenarios without foreign keys last, because dropped keys are not restored. */
+  /**
+   * Returns the named scenarios. Scenarios without foreign keys come last, because dropped keys are
+   * not restored.
+   */
   static List<Scenario> inRunOrder(List<String> names) {
     return names.stream()
         .map(Scenario::named)
@@ -81,7 +89,7 @@ public final class Rounds {
     try {
       inParallel(first.arms(), arm -> trial(arm).check());
     } catch (ExecutionException wrongRows) {
-      Files.write(file, earlier); // these turns must not be published
+      Files.write(file, earlier); // discards this run's measurements
       throw wrongRows;
     }
   }
@@ -107,8 +115,9 @@ public final class Rounds {
   }
 
   /**
-   * Runs the implementations in turn until each is stable. An implementation runs without
-   * contention until it has made enough calls, and always ends with a turn of the scenario itself.
+   * Warms up the implementations in turn until their throughput is stable. Each implementation runs
+   * an uncontended workload until it has made enough calls, and always finishes with the real
+   * scenario.
    */
   private void warmUp(Scenario scenario) throws Exception {
     int limit = history.isEmpty() ? FIRST_WARM_UP : LATER_WARM_UP;
@@ -144,7 +153,10 @@ public final class Rounds {
     return lines;
   }
 
-  /** Turns in memory are shorter, because the heap keeps every order. */
+  /**
+   * Measures one implementation once. In-memory runs are shorter, because every order stays on the
+   * heap.
+   */
   private Turn turn(Scenario scenario, Implementation arm) throws Exception {
     Duration time = Duration.ofMillis(scenario.store() == StoreKind.MEMORY ? 750 : 1_000);
     Trial trial = trial(arm);

@@ -9,19 +9,20 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** Checks the rows that an arm leaves. */
+/** Verifies the rows that an implementation has written during a benchmark. */
 record RowCheck(OrderingStore store, Carts carts) {
   static final int REPEATED = 100;
   private static final int CHUNK = 10_000;
 
   /**
-   * Repeats the last checkouts under their keys, which must place no other orders, and closes the
-   * arm. Then checks the rows against each other and against what the callers were told.
+   * Replays the last checkouts with their idempotency keys, which must not create new orders, and
+   * closes the implementation. Then audits the rows, and compares the row counts with the numbers
+   * of completed calls.
    *
    * @param completed the number of orders
    * @param changed the number of payments and cancellations
    * @param issued the number of issued first-come coupons
-   * @throws IllegalStateException if anything does not add up
+   * @throws IllegalStateException if the rows are inconsistent or a count differs
    */
   void finish(Arm arm, Implementation kind, int completed, long changed, long issued)
       throws SQLException {
@@ -30,7 +31,7 @@ record RowCheck(OrderingStore store, Carts carts) {
         i++) {
       arm.checkout(carts.get(i));
     }
-    if (kind == Implementation.MAPS) { // which checks the rest itself
+    if (kind == Implementation.MAPS) { // its close() checks stock and balances
       requireEqual("orders", completed, arm.checkout(carts.get(completed)));
       arm.close();
       return;

@@ -1,20 +1,20 @@
 package io.orderingengine.benchmarks.checkout;
 
-/** The steps of a sale that a benchmark can repeat. */
+/** The operations that a benchmark can measure. */
 enum SalePath {
-  /** A checkout from the balance. */
+  /** A checkout that is paid from the balance. */
   CHECKOUT,
 
   /** An order that is placed, and then paid through a provider. */
   CARD_ORDER,
 
-  /** A checkout, and then its cancellation. */
+  /** A checkout followed by its cancellation. */
   CANCELLATION,
 
   /** A checkout and an insert into the application's own table, in one transaction. */
   JOINED_TRANSACTION,
 
-  /** The issue of a first-come coupon that all callers want. */
+  /** A claim of a first-come coupon that all callers compete for. */
   COUPON_ISSUE,
 
   /** A checkout that is rejected because its last SKU is sold out. */

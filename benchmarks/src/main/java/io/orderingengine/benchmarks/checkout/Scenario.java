@@ -18,10 +18,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One row of the {@link Report}: the engine and its baselines on the same path.
+ * One row of the {@link Report}: an operation, store and workload on which the engine is compared
+ * with its baselines.
  *
- * @param name selects the scenario on the command line
- * @param hostWork how long a joined transaction works between its checkout and its commit
+ * @param name the name that selects the scenario on the command line
+ * @param hostWork how long a joined transaction stays open between the checkout and the commit
  */
 record Scenario(
     String name,

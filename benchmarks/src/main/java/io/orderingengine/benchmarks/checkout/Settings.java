@@ -3,15 +3,18 @@ package io.orderingengine.benchmarks.checkout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is seldom changed: system properties, as in {@code java -Dpool=32 -jar benchmarks.jar}.
+ * Benchmark settings that are read from system properties, as in {@code java -Dpool=32 -jar
+ * benchmarks.jar}.
  *
- * @param pool connections of the arm
- * @param oldOrders orders that the shop starts with
- * @param network milliseconds to the database server and back, more than there really are
- * @param url a running database instead of a new one; the engine's tables there are replaced
- * @param cores of the imitated server
- * @param processes of the application on the imitated server
- * @param slowMotion how many times slower the imitated server is, so that this machine keeps up
+ * @param pool the connection pool size of each implementation
+ * @param oldOrders the number of orders in the seed data
+ * @param network the round-trip latency to add in front of the database, in milliseconds
+ * @param url the JDBC URL of an existing database to use; the engine's tables in that database are
+ *     dropped and recreated
+ * @param cores the number of cores of the simulated server
+ * @param processes the number of application processes that use the simulated server
+ * @param slowMotion the factor by which the simulated server is slowed down, so that this machine
+ *     can keep up
  */
 record Settings(
     int pool,

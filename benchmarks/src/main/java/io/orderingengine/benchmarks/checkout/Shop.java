@@ -4,7 +4,10 @@ import io.orderingengine.spi.OrderingStore;
 import java.io.IOException;
 import java.sql.SQLException;
 
-/** A store with the initial rows, on which an arm can work. It stays open until this JVM ends. */
+/**
+ * A store that contains the seed data, and on which implementations run. It stays open until the
+ * JVM exits.
+ */
 interface Shop {
   static Shop open(StoreKind kind, InitialRows rows, Settings settings)
       throws IOException, SQLException {
@@ -16,26 +19,26 @@ interface Shop {
   }
 
   /**
-   * Opens an arm.
+   * Opens an implementation on this store.
    *
-   * @throws IllegalArgumentException if this store does not have it
+   * @throws IllegalArgumentException if this store does not support the implementation
    */
   Arm open(Implementation kind);
 
-  /** The rows, for queries and checks. */
+  /** Returns the underlying store, for seeding, queries and verification. */
   OrderingStore rows();
 
-  /** Returns the number of rows that a {@link HostTransaction} has inserted. */
+  /** Returns the number of rows in the application's own table. */
   default long hostRows() throws SQLException {
     return 0;
   }
 
-  /** Drops the foreign keys of the engine's tables permanently. Needs PostgreSQL. */
+  /** Permanently drops the foreign keys of the engine's tables. Works only on PostgreSQL. */
   default void dropForeignKeys() throws SQLException {
     throw new UnsupportedOperationException("this store has no foreign keys");
   }
 
-  /** The processor time of the database's processes so far, or 0 if they are not known. */
+  /** Returns the total CPU time of the database's processes so far, or 0 if unknown. */
   default long cpuNanos() {
     return 0;
   }

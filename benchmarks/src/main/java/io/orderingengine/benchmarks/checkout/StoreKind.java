@@ -1,10 +1,10 @@
 package io.orderingengine.benchmarks.checkout;
 
-/** Where the rows can be kept. */
+/** The stores that a benchmark can run on. */
 enum StoreKind {
   MEMORY(300_000),
 
-  /** An imitated server, with as many cores as you like. */
+  /** A simulated database server with a configurable number of cores. */
   WIDE(60_000),
 
   /** H2 in memory. */
@@ -14,10 +14,13 @@ enum StoreKind {
   MARIADB(8_000),
   MYSQL(8_000),
 
-  /** A running database, which {@link Settings#url} names. */
+  /** The existing database at {@link Settings#url}. */
   URL(15_000);
 
-  /** More checkouts than the engine or a rival completes in a second: each needs a coupon. */
+  /**
+   * An upper bound of any implementation's throughput. It determines how many coupons are prepared,
+   * because each checkout uses one.
+   */
   final int checkoutsPerSecond;
 
   StoreKind(int checkoutsPerSecond) {

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * One implementation on its own store, with counters to check the stored rows against. Thread-safe,
- * except while it prepares or checks.
+ * A benchmark run of one implementation on its own store. It counts the calls, so that the stored
+ * rows can be verified afterwards. Thread-safe, except for {@code prepare} and {@code check}.
  */
 final class Trial {
   private final StoreKind store;
@@ -39,7 +39,10 @@ final class Trial {
     arm = shop.open(kind);
   }
 
-  /** Selects what {@link #run} does, and stores the coupons that it needs for this many calls. */
+  /**
+   * Selects the operation that {@link #run} performs, and inserts enough coupons for {@code calls}
+   * calls.
+   */
   void prepare(SalePath next, Workload workload, int calls) {
     path = next;
     carts = new Carts(workload, rows);
@@ -59,12 +62,12 @@ final class Trial {
     }
   }
 
-  /** Prepares for more calls than fit into this time. */
+  /** Selects the operation, and inserts more coupons than a run of this duration can use. */
   void prepare(SalePath next, Workload workload, Duration time) {
     prepare(next, workload, (int) (store.checkoutsPerSecond * (time.toMillis() + 1_000) / 1_000));
   }
 
-  /** Sets how long a joined transaction works between its checkout and its commit. */
+  /** Sets how long a joined transaction stays open between the checkout and the commit. */
   void setHostWork(Duration time) {
     hostWork = time;
   }
@@ -73,7 +76,7 @@ final class Trial {
     shop.dropForeignKeys();
   }
 
-  /** Runs the prepared path once. */
+  /** Runs the prepared operation once. */
   long run() throws SQLException {
     return switch (path) {
       case CHECKOUT -> arm.checkout(nextCart());
@@ -111,18 +114,18 @@ final class Trial {
     return arm;
   }
 
-  /** Returns the processor time of the database so far, or 0 if it is unknown. */
+  /** Returns the database's total CPU time so far, or 0 if unknown. */
   long databaseNanos() {
     return shop.cpuNanos();
   }
 
   /**
-   * Closes the implementation, and checks the stored rows.
+   * Closes the implementation, and verifies the stored rows.
    *
-   * @throws IllegalStateException if they do not match the calls
+   * @throws IllegalStateException if the rows do not match the calls that were made
    */
   void check() throws SQLException {
-    if (path != SalePath.CHECKOUT) { // the check repeats the last checkouts under their keys
+    if (path != SalePath.CHECKOUT) { // the verifier replays the last checkouts
       prepare(SalePath.CHECKOUT, carts.workload(), RowCheck.REPEATED);
       for (int i = 0; i < RowCheck.REPEATED; i++) {
         run();

@@ -14,28 +14,28 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /**
- * A short measurement of one implementation. Each caller makes its next call as soon as the last
- * has returned.
+ * One short measurement ("turn") of one implementation. Each caller thread makes its next call as
+ * soon as the previous call returns.
  *
  * @param rate the calls per second
- * @param ownMicros the processor time of this JVM per call
- * @param databaseMicros the processor time of the database per call, or 0 if it runs in this JVM
- * @param compiling the time in which the JIT compiler was working, as a share of the turn
+ * @param ownMicros this JVM's CPU time per call
+ * @param databaseMicros the database's CPU time per call, or 0 if the database runs in this JVM
+ * @param compiling the JIT compilation time, as a fraction of the measured time
  */
 record Turn(long calls, double rate, double ownMicros, double databaseMicros, double compiling) {
-  /** The share of a turn that does not count, in which the callers start. */
+  /** The callers run unmeasured at first, for the measurement time divided by this number. */
   private static final int RAMP_UP = 8;
 
   /**
-   * The JIT compiler optimizes a method only after some thousand calls, however stable a slow rate
-   * looks.
+   * The minimum number of warm-up calls. The JIT compiler optimizes a method only after several
+   * thousand calls, so a low rate can look stable too early.
    */
   private static final int MIN_CALLS = 8_000;
 
-  /** The counters at one moment. */
+  /** A snapshot of the counters. */
   private record Reading(long nanos, long calls, long own, long database, long compilerMillis) {
     static Reading of(Trial trial, LongAdder calls) {
-      long database = trial.databaseNanos(); // slow, so it comes first
+      long database = trial.databaseNanos(); // slow, so it is read before the clock
       return new Reading(
           System.nanoTime(),
           calls.sum(),
@@ -93,8 +93,8 @@ record Turn(long calls, double rate, double ownMicros, double databaseMicros, do
   }
 
   /**
-   * Returns whether a warm-up is over: the last two turns were at most 5% faster than the two
-   * before, and the JIT compiler was mostly idle in them.
+   * Returns whether the warm-up is complete: the last two measurements were at most 5% faster than
+   * the previous two, and the JIT compiler was mostly idle.
    */
   static boolean isStable(List<Turn> turns) {
     int n = turns.size();

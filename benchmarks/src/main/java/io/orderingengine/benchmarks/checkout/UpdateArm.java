@@ -5,9 +5,9 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 
 /**
- * Updates of a single row instead of orders. Each call takes one unit of the cart's last SKU, which
- * is the hot one if there is one, and commits by itself, on a connection that no other caller
- * needs.
+ * A baseline that runs one single-row UPDATE instead of placing an order. Each call decrements the
+ * stock of the cart's last SKU (the hot SKU, if there is one) and auto-commits on its own
+ * connection.
  */
 record UpdateArm(DataSource pool) implements Arm {
   private static final String TAKE_UNIT =

@@ -19,12 +19,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
- * An imitated database server with as many cores as you like. Its rows are in memory, and its work
- * takes time, but no processor of this machine. So it shows what a large server would do, as far as
- * this machine can keep up.
+ * A simulated database server with a configurable number of cores. The rows are in memory, and
+ * server work is simulated by sleeping, which uses no local CPU. The results estimate the
+ * throughput on a large server, as long as this machine can generate the load.
  */
 final class WideShop implements Shop {
-  /** To the server and back, and the flush of its log, in nanoseconds. */
+  /** The duration of a network round trip, in nanoseconds. A log flush takes equally long. */
   private static final long TRIP = 300_000;
 
   private static final long FLUSH = 300_000;
@@ -32,18 +32,18 @@ final class WideShop implements Shop {
   private final OrderingStore rows;
   private final Settings settings;
 
-  /** When each core will have done what it has been given, by {@link System#nanoTime}. */
+  /** The {@link System#nanoTime} at which each simulated core becomes idle. */
   private final PriorityQueue<Long> cores;
 
   private final Map<Long, ReentrantLock> locks = new ConcurrentHashMap<>();
 
   /**
-   * The processor time of a checkout in nanoseconds, as measured on PostgreSQL 18.
+   * The server's CPU time for a checkout, in nanoseconds, as measured on PostgreSQL 18.
    *
-   * @param transaction for a commit, whatever it writes
-   * @param read for the rows of an order
-   * @param write before the contended rows are locked
-   * @param locked while they are locked
+   * @param transaction the fixed cost of a commit
+   * @param read the cost of reading one order's rows
+   * @param write the cost per order before the contended rows are locked
+   * @param locked the cost per order while the contended rows are locked
    */
   private record Costs(long transaction, long read, long write, long locked) {}
 
@@ -70,7 +70,7 @@ final class WideShop implements Shop {
     };
   }
 
-  /** An engine for each process of the application, which take turns. */
+  /** Builds one engine per simulated application process, and distributes the calls round-robin. */
   private Arm open(Costs costs, Grouping grouping) {
     List<EngineArm> processes =
         Stream.generate(() -> new Connections(costs, grouping))
@@ -81,7 +81,7 @@ final class WideShop implements Shop {
     return cart -> processes.get(next.getAndIncrement() % processes.size()).checkout(cart);
   }
 
-  /** Gives work to the core that is free first, and waits until it is done. */
+  /** Schedules work on the core that becomes idle first, and waits until the work is done. */
   private void work(long nanos) {
     long end;
     synchronized (cores) {
@@ -91,7 +91,7 @@ final class WideShop implements Shop {
     pauseUntil(end);
   }
 
-  /** Waits without a core. */
+  /** Waits without occupying a simulated core. */
   private void pause(long nanos) {
     pauseUntil(System.nanoTime() + nanos * settings.slowMotion());
   }
@@ -102,7 +102,10 @@ final class WideShop implements Shop {
     }
   }
 
-  /** A process's pool. A row stays locked from its update to the flush. */
+  /**
+   * The simulated connection pool of one application process. An updated row stays locked until the
+   * log flush ends.
+   */
   private final class Connections extends ForwardingStore {
     private final Semaphore free = new Semaphore(settings.pool(), true);
     private final Costs costs;
@@ -157,7 +160,7 @@ final class WideShop implements Shop {
       }
     }
 
-    /** The rows outlive this pool. */
+    /** Does nothing, because the underlying store outlives this pool. */
     @Override
     public void close() {}
   }

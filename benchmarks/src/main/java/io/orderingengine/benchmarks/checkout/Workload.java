@@ -1,10 +1,10 @@
 package io.orderingengine.benchmarks.checkout;
 
-/** What customers buy. */
+/** The distribution of SKUs in the carts. */
 enum Workload {
-  /** Three SKUs out of all. */
+  /** Each cart has three random SKUs. */
   UNIFORM,
 
-  /** One SKU that everybody wants, and two others. */
+  /** Each cart has two random SKUs and one hot SKU that all carts share. */
   HOT
 }

@@ -1,4 +1,6 @@
-/** Several ways to write a checkout, and the stores on which they are measured. */
+/**
+ * Benchmarks that compare the engine's checkout with baseline implementations on several stores.
+ */
 @NullMarked
 package io.orderingengine.benchmarks.checkout;
 

@@ -41,7 +41,7 @@ class ReportTest {
   }
 
   @Test
-  void resumingMeasuresTheMissingOrTheNamedScenarios(@TempDir Path folder) throws Exception {
+  void resumeMeasuresOnlyMissingOrNamedScenarios(@TempDir Path folder) throws Exception {
     Path file = Files.write(folder.resolve("turns.csv"), lines());
     assertThat(Report.select(List.of("--resume", "--publish"), file))
         .hasSize(Scenario.ALL.size() - 2)
@@ -65,7 +65,7 @@ class ReportTest {
   }
 
   @Test
-  void warmUpLastsWhileTheRateRisesOrTheCompilerWorks() {
+  void warmUpContinuesWhileThroughputRisesOrJitIsBusy() {
     assertThat(Turn.isStable(turns(0, 100, 100, 100))).isFalse();
     assertThat(Turn.isStable(turns(0, 10, 10, 10, 10))).as("too few calls").isFalse();
     assertThat(Turn.isStable(turns(0, 60, 80, 100, 100))).isFalse();
@@ -74,7 +74,7 @@ class ReportTest {
   }
 
   @Test
-  void ratiosAreTakenWithinEachRound() {
+  void ratiosAreComputedPerRound() {
     assertThat(Comparison.table(comparisons()))
         .endsWith(
             """
@@ -94,7 +94,7 @@ class ReportTest {
   }
 
   @Test
-  void publishingReplacesOnlyTheTableOfTheRealPage(@TempDir Path docs) throws Exception {
+  void publishingWritesTableAndChartAndKeepsOtherText(@TempDir Path docs) throws Exception {
     String before =
         Files.readString(
             Files.copy(Path.of("../docs/performance.md"), docs.resolve("performance.md")));

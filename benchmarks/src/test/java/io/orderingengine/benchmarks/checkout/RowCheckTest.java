@@ -16,7 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every arm leaves rows that add up; an arm with a bug is found out. */
+/**
+ * Tests that verification passes for every implementation, and fails for an implementation with a
+ * seeded bug.
+ */
 @Tag("everything")
 class RowCheckTest {
   private static final int CHECKOUTS = 200;
@@ -26,7 +29,7 @@ class RowCheckTest {
 
   @ParameterizedTest
   @EnumSource
-  void acceptsEveryArm(Implementation kind) throws Exception {
+  void passesForEveryImplementation(Implementation kind) throws Exception {
     run(kind, arm -> arm);
   }
 
@@ -40,14 +43,14 @@ class RowCheckTest {
           SILENT | 0 events were expected, but 1 are stored      | INSERT INTO ordering_event (id, bucket, type, subject_id, user_id, amount, version, created_at) VALUES (9999999999, 1, 'ORDER_PAID', 1, 1, 1, 1, CURRENT_TIMESTAMP)
           UPDATE | 200 updates were expected, but 199 are stored | UPDATE ordering_product_details SET stock = stock + 1 WHERE id = (SELECT MAX(id) FROM ordering_product_details)
           """)
-  void findsWrongRows(Implementation kind, String message, String damage) {
+  void detectsCorruptedRows(Implementation kind, String message, String damage) {
     assertThatThrownBy(() -> run(kind, arm -> new DamagingArm(arm, url, damage)))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining(message);
   }
 
   @Test
-  void findsAnOrderThatWasNeverPlaced() {
+  void detectsAcknowledgedOrderMissingFromDatabase() {
     assertThatThrownBy(
             () ->
                 run(
@@ -58,7 +61,7 @@ class RowCheckTest {
 
   @ParameterizedTest
   @EnumSource(names = {"JDBC", "MAPS"})
-  void findsAForgottenKey(Implementation kind) {
+  void detectsIgnoredIdempotencyKey(Implementation kind) {
     assertThatThrownBy(
             () -> run(kind, arm -> cart -> arm.checkout(withKey(cart, "" + UUID.randomUUID()))))
         .isInstanceOf(RefusedException.class)
@@ -70,7 +73,7 @@ class RowCheckTest {
   }
 
   @Test
-  void findsAnOrderThatIsNotInTheMaps() {
+  void detectsMissingOrderInMapBaseline() {
     assertThatThrownBy(
             () ->
                 run(
@@ -80,7 +83,7 @@ class RowCheckTest {
   }
 
   @Test
-  void findsALostUpdateInTheMaps() {
+  void detectsLostUpdateInMapBaseline() {
     var arm = new MapsArm(ROWS);
     Cart cart = new Carts(Workload.HOT, ROWS).get(0);
     long stock = arm.stocks.get(cart.lines().get(0).sku());
@@ -108,7 +111,7 @@ class RowCheckTest {
     }
   }
 
-  /** Runs a statement on the rows at the end. */
+  /** A wrapper that corrupts the stored rows with an SQL statement when it is closed. */
   private record DamagingArm(Arm arm, String url, String damage) implements Arm {
     @Override
     public long checkout(Cart cart) throws SQLException {

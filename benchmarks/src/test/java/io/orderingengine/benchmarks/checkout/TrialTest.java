@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each path leaves consistent rows, with the engine, hand-written JDBC and JPA. */
+/** Tests that each operation leaves consistent rows with the engine, hand-written JDBC and JPA. */
 @Tag("everything")
 class TrialTest {
   private static final InitialRows ROWS = new InitialRows(50, 400, 50, 0);
@@ -33,7 +33,7 @@ class TrialTest {
 
   @ParameterizedTest
   @EnumSource(names = {"OURS", "JDBC", "JPA"})
-  void allPathsLeaveConsistentRows(Implementation kind) throws Exception {
+  void allOperationsLeaveConsistentRows(Implementation kind) throws Exception {
     Trial trial = trial(kind);
     for (SalePath path : SalePath.values()) {
       trial.prepare(path, Workload.HOT, 120);
@@ -46,7 +46,8 @@ class TrialTest {
 
   @ParameterizedTest
   @EnumSource(names = {"OURS", "JDBC", "JPA"})
-  void joinedWorkWithoutForeignKeysLeavesConsistentRows(Implementation kind) throws Exception {
+  void joinedTransactionWithoutForeignKeysLeavesConsistentRows(Implementation kind)
+      throws Exception {
     Trial trial = trial(kind);
     trial.dropForeignKeys();
     try (Connection connection = DriverManager.getConnection(url);
@@ -65,7 +66,7 @@ class TrialTest {
   }
 
   @Test
-  void cancellationThatNobodyCountedIsFound() throws Exception {
+  void verificationDetectsUncountedCancellation() throws Exception {
     Trial trial = trial(Implementation.JDBC);
     trial.prepare(SalePath.CHECKOUT, Workload.HOT, 1);
     trial.arm().cancel(trial.run());
@@ -73,7 +74,7 @@ class TrialTest {
   }
 
   @Test
-  void turnCountsCallsAndPassesOnFailures() throws Exception {
+  void measurementCountsCallsAndPropagatesFailures() throws Exception {
     var trial = new Trial(StoreKind.MEMORY, Implementation.MAPS, ROWS, Settings.read());
     assertThat(Turn.run(trial, 2, Duration.ofMillis(200)).rate()).isPositive();
 

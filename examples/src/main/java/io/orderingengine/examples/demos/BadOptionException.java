@@ -1,6 +1,9 @@
 package io.orderingengine.examples.demos;
 
-/** Thrown when an option cannot be used; the message is a sentence that names it. */
+/**
+ * Thrown when a command-line option is invalid. The message is a full sentence that names the
+ * option.
+ */
 final class BadOptionException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -11,8 +11,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a database does without an engine: callers who take one unit at a time from the same row,
- * each on a connection of its own.
+ * Measures the database's throughput without the engine, as a baseline. Concurrent callers
+ * decrement the same stock row, each on its own connection.
  */
 final class BareUpdates {
   private static final long WARM_UP = TimeUnit.SECONDS.toNanos(2);

@@ -14,7 +14,7 @@ import org.knowm.xchart.internal.chartpart.Chart;
 import org.knowm.xchart.style.AxesChartStyler;
 import org.knowm.xchart.style.Styler.LegendPosition;
 
-/** The chart at the end of a demo: a PNG file with the look that all charts share. */
+/** Styles a demo's chart and saves it as a PNG file. */
 final class ChartFile {
   static final int WIDTH = 1200;
   static final int HEIGHT = 675;
@@ -24,7 +24,10 @@ final class ChartFile {
 
   private ChartFile() {}
 
-  /** Saves a chart and prints where, or why it cannot be drawn, as on a machine without fonts. */
+  /**
+   * Saves a chart and prints its path. If drawing fails, for example on a machine without fonts,
+   * prints the error instead.
+   */
   static void save(String name, Supplier<Chart<?, ?>> chart, PrintStream out) {
     Path file = Path.of("target", name + ".png").toAbsolutePath();
     try {

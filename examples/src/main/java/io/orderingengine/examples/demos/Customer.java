@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/** Replays the invoices of one customer, in the order of the file. */
+/** A task that replays one customer's invoices in file order. */
 record Customer(
     String name,
     List<InvoiceLine> lines,
@@ -30,7 +30,7 @@ record Customer(
     OrderingEngine engine)
     implements Callable<List<InvoiceLine>> {
 
-  /** Returns the lines of credit notes that match no earlier sale. */
+  /** Replays the invoices, and returns the credit note lines that match no earlier sale. */
   @Override
   public List<InvoiceLine> call() {
     Money balance =
@@ -55,7 +55,10 @@ record Customer(
     return unmatched;
   }
 
-  /** Makes one order of an invoice, or several if it has more lines than an order can have. */
+  /**
+   * Checks out an invoice as one order, or as several orders if it exceeds {@link
+   * Checkout#MAX_ITEMS} lines.
+   */
   private void checkout(String number, List<InvoiceLine> invoice, UserId id) {
     for (int from = 0; from < invoice.size(); from += Checkout.MAX_ITEMS) {
       int to = Math.min(from + Checkout.MAX_ITEMS, invoice.size());
@@ -67,7 +70,10 @@ record Customer(
     }
   }
 
-  /** Refunds the newest order that has enough units left, and returns whether there is one. */
+  /**
+   * Refunds the line's units from the newest order that has enough unrefunded units. Returns false
+   * if there is no such order.
+   */
   private boolean refund(InvoiceLine line, UserId id) {
     ProductOptionId product = products.get(line.product());
     if (product == null) {

@@ -19,9 +19,12 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Tables in a database that belong to one run, and are dropped when it ends. */
+/**
+ * Demo storage in a JDBC database. Each run uses its own table prefix, and drops its tables at the
+ * end.
+ */
 final class Database implements Storage {
-  /** A file that has each commit before the caller is told of it. */
+  /** The URL of an H2 file database that writes each commit before acknowledging it. */
   static final String H2_FILE = "jdbc:h2:async:./target/demo;WRITE_DELAY=0;QUERY_CACHE_SIZE=64";
 
   private static final int CONNECTIONS = 16;
@@ -86,12 +89,15 @@ final class Database implements Storage {
     }
   }
 
-  /** The name of a table of this run. */
+  /** Returns the table name with this run's prefix. */
   String table(String name) {
     return prefix + name;
   }
 
-  /** Drops the tables, those first that no other one refers to. */
+  /**
+   * Drops this run's tables. It takes several passes, because a table cannot be dropped while a
+   * foreign key references it.
+   */
   @Override
   public void close() {
     try (Connection connection = connect();

@@ -12,11 +12,12 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the dates of a file are written. Years may come first, months may be names, and a time may
- * follow.
+ * Parses the dates of an invoice file. A date may start with the year, use a month name, and be
+ * followed by a time.
  *
- * @param dayFirst whether 1/12/2010 is in December
- * @param isCertain whether a date shows it, such as 13/12/2010
+ * @param dayFirst whether 1/12/2010 means 1 December
+ * @param isCertain false if {@code dayFirst} is a guess, because no date such as 13/12/2010 settles
+ *     the order
  */
 record DateStyle(boolean dayFirst, boolean isCertain) {
   private static final Pattern DATE =
@@ -24,17 +25,17 @@ record DateStyle(boolean dayFirst, boolean isCertain) {
           "(\\d{1,4})[-/. ]+(\\d{1,2}|\\p{L}{3,9})[-/., ]+(\\d{1,4})\\.?"
               + "([T, ]+\\d{1,2}:\\d{2}(:\\d{2}(\\.\\d+)?)?( ?[AaPp]\\.?[Mm]\\.?)?(Z|[+-][\\d:]+)?)?");
 
-  /** A date that a spreadsheet shows as a number: days since the end of 1899. */
+  /** A spreadsheet's serial date: the number of days since 30 December 1899. */
   private static final Pattern SERIAL = Pattern.compile("([2-6]\\d{4})([.,]\\d+)?");
 
   private static final LocalDate SERIAL_ZERO = LocalDate.of(1899, 12, 30);
   private static final int MONTHS = 12;
 
   /**
-   * Looks at all dates. If none of them decides, the style is likelier in which they are closer
-   * together.
+   * Detects whether the day or the month comes first. If all dates are ambiguous, picks the order
+   * in which they span the shorter period.
    *
-   * @param wanted what the user says, or null
+   * @param wanted the value of the {@code dates} option, or null to detect the order
    */
   static DateStyle of(List<String> dates, @Nullable String wanted) {
     if (wanted != null) {
@@ -59,12 +60,18 @@ record DateStyle(boolean dayFirst, boolean isCertain) {
     return dates.stream().map(DATE::matcher).anyMatch(date -> date.matches() && isDoubtful(date));
   }
 
-  /** Whether neither the year comes first nor the month has a name. */
+  /**
+   * Returns whether day and month could be swapped, because the date has neither a leading year nor
+   * a month name.
+   */
   private static boolean isDoubtful(Matcher date) {
     return date.group(1).length() < 3 && Character.isDigit(date.group(2).charAt(0));
   }
 
-  /** The first date in which this number can be no month, or null. */
+  /**
+   * Returns the first date whose number in regex group {@code group} is too large for a month, or
+   * null.
+   */
   private static @Nullable String first(List<String> dates, int group) {
     for (String each : dates) {
       Matcher date = DATE.matcher(each);
@@ -89,9 +96,9 @@ record DateStyle(boolean dayFirst, boolean isCertain) {
   }
 
   /**
-   * Reads a date, without its time.
+   * Parses a date, and ignores any time of day.
    *
-   * @throws DateTimeException if it is none in this style
+   * @throws DateTimeException if the text is not a valid date
    */
   LocalDate parse(String text) {
     Matcher serial = SERIAL.matcher(text);

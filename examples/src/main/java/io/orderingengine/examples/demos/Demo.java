@@ -10,14 +10,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 
-/** A program that reads its options, does its work, and checks the result. */
+/** A demo program, which reads its options, runs, and verifies the stored rows. */
 @FunctionalInterface
 interface Demo {
 
-  /** Returns whether all is well. */
+  /** Runs the demo, and returns whether the verification passed. */
   boolean run(Options options, PrintStream out);
 
-  /** Runs a demo and returns its exit code: 0 if all is well, 1 if not, 2 after a bad option. */
+  /**
+   * Runs a demo and returns its exit code: 0 on success, 1 if the verification failed, 2 for an
+   * invalid option.
+   */
   static int exitCode(Demo demo, Properties properties, PrintStream out) {
     Locale.setDefault(Locale.ENGLISH);
     System.setProperty("java.awt.headless", "true");
@@ -29,7 +32,10 @@ interface Demo {
     }
   }
 
-  /** Prints what the rows show, or what is wrong with them, and returns whether all is well. */
+  /**
+   * Prints {@code proof} if there are no problems, and otherwise the first five problems. Returns
+   * true if there are none.
+   */
   static boolean verdict(List<String> problems, String proof, PrintStream out) {
     out.println();
     out.println("After closing and reopening the engine:");
@@ -42,7 +48,7 @@ interface Demo {
     return false;
   }
 
-  /** Reads all orders of a shop. */
+  /** Returns all orders, oldest first. */
   static List<Order> orders(OrderingEngine engine) {
     return Page.stream(
             PageRequest.oldestFirst(1_000), page -> engine.orders().page(OrderQuery.all(), page))

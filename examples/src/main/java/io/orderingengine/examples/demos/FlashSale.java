@@ -12,11 +12,11 @@ import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 
 /**
- * A flash sale of consoles.
+ * The flash sale demo, in which shoppers compete for game consoles and coupons.
  *
- * @param stock how many consoles there are; of each accessory there is a fifth
- * @param coupons how many coupons there are, at most one for each shopper
- * @param callers how many shoppers call the engine at the same time
+ * @param stock the number of consoles; each accessory has a fifth of this stock
+ * @param coupons the number of coupons, limited to one per shopper
+ * @param callers the number of shoppers that call the engine concurrently
  */
 record FlashSale(int shoppers, int stock, int coupons, int callers) {
   static boolean run(Options options, PrintStream out) {
@@ -59,7 +59,10 @@ record FlashSale(int shoppers, int stock, int coupons, int callers) {
     return right;
   }
 
-  /** Lets the shoppers race for the coupons, and then for the consoles. */
+  /**
+   * Registers the shoppers, runs their concurrent coupon claims, and then runs their concurrent
+   * checkouts.
+   */
   private List<Visit> race(OrderingEngine engine, PrintStream out) {
     List<Callable<UserId>> registrations = new ArrayList<>();
     for (int i = 0; i < shoppers; i++) {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** A small file of invented invoices, the same each time. */
+/** Generates a small, deterministic CSV file of sample invoices. */
 final class GeneratedInvoices {
   private static final LocalDate FIRST_DAY = LocalDate.of(2024, 3, 1);
 

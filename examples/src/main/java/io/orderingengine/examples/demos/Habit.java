@@ -2,7 +2,7 @@ package io.orderingengine.examples.demos;
 
 import io.orderingengine.value.Money;
 
-/** How a shopper behaves. */
+/** The behaviour of a simulated shopper in the flash sale. */
 enum Habit {
   PAYS_AT_ONCE,
   CLICKS_TWICE,
@@ -10,7 +10,9 @@ enum Habit {
   CANCELS,
   HAS_NO_MONEY;
 
-  /** Four of twenty shoppers are special. */
+  /**
+   * Returns the behaviour for a shopper's number. Sixteen of every twenty shoppers pay immediately.
+   */
   static Habit of(int shopper) {
     return switch (shopper % 20) {
       case 3 -> CLICKS_TWICE;

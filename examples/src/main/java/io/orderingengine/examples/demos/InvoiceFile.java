@@ -13,19 +13,19 @@ import org.apache.commons.csv.CSVRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A CSV file with the columns of the UCI Online Retail data sets.
+ * A parsed CSV file with the columns of the UCI Online Retail data sets.
  *
- * @param unreadable why other lines are none, without a number or date where one should be
- * @param doubt how dates were read that can be read in two ways, or null
+ * @param unreadable an error message for each line whose number or date could not be parsed
+ * @param doubt a warning if the order of day and month had to be guessed, or null
  */
 record InvoiceFile(List<InvoiceLine> lines, List<String> unreadable, @Nullable String doubt) {
   private static final int SHOWN = 5;
 
   /**
-   * Reads a file.
+   * Reads and parses a file.
    *
-   * @param dates {@code day-first}, {@code month-first}, or null to find out
-   * @throws BadOptionException if fewer than nine in ten lines can be read
+   * @param dates {@code day-first}, {@code month-first}, or null to detect the order
+   * @throws BadOptionException if fewer than 90% of the lines can be parsed
    */
   static InvoiceFile read(Path path, @Nullable String dates) {
     try {
@@ -46,7 +46,7 @@ record InvoiceFile(List<InvoiceLine> lines, List<String> unreadable, @Nullable S
     List<InvoiceLine> lines = new ArrayList<>();
     List<String> unreadable = new ArrayList<>();
     for (CSVRecord row : sheet.rows()) {
-      // Blank rows, and totals below the lines
+      // Skips blank rows and the totals at the bottom.
       if (sheet.get(row, Field.STOCK_CODE).isEmpty() && sheet.get(row, Field.DATE).isEmpty()) {
         continue;
       }
@@ -75,7 +75,7 @@ record InvoiceFile(List<InvoiceLine> lines, List<String> unreadable, @Nullable S
     }
   }
 
-  /** Why the first lines could not be read. */
+  /** Returns the error messages of the first few unreadable lines. */
   List<String> reasons() {
     return unreadable.stream().limit(SHOWN).map(reason -> "- " + reason).toList();
   }

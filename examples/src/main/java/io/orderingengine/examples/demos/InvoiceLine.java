@@ -9,10 +9,10 @@ import org.apache.commons.csv.CSVRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of an invoice, or of a credit note if its units are negative.
+ * One line of an invoice or a credit note. Credit notes have negative units.
  *
- * @param number in the file
- * @param customer empty for a guest
+ * @param number the row number in the file
+ * @param customer the customer id, or an empty string for a guest
  */
 record InvoiceLine(
     long number,
@@ -23,11 +23,11 @@ record InvoiceLine(
     BigDecimal price,
     String customer) {
   /**
-   * Reads a line.
+   * Parses a CSV row.
    *
-   * @throws IllegalArgumentException if a number is missing
-   * @throws ArithmeticException if the quantity is not whole
-   * @throws DateTimeException if it has no date
+   * @throws IllegalArgumentException if the quantity or the price is not a number
+   * @throws ArithmeticException if the quantity is not a whole number
+   * @throws DateTimeException if the date is invalid
    */
   static InvoiceLine of(CSVRecord row, Sheet sheet, NumberStyle numbers, DateStyle dates) {
     return new InvoiceLine(
@@ -49,12 +49,17 @@ record InvoiceLine(
     }
   }
 
-  /** A spreadsheet may have made 17850.0 of the id 17850. */
+  /**
+   * Strips a zero fraction from an id, because a spreadsheet may have turned 17850 into 17850.0.
+   */
   private static String id(String text) {
     return text.replaceFirst("(?<=\\d)[.,]0+$", "");
   }
 
-  /** Why this line can be neither a sale nor a return, or null. */
+  /**
+   * Returns the reason why this line is neither a valid sale nor a valid return, or null if the
+   * line is valid.
+   */
   @Nullable String oddity() {
     if (invoice.isEmpty() || stockCode.isEmpty()) {
       return "no invoice number or stock code";
@@ -72,22 +77,22 @@ record InvoiceLine(
     return invoice.startsWith("C") || invoice.startsWith("c");
   }
 
-  /** A guest buys once. */
+  /** Returns the customer id. Each guest invoice gets its own id. */
   String buyer() {
     return customer.isEmpty() ? "guest " + invoice : customer;
   }
 
-  /** What is sold: a price of its own makes a product of its own. */
+  /** Returns the product name. The same stock code at a different price is a separate product. */
   String product() {
     return stockCode + " at " + price.stripTrailingZeros().toPlainString();
   }
 
-  /** Negative for a credit note. */
+  /** Returns price times units, which is negative for a credit note. */
   BigDecimal total() {
     return price.multiply(BigDecimal.valueOf(units));
   }
 
-  /** The price of one unit in pence. */
+  /** Returns the unit price in pence. */
   Money unitPrice() {
     return Money.of(price.movePointRight(2).longValueExact());
   }

@@ -4,7 +4,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.spi.OrderingStore;
 import java.util.function.Function;
 
-/** A store in this JVM, whose rows outlive the engine. */
+/** Demo storage in an in-memory store, whose rows outlive each engine. */
 record Memory(OrderingStore store) implements Storage {
   @Override
   public <R> R withEngine(Function<OrderingEngine, R> work) {

@@ -5,23 +5,27 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * How the numbers of a file are written.
+ * Parses the numbers of an invoice file.
  *
- * @param decimal the decimal mark: a point or a comma. The other one may separate thousands.
+ * @param decimal the decimal separator, a point or a comma; the other character may separate
+ *     thousands
  */
 record NumberStyle(char decimal) {
-  /** What may surround the digits: spaces of all kinds, currencies, apostrophes. */
+  /** The characters to strip from a number: whitespace, currency symbols and apostrophes. */
   private static final Pattern DECORATION = Pattern.compile("[\\s\\p{Z}\\p{Sc}'’]");
 
   private static final Pattern NEGATIVE = Pattern.compile("\\((.*)\\)|(.*)-");
   private static final String GROUPED = "-?\\d{1,3}(%s\\d{3})+(%s\\d+)?";
 
-  /** Looks at all numbers: one with two kinds of marks, or without three digits behind, decides. */
+  /**
+   * Detects the decimal separator. A number is conclusive if it contains both separators, or if its
+   * only separator is not followed by exactly three digits.
+   */
   static NumberStyle of(List<String> numbers) {
     boolean commas = numbers.stream().anyMatch(number -> isDecimal(number, ',', '.'));
     boolean points = numbers.stream().anyMatch(number -> isDecimal(number, '.', ','));
     if (commas == points) {
-      // Prices have at most two decimals: so 1.234 is more than a thousand.
+      // Prices have at most two decimals, so the point in 1.234 is a thousands separator.
       commas = !points && numbers.stream().noneMatch(number -> number.contains(","));
       commas &= numbers.stream().anyMatch(number -> number.contains("."));
     }
@@ -38,9 +42,9 @@ record NumberStyle(char decimal) {
   }
 
   /**
-   * Reads a number.
+   * Parses a number.
    *
-   * @throws NumberFormatException if it is none in this style
+   * @throws NumberFormatException if the text is not a number with this decimal separator
    */
   BigDecimal parse(String text) {
     String bare = DECORATION.matcher(text).replaceAll("").replaceAll("[−–]", "-");

@@ -9,7 +9,9 @@ record Options(Properties properties) {
     return properties.getProperty(name);
   }
 
-  /** A whole number from 1 to a limit. */
+  /**
+   * Returns an integer option between 1 and {@code limit}, or the default if the option is not set.
+   */
   int number(String name, int limit, int byDefault) {
     String text = properties.getProperty(name, String.valueOf(byDefault));
     try {

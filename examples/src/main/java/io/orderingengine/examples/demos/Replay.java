@@ -23,7 +23,10 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 
-/** Replays a file of retail invoices, and compares its totals with the rows. */
+/**
+ * The replay demo, which runs a file of retail invoices through the engine and compares the file's
+ * totals with the stored orders.
+ */
 record Replay(InvoiceFile file, int callers, PrintStream out) {
   private static final String SOLD = "sold";
   private static final String REFUNDED = "refunded";
@@ -61,7 +64,10 @@ record Replay(InvoiceFile file, int callers, PrintStream out) {
     return right;
   }
 
-  /** Returns the lines of the file by what became of them. */
+  /**
+   * Replays the file, and returns its lines grouped by result: sold, refunded, or left out for a
+   * reason.
+   */
   private Map<String, List<InvoiceLine>> replay(OrderingEngine engine) {
     List<InvoiceLine> lines = file.lines().stream().filter(line -> line.oddity() == null).toList();
     Map<String, ProductOptionId> products = addProducts(engine, lines);
@@ -78,7 +84,7 @@ record Replay(InvoiceFile file, int callers, PrintStream out) {
         .descendingMap();
   }
 
-  /** Adds each product that is sold, with exactly the units that the file needs. */
+  /** Adds each sold product to the catalog, with exactly the stock that the file's sales need. */
   private Map<String, ProductOptionId> addProducts(OrderingEngine engine, List<InvoiceLine> lines) {
     List<Callable<Product>> additions = new ArrayList<>();
     lines.stream()

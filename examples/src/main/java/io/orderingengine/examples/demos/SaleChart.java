@@ -10,7 +10,10 @@ import java.util.stream.IntStream;
 import org.knowm.xchart.XYChart;
 import org.knowm.xchart.style.markers.SeriesMarkers;
 
-/** Shows how consoles and coupons ran out, while ever more shoppers were turned away. */
+/**
+ * Charts the remaining consoles and coupons, and the number of rejected shoppers, over the course
+ * of a flash sale.
+ */
 final class SaleChart {
   private static final int MAX_POINTS = 1_000;
   private static final Color GREEN = new Color(0x2E, 0x9E, 0x6B);
@@ -48,7 +51,10 @@ final class SaleChart {
     return !visit.order().isAccepted();
   }
 
-  /** A count after each visit: it begins at a number, and moves by a step if the visit matches. */
+  /**
+   * Returns a running count that starts at {@code begin}, and changes by {@code step} for each
+   * matching result.
+   */
   private static long[] count(List<Visit> visits, long begin, int step, Predicate<Visit> matches) {
     long[] counts = new long[visits.size() + 1];
     counts[0] = begin;
@@ -60,8 +66,8 @@ final class SaleChart {
 
   private static void draw(XYChart chart, String name, Color color, long[] counts) {
     int last = counts.length - 1;
-    // XChart labels round numbers only if the points are not equally spaced: so the last one is
-    // not.
+    // XChart puts axis labels at round numbers only if the points are unevenly spaced, so the last
+    // interval is made to differ.
     int distance = 7 * (1 + last / (7 * MAX_POINTS));
     double[] x =
         IntStream.concat(

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The summary of a sale on a terminal. */
+/** Prints the summary of a flash sale. */
 record SaleReport(List<Visit> visits, SaleRows rows, PrintStream out) {
   void print(OptionalLong bareUpdates) {
     out.printf("%n%-12s%10s%10s%n", "", "sold", "left");
@@ -47,7 +47,10 @@ record SaleReport(List<Visit> visits, SaleRows rows, PrintStream out) {
         sorted[sorted.length - 1] / 1e6);
   }
 
-  /** Counts accepted orders only, until the last of them: it costs little to refuse the rest. */
+  /**
+   * Prints the rate of accepted orders, up to the last accepted order. Rejections are excluded,
+   * because they are cheap and would inflate the rate.
+   */
   private void throughput(OptionalLong bareUpdates) {
     long nanos = accepted().mapToLong(Visit::end).max().orElseThrow() - visits.get(0).begin();
     double perSecond = accepted().count() * 1e9 / nanos;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The rows after a sale. */
+/** The stored state after a flash sale. */
 record SaleRows(Product product, Coupon coupon, List<Order> orders, AuditReport audit) {
   static SaleRows read(OrderingEngine engine) {
     return new SaleRows(
@@ -37,7 +37,10 @@ record SaleRows(Product product, Coupon coupon, List<Order> orders, AuditReport 
     return coupon.openingQuantity() - coupon.remaining();
   }
 
-  /** Where the rows contradict each other, or what the shoppers were told. */
+  /**
+   * Returns the audit's findings, and each difference between the stored rows and the results that
+   * the shoppers received.
+   */
   List<String> problems(List<Visit> visits) {
     List<String> problems = new ArrayList<>();
     audit.drifts().forEach(drift -> problems.add(drift.toString()));

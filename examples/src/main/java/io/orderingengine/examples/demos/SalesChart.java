@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.knowm.xchart.CategoryChart;
 
-/** Shows what was sold on each day, or in each month of a longer time. */
+/** Charts the replayed sales per day, or per month if there are too many days. */
 final class SalesChart {
   private static final int MAX_DAYS = 45;
 

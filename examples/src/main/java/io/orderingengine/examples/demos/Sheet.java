@@ -16,22 +16,25 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 
 /**
- * The rows of a CSV file below its header, whatever separates the columns, and whatever stands
- * above the header or beside the columns.
+ * The data rows of an invoice CSV file. The delimiter is detected, and extra columns and any rows
+ * above the header are ignored.
  *
- * @param columns where each field is
+ * @param columns the column index of each field
  */
 record Sheet(Map<Field, Integer> columns, List<CSVRecord> rows) {
   private static final String SEPARATORS = ",;\t|";
   private static final Pattern DECLARED = Pattern.compile("(?i)\\A\"?sep=(.)\"?\\r?\\n");
 
-  /** A value that a spreadsheet must not change, such as {@code ="0123"}. */
+  /**
+   * A value that is wrapped in a formula to keep spreadsheets from reformatting it, such as {@code
+   * ="0123"}.
+   */
   private static final Pattern PROTECTED = Pattern.compile("=\"(.*)\"");
 
-  /** How far down the header may be. */
+  /** The number of rows that are searched for the header. */
   private static final int HIGHEST_ROWS = 50;
 
-  /** What an invoice line needs, with its names in both Online Retail data sets. */
+  /** The required columns, with their header names in the two Online Retail data sets. */
   enum Field {
     INVOICE("InvoiceNo", "Invoice"),
     STOCK_CODE("StockCode"),
@@ -52,7 +55,7 @@ record Sheet(Map<Field, Integer> columns, List<CSVRecord> rows) {
       this.other = other;
     }
 
-    /** Upper and lower case, spaces and underscores make no difference. */
+    /** Returns whether a header names this field, ignoring case, spaces and punctuation. */
     private boolean isNamed(String header) {
       return plain(header).equals(plain(name)) || plain(header).equals(plain(other));
     }
@@ -112,7 +115,7 @@ record Sheet(Map<Field, Integer> columns, List<CSVRecord> rows) {
     return columns;
   }
 
-  /** The value of a field, or an empty text if the row is too short. */
+  /** Returns a field's value, or an empty string if the row is too short. */
   String get(CSVRecord row, Field field) {
     int column = Objects.requireNonNull(columns.get(field));
     String value = Normalizer.normalize(column < row.size() ? row.get(column) : "", Form.NFKC);

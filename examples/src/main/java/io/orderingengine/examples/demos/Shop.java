@@ -8,7 +8,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.value.Money;
 
-/** What the shoppers of a flash sale find. */
+/** The ids of the product options and the coupon that a flash sale offers. */
 record Shop(
     ProductOptionId console, ProductOptionId controller, ProductOptionId headset, CouponId coupon) {
   static final String PRODUCT = "console";

@@ -9,11 +9,17 @@ import io.orderingengine.value.Outcome;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 
-/** Orders a console, some with an accessory; then some pay or cancel. */
+/**
+ * A simulated shopper who orders a console, sometimes with an accessory. Depending on its
+ * behaviour, the shopper then pays or cancels.
+ */
 record Shopper(
     int number, UserId id, Outcome<IssuedCoupon> coupon, OrderingEngine engine, Shop shop)
     implements Callable<Visit> {
-  /** The idempotency key: each shopper has one cart. */
+  /**
+   * The idempotency key. A constant is enough, because keys are scoped per user and each shopper
+   * has one cart.
+   */
   private static final String CART = "cart";
 
   @Override
@@ -43,7 +49,7 @@ record Shopper(
     };
   }
 
-  /** Sends the same cart twice at the same time, which must make one order. */
+  /** Submits the same cart twice concurrently, which must create only one order. */
   private Outcome<Order> clickTwice(Checkout cart) {
     CompletionStage<Outcome<Order>> click = engine.orders().checkoutAsync(cart, CART);
     Outcome<Order> second = engine.orders().checkout(cart, CART);

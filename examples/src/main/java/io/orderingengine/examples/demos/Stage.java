@@ -16,14 +16,14 @@ import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
 
-/** A part of a demo that has many tasks: runs them on some threads, and shows the progress. */
+/** Runs a demo's tasks on a thread pool, and shows a progress bar. */
 final class Stage {
   private Stage() {}
 
   /**
-   * Runs all tasks and returns their results in the same order.
+   * Runs all tasks, and returns their results in task order.
    *
-   * @throws IllegalStateException if one fails
+   * @throws IllegalStateException if a task fails
    */
   static <T> List<T> run(String name, int threads, List<Callable<T>> tasks, PrintStream out) {
     ExecutorService pool = Executors.newFixedThreadPool(threads);
@@ -52,8 +52,11 @@ final class Stage {
     }
   }
 
-  /** A bar on a terminal, and a line now and then elsewhere. */
-  @SuppressWarnings("SystemConsoleNull") // Java 22 to 24 have a console elsewhere too
+  /**
+   * Returns a progress bar. If the output is not a terminal, the bar prints a line every two
+   * seconds.
+   */
+  @SuppressWarnings("SystemConsoleNull") // on Java 22 to 24, a console need not be a terminal
   private static ProgressBar progress(String name, int tasks, PrintStream out) {
     boolean terminal = out == System.out && System.console() != null;
     ProgressBarBuilder progress =
@@ -72,7 +75,7 @@ final class Stage {
             .build();
   }
 
-  /** Prints lines, but not the same one twice in a row. */
+  /** Returns a consumer that prints lines, and skips consecutive duplicates. */
   private static Consumer<String> lines(PrintStream out) {
     var last = new AtomicReference<String>();
     return line -> {

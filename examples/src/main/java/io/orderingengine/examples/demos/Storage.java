@@ -4,19 +4,22 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.memory.InMemoryStore;
 import java.util.function.Function;
 
-/** Where a demo keeps its rows until it ends. */
+/** The storage that holds a demo's rows until the demo ends. */
 interface Storage extends AutoCloseable {
 
-  /** Opens an engine on the rows, does some work with it, and closes it. */
+  /** Opens an engine on this storage, applies {@code work} to it, and closes the engine. */
   <R> R withEngine(Function<OrderingEngine, R> work);
 
-  /** Such as {@code PostgreSQL 18.1}. */
+  /** Returns a display name, such as {@code PostgreSQL 18.1}. */
   String name();
 
   @Override
   void close();
 
-  /** Opens what the options ask for: a file of H2, memory, or a database server. */
+  /**
+   * Opens the storage that the options select: an H2 file, the in-memory store, or a database
+   * server.
+   */
   static Storage open(Options options) {
     String url = options.text("jdbc.url");
     String store = options.text("store");

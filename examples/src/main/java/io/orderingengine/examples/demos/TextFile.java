@@ -8,7 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reads a text in the encodings in which spreadsheets save it. */
+/**
+ * Reads a text file, and detects the encodings that spreadsheets use: UTF-8, UTF-16 and
+ * Windows-1252.
+ */
 final class TextFile {
   private static final Charset WINDOWS = Charset.forName("windows-1252");
   private static final int SAMPLE = 1_000;
@@ -36,7 +39,10 @@ final class TextFile {
     }
   }
 
-  /** Whether most characters have a zero here, as Latin letters and digits have in UTF-16. */
+  /**
+   * Returns whether most byte pairs have a zero at {@code offset}, as Latin letters and digits do
+   * in UTF-16.
+   */
   private static boolean hasZeros(byte[] bytes, int offset) {
     int pairs = Math.min(bytes.length, SAMPLE) / 2;
     int zeros = 0;

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What one shopper was told.
+ * The outcomes and timings of one shopper in the flash sale.
  *
- * @param order as the shopper saw it last
- * @param begin when the shopper came, by {@link System#nanoTime}
- * @param latency how many nanoseconds the order took
- * @param end when the shopper left
+ * @param order the order after any payment or cancellation, or the checkout's rejection
+ * @param begin the {@link System#nanoTime} before the checkout
+ * @param latency the duration of the checkout, in nanoseconds
+ * @param end the {@link System#nanoTime} after the shopper's last call
  */
 record Visit(
     UserId shopper,

@@ -1,4 +1,4 @@
-/** The two demos, a flash sale and the replay of retail invoices, and what they share. */
+/** Two demos, a flash sale and a replay of retail invoices, and their shared helpers. */
 @NullMarked
 package io.orderingengine.examples.demos;
 

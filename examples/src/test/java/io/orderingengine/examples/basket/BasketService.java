@@ -8,7 +8,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Outcome;
 
-/** A small service of a host, to be tested. */
+/** The example application service that docs/testing.md tests. */
 final class BasketService {
   private final OrderingEngine engine;
 

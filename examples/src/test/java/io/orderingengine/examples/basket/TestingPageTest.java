@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The other snippets of docs/testing.md. */
+/** Runs the snippets of docs/testing.md that are not in {@link BasketServiceTest}. */
 @ExtendWith(OrderingEngineExtension.class)
 final class TestingPageTest {
   private final TestShop shop;
@@ -47,7 +47,7 @@ final class TestingPageTest {
   }
 
   @Test
-  void withoutJUnit() {
+  void testShopWorksWithoutExtension() {
     try (TestShop shop = TestShop.open()) {
       User ada = shop.user("Ada", 10_000);
       IssuedCoupon coupon = shop.coupon(ada, 500); // the discount
@@ -56,7 +56,7 @@ final class TestingPageTest {
   }
 
   @Test
-  void time() {
+  void advancingClockExpiresUnpaidOrder() {
     // tag::clock[]
     Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1);
     shop.engine().orders().place(cart).orElseThrow();
@@ -66,7 +66,7 @@ final class TestingPageTest {
   }
 
   @Test
-  void thePast() {
+  void rewindingClockCreatesExpiredCoupon() {
     Instant today = shop.clock().instant();
     shop.clock().set(today.minus(Duration.ofDays(30)));
     service.buy(ada, mug, "request-1").orElseThrow(); // a sale of last month
@@ -79,7 +79,7 @@ final class TestingPageTest {
   }
 
   @Test
-  void faults() {
+  void injectedStoreFaultsReachTheService() {
     // tag::faults[]
     shop.store().loseAnswer(1); // the next commit succeeds, but its response is lost
     service.buy(ada, mug, "request-1").orElseThrow();
@@ -96,7 +96,7 @@ final class TestingPageTest {
   }
 
   @Test
-  void stalls() {
+  void stalledCheckoutIsRejectedAfterSaleIsStopped() {
     // tag::stall[]
     Stall stall = shop.store().stallCommit(1);
     var buying = CompletableFuture.supplyAsync(() -> service.buy(ada, mug, "request-1"));
@@ -108,7 +108,7 @@ final class TestingPageTest {
   }
 
   @Test
-  void race() {
+  void concurrentBuyersGetOnlyAvailableStock() {
     // tag::race[]
     RaceResult race = shop.race(100, buyer -> service.buy(buyer, mug, "request-1"));
     assertEquals(5, race.accepted());
@@ -117,7 +117,7 @@ final class TestingPageTest {
   }
 
   @Test
-  void raceCoupons() {
+  void concurrentClaimsGetOnlyAvailableCoupons() {
     Coupons coupons = shop.engine().coupons();
     CouponId sale = coupons.create(NewCoupon.of(Money.of(500), 10)).orElseThrow().id();
     RaceResult claims = shop.raceCoupons(100, user -> coupons.issue(sale, user.id()).orElseThrow());
@@ -125,7 +125,7 @@ final class TestingPageTest {
   }
 
   @Test
-  void yourEngine() {
+  void fixturesWorkWithApplicationEngine() {
     try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
       // tag::over[]
       ShopFixtures shop = ShopFixtures.over(engine);

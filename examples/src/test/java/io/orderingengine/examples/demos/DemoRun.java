@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** How a demo ended, and what it printed. */
+/** The exit code and the output of a demo run. */
 record DemoRun(int exitCode, List<String> lines) {
 
   /** Runs a demo with options such as {@code shoppers=500}. */

@@ -9,7 +9,7 @@ import io.orderingengine.spi.Table;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
-/** A store with a planted bug: it commits other changes than it was given. */
+/** A store with a seeded bug, which alters the changes before it commits them. */
 final class FaultyStore extends ForwardingStore {
   private final UnaryOperator<Changes> bug;
 
@@ -18,7 +18,7 @@ final class FaultyStore extends ForwardingStore {
     this.bug = bug;
   }
 
-  /** Puts a unit back whenever one is sold, so that the stock never runs out. */
+  /** Returns a store that adds one unit back after each stock decrease, and therefore oversells. */
   static FaultyStore overselling(OrderingStore sound) {
     return new FaultyStore(
         sound,
@@ -34,7 +34,7 @@ final class FaultyStore extends ForwardingStore {
         });
   }
 
-  /** Loses the first commit that adds a row to a table, and says nothing. */
+  /** Returns a store that silently drops the first commit that inserts into {@code table}. */
   static FaultyStore losing(Table<?> table, OrderingStore sound) {
     var lost = new AtomicBoolean();
     return new FaultyStore(
@@ -43,7 +43,7 @@ final class FaultyStore extends ForwardingStore {
             changes.inserts(table).isEmpty() || lost.getAndSet(true) ? changes : Changes.none());
   }
 
-  /** Forgets each idempotency key. */
+  /** Returns a store that never stores idempotency keys. */
   static FaultyStore forgettingKeys(OrderingStore sound) {
     return new FaultyStore(sound, changes -> changes.withoutInserts(Table.COMMAND_KEYS));
   }

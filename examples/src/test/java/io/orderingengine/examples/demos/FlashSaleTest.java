@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FlashSaleTest {
   @ParameterizedTest
   @ValueSource(strings = {"h2", "memory"})
-  void aSaleSellsOutAndAllRowsAreRight(String store) throws Exception {
+  void saleSellsOutAndPassesVerification(String store) throws Exception {
     DemoRun run =
         DemoRun.of(
             FlashSale::run,
@@ -39,10 +39,10 @@ final class FlashSaleTest {
     assertThat(ImageIO.read(new File(chart.substring("Chart: ".length())))).isNotNull();
   }
 
-  /** Takes ten seconds: the time in which the bare updates are measured. */
+  /** Takes about ten seconds, mostly to measure the plain UPDATE baseline. */
   @Test
   @Tag("everything")
-  void onADatabaseASaleIsComparedWithBareUpdatesAndLeavesNoTables() throws Exception {
+  void jdbcRunPrintsBaselineComparisonAndDropsItsTables() throws Exception {
     String url = "jdbc:h2:mem:sale;DB_CLOSE_DELAY=-1";
 
     DemoRun run = DemoRun.of(FlashSale::run, "shoppers=100", "callers=4", "jdbc.url=" + url);
@@ -61,33 +61,33 @@ final class FlashSaleTest {
   }
 
   @Test
-  void aSaleOnASoundStoreIsRight() throws Exception {
+  void verificationPassesWithCorrectStore() throws Exception {
     assertThat(sell(InMemoryStore.create()).exitCode()).isZero();
   }
 
   @Test
-  void aStoreThatOversellsIsFoundOut() throws Exception {
+  void verificationDetectsOverselling() throws Exception {
     assertProblem(
         FaultyStore.overselling(InMemoryStore.create()),
         "- stock of option \\d+ is 70, but the other rows add up to -\\d+");
   }
 
   @Test
-  void aStoreThatLosesAnOrderIsFoundOut() throws Exception {
+  void verificationDetectsLostOrder() throws Exception {
     assertProblem(
         FaultyStore.losing(Table.ORDERS, InMemoryStore.create()),
         "- user \\d+ was told Optional\\[Order\\[.*, but the rows have Optional.empty");
   }
 
   @Test
-  void aStoreThatLosesACouponIsFoundOut() throws Exception {
+  void verificationDetectsLostCoupon() throws Exception {
     assertProblem(
         FaultyStore.losing(Table.ISSUED_COUPONS, InMemoryStore.create()),
         "- 21 shoppers were told that they have a coupon, but the rows have 20");
   }
 
   @Test
-  void aStoreThatForgetsKeysIsFoundOutByADoubleClick() throws Exception {
+  void verificationDetectsDuplicateOrderWhenKeysAreDropped() throws Exception {
     assertProblem(FaultyStore.forgettingKeys(InMemoryStore.create()), "- user \\d+ has two orders");
   }
 
@@ -98,7 +98,7 @@ final class FlashSaleTest {
     assertThat(run.lines()).anyMatch(line -> line.matches(problem));
   }
 
-  /** One caller after the other, so that each run is the same. */
+  /** Runs a sale with a single caller, so that the result is deterministic. */
   private static DemoRun sell(OrderingStore store) throws Exception {
     var sale = new FlashSale(400, 50, 20, 1);
     return DemoRun.of((options, out) -> sale.run(new Memory(store), OptionalLong.empty(), out));

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Files of invoices as people save them. */
+/** Tests parsing of invoice files in the formats that spreadsheets produce. */
 final class InvoiceFileTest {
   private static final String CLEAN =
       """
@@ -38,7 +38,7 @@ final class InvoiceFileTest {
     return InvoiceFile.read(file, dates);
   }
 
-  /** What matters of a line, wherever it stands. */
+  /** Returns the parsed values of each line, without the row numbers. */
   private static List<List<Object>> facts(InvoiceFile file) {
     return file.lines().stream()
         .map(
@@ -90,7 +90,8 @@ final class InvoiceFileTest {
 
   @ParameterizedTest
   @MethodSource("savedByPeople")
-  void isReadLikeACleanFile(Map.Entry<String, UnaryOperator<String>> saved) throws Exception {
+  void spreadsheetVariantsParseToSameValues(Map.Entry<String, UnaryOperator<String>> saved)
+      throws Exception {
     List<List<Object>> clean = facts(read(CLEAN, StandardCharsets.UTF_8, null));
     assertThat(clean).hasSize(3);
     String text = saved.getValue().apply(CLEAN);
@@ -102,7 +103,7 @@ final class InvoiceFileTest {
 
   @ParameterizedTest
   @CsvSource({"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
-  void isReadInAnyEncoding(String encoding) throws Exception {
+  void commonEncodingsParseToSameValues(String encoding) throws Exception {
     assertThat(facts(read(CLEAN, Charset.forName(encoding), null)))
         .isEqualTo(facts(read(CLEAN, StandardCharsets.UTF_8, null)));
   }
@@ -114,7 +115,7 @@ final class InvoiceFileTest {
     "1/12/2010, 2/12/2010, month-first, 2010-01-12,",
     "1/12/2010, 13/12/2010, , 2010-12-01,",
   })
-  void theWholeColumnDecidesWhatADateMeans(
+  void dayMonthOrderIsInferredFromWholeColumn(
       String first, String second, String wanted, LocalDate date, String other) throws Exception {
     String text = CLEAN.replaceFirst("2010-12-13 08:26:00", first);
     InvoiceFile file =
@@ -128,7 +129,7 @@ final class InvoiceFileTest {
   }
 
   @Test
-  void aFileThatIsHardlyUnderstoodFailsWithItsReasons() {
+  void mostlyUnreadableFileIsRejectedWithReasons() {
     String text = CLEAN.replace("1200", "many");
     assertThatThrownBy(() -> read(text, StandardCharsets.UTF_8, null))
         .isInstanceOf(BadOptionException.class)
@@ -146,21 +147,23 @@ final class InvoiceFileTest {
   @CsvSource(
       delimiter = '|',
       value = {"1,234 | 1234", "1.234 | 1234", "1.234,5 | 1234.5", "1'234.50 | 1234.5", "6.0 | 6"})
-  void aNumberSaysHowItIsWritten(String text, BigDecimal number) {
+  void decimalSeparatorIsDetectedFromSingleNumber(String text, BigDecimal number) {
     assertThat(NumberStyle.of(List.of(text)).parse(text)).isEqualByComparingTo(number);
   }
 
-  /** It would be a hundred times too much. */
+  /** Reading the comma as a thousands separator would make the number 100 times too large. */
   @Test
-  void aDecimalCommaAmongPointsIsNoNumber() {
+  void decimalCommaIsRejectedInFileWithDecimalPoints() {
     assertThatThrownBy(() -> NumberStyle.of(List.of("2.55", "6.0")).parse("2,55"))
         .isInstanceOf(NumberFormatException.class);
   }
 
-  /** Any bytes are read, or refused with a reason. */
+  /**
+   * A fuzz test: a file with random corrupt bytes must either parse or be rejected with a message.
+   */
   @Test
   @Tag("everything")
-  void damagedFilesAreReadOrRefused() throws Exception {
+  void corruptedFilesAreParsedOrRejectedWithMessage() throws Exception {
     var random = new Random(7);
     int read = 0;
     for (int i = 0; i < 1_000; i++) {

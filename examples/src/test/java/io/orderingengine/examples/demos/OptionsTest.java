@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A bad option ends a demo before anything runs, with a sentence that names it. */
+/** Tests that an invalid option stops a demo with a message that names the option. */
 final class OptionsTest {
   @ParameterizedTest
   @CsvSource(
@@ -19,13 +19,13 @@ final class OptionsTest {
         "store=disk        | Option store must be h2 or memory, but is 'disk'.",
         "jdbc.url=nonsense | Option jdbc.url cannot be used: No suitable driver",
       })
-  void theFlashSaleNamesABadOption(String option, String sentence) throws Exception {
+  void invalidOptionIsNamedInErrorMessage(String option, String sentence) throws Exception {
     assertThat(DemoRun.of(FlashSale::run, option).lines()).last().isEqualTo(sentence);
     assertThat(DemoRun.of(FlashSale::run, option).exitCode()).isEqualTo(2);
   }
 
   @Test
-  void twoStoresAreOneTooMany() throws Exception {
+  void storeOptionCannotBeCombinedWithJdbcUrl() throws Exception {
     DemoRun run = DemoRun.of(Replay::run, "store=memory", "jdbc.url=jdbc:h2:mem:");
 
     assertThat(run.exitCode()).isEqualTo(2);

@@ -23,7 +23,7 @@ final class ReplayTest {
   @TempDir private Path folder;
 
   @Test
-  void aGeneratedFileIsReplayed() throws Exception {
+  void sampleFileIsGeneratedIfNoFileIsGiven() throws Exception {
     DemoRun run = DemoRun.of(Replay::run, "store=memory");
 
     assertThat(run.exitCode()).isZero();
@@ -33,7 +33,7 @@ final class ReplayTest {
   }
 
   @Test
-  void eachLineIsSoldRefundedOrLeftOutForAReason() throws Exception {
+  void reportClassifiesEachLineAsSoldRefundedOrSkipped() throws Exception {
     Path file =
         file(
             "C3,A,MUG,-1,3/12/2010,1.50,7,France",
@@ -61,7 +61,7 @@ final class ReplayTest {
   }
 
   @Test
-  void aStoreThatLosesAnOrderIsFoundOut() throws Exception {
+  void verificationDetectsLostOrder() throws Exception {
     DemoRun run = replay(FaultyStore.losing(Table.ORDERS, InMemoryStore.create()));
 
     assertThat(run.exitCode()).isEqualTo(1);
@@ -70,7 +70,7 @@ final class ReplayTest {
   }
 
   @Test
-  void aStoreThatOversellsIsFoundOut() throws Exception {
+  void verificationDetectsOverselling() throws Exception {
     DemoRun run = replay(FaultyStore.overselling(InMemoryStore.create()));
 
     assertThat(run.exitCode()).isEqualTo(1);
@@ -78,7 +78,7 @@ final class ReplayTest {
   }
 
   @Test
-  void aFileThatCannotBeReplayedIsABadOption() throws Exception {
+  void missingOrMalformedFileIsReportedAsBadOption() throws Exception {
     Path file = Files.writeString(folder.resolve("other.csv"), "Name,Price\nMUG,1.50\n");
 
     assertThat(DemoRun.of(Replay::run, "file=" + file))
@@ -95,7 +95,7 @@ final class ReplayTest {
   }
 
   @Test
-  void aReplayOnASoundStoreIsRight() throws Exception {
+  void verificationPassesWithCorrectStore() throws Exception {
     assertThat(replay(InMemoryStore.create()).exitCode()).isZero();
   }
 
@@ -104,7 +104,7 @@ final class ReplayTest {
     return DemoRun.of((options, out) -> new Replay(file, 1, out).run(new Memory(store)));
   }
 
-  /** A file of some sales and these lines. */
+  /** Writes an invoice file with the standard sales, followed by the given lines. */
   private Path file(String... more) throws Exception {
     String lines = String.join("\r\n", SALES) + "\r\n" + String.join("\r\n", more);
     return Files.writeString(folder.resolve("invoices.csv"), HEADER + "\r\n" + lines);

@@ -33,15 +33,18 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Starts and closes the payments of orders, so that each order has at most one payable payment.
+ * Starts and closes the Stripe payments of orders, so that each order has at most one payable
+ * payment. Thread-safe.
  *
- * <p>A payment is returned only after it was recorded as open, and after every other open payment
- * of the order has ended at Stripe. Of two concurrent callers, at least one therefore sees the
- * other's payment, and uses or cancels it. Idempotency keys only avoid needless payments: one that
- * a crash leaves unrecorded was never confirmed, and no customer has its secret. Thread-safe.
+ * <p>A payment is returned only after it is recorded as open, and after the order's other open
+ * payments have ended at Stripe. If two callers race, at least one caller therefore sees the
+ * other's payment, and reuses or cancels it.
  *
- * @param isClosedByEngine false if the engine's maintenance cannot close payments. They are then
- *     not recorded as open, because they would delay the expiry of their orders
+ * <p>Idempotency keys only avoid creating surplus payments. A payment that is left unrecorded by a
+ * crash is harmless, because it was never confirmed and no customer has its client secret.
+ *
+ * @param isClosedByEngine false if the engine's maintenance cannot close payments. Payments are
+ *     then not recorded as open, because they would delay the expiry of their orders
  */
 record OrderPayments(
     OrderingEngine engine, StripeEvents events, String shop, boolean isClosedByEngine) {
@@ -49,13 +52,18 @@ record OrderPayments(
   private static final Duration CHECK_AGAIN_AFTER = Duration.ofHours(1);
   private static final int MAX_ROUNDS = 10;
 
-  /** Returns the order's payment, payable or in progress, or nothing if no money is needed. */
+  /**
+   * Returns the order's payable or in-progress payment, and creates one if necessary. Returns an
+   * empty optional if nothing is due or the order is cancelled.
+   */
   Optional<StripePayment> start(OrderId id, Function<Order, PaymentParams> paramsOf)
       throws StripeException {
     Set<String> open = new LinkedHashSet<>();
     String replaced = "";
     for (int round = 0; round < MAX_ROUNDS; round++) {
-      open.addAll(openPayments(id)); // before the order is read, so a payment that closes is seen
+      open.addAll(
+          openPayments(
+              id)); // read before the order, so that a payment that closes in between is not missed
       Order order = find(id);
       if (!order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED) {
         return Optional.empty();
@@ -90,7 +98,10 @@ record OrderPayments(
         .orElseThrow(() -> new IllegalArgumentException("there is no order " + id));
   }
 
-  /** Cancels the payable payments, except the first that fits if no other is in progress. */
+  /**
+   * Cancels all payable payments except the first one with this fingerprint, which is also
+   * cancelled if another payment is in progress. Returns all payments in their resulting state.
+   */
   private List<StripePayment> keepOne(Set<String> ids, String fingerprint) throws StripeException {
     List<StripePayment> payments = new ArrayList<>();
     StripePayment fitting = null;
@@ -122,7 +133,7 @@ record OrderPayments(
       if (!Integer.valueOf(500).equals(e.getStatusCode())) {
         throw e;
       }
-      return createOnce(params, key + "/2"); // Stripe replays a 500 under its key for a day
+      return createOnce(params, key + "/2"); // Stripe replays a 500 for the same key for a day
     }
   }
 
@@ -150,7 +161,10 @@ record OrderPayments(
     return StripePayment.of(events.client().v1().paymentIntents().retrieve(payment.id(), expanded));
   }
 
-  /** Needs no stable idempotency key, because a PaymentIntent succeeds only once. */
+  /**
+   * Confirms a PaymentIntent. No stable idempotency key is needed, because a PaymentIntent can
+   * succeed only once.
+   */
   private StripePayment confirm(StripePayment payment, Map<String, Object> confirm)
       throws StripeException {
     try {
@@ -162,7 +176,7 @@ record OrderPayments(
       if (current.state() == State.PAYABLE || current.state() == State.ENDED) {
         throw refusal;
       }
-      return current; // a concurrent call has confirmed it
+      return current; // confirmed by a concurrent call
     }
   }
 
@@ -192,7 +206,7 @@ record OrderPayments(
       List<String> all = isClosedByEngine ? engine.payments().openPayments(id) : List.of();
       return all.stream().filter(StripePayment::isStripes).toList();
     } catch (UnsupportedOperationException e) {
-      return List.of(); // an application's decorator of the engine
+      return List.of(); // an application's engine decorator may not support open payments
     }
   }
 

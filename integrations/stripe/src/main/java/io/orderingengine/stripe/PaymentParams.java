@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parameters of a new PaymentIntent or Checkout Session. Immutable.
  *
- * @param fingerprint identifies {@code create}, and is stored in the payment's metadata
- * @param confirm the parameters of a separate confirmation, or null for none. A payment is never
- *     confirmed at its creation, because the engine must record it as open first
+ * @param fingerprint a hash of the {@code create} parameters, which is stored in the payment's
+ *     metadata
+ * @param confirm the parameters of a separate confirm request, or null for none. A payment is never
+ *     confirmed on creation, because the engine must first record it as open
  */
 record PaymentParams(
     boolean isSession,
@@ -25,7 +26,10 @@ record PaymentParams(
     @Nullable Map<String, Object> confirm) {
   static final String FINGERPRINT = "ordering_engine_params";
 
-  /** The parameters that belong to one attempt to pay, or that Stripe takes only with confirm. */
+  /**
+   * The parameters that move to the confirm request, because they are specific to one payment
+   * attempt or Stripe accepts them only with {@code confirm}.
+   */
   private static final List<String> OF_CONFIRMATION =
       List.of(
           "confirmation_token",
@@ -52,7 +56,10 @@ record PaymentParams(
     return of(false, create, confirm);
   }
 
-  /** Gives the session one line for the amount due, and gives its PaymentIntent the metadata. */
+  /**
+   * Returns the parameters for a Checkout Session with one line item for the amount due. The
+   * metadata is added to both the session and its PaymentIntent.
+   */
   static PaymentParams of(
       SessionCreateParams params, Map<String, Object> price, Map<String, String> metadata) {
     Map<String, Object> create = new HashMap<>(params.toMap());
@@ -86,7 +93,10 @@ record PaymentParams(
     return sorted;
   }
 
-  /** Returns a text that is the same in every process, whatever the order of a map's entries. */
+  /**
+   * Returns a string form with sorted map keys, so that equal parameters give the same string in
+   * every process.
+   */
   private static String canonical(@Nullable Object value) {
     if (value instanceof List<?> list) {
       return list.stream().map(PaymentParams::canonical).toList().toString();

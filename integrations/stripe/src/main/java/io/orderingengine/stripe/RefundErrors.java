@@ -11,12 +11,15 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Translates Stripe's definite errors for the engine's refund sender. An application that calls
- * {@link StripePayments} itself gets the {@link StripeException} that the methods declare.
- * Thread-safe.
+ * Translates Stripe errors that prove a refund failed into the engine's exceptions, but only while
+ * the engine is sending that refund. An application that calls {@link StripePayments} directly gets
+ * the declared {@link StripeException}. Thread-safe.
  */
 record RefundErrors(OrderingEngine engine) {
-  /** Codes that an earlier or concurrent request for the same refund can cause. */
+  /**
+   * The error codes that do not prove a failure, because an earlier or concurrent request for the
+   * same refund can cause them.
+   */
   private static final Set<String> AMBIGUOUS_CODES =
       Set.of("charge_already_refunded", "idempotency_key_in_use", "lock_timeout", "rate_limit");
 
@@ -35,9 +38,10 @@ record RefundErrors(OrderingEngine engine) {
   }
 
   /**
-   * Returns whether no refund exists under the request's key. Stripe saves a 400 or 402 as the
-   * key's result. Other statuses, such as 401 or 429, can answer the SDK's own retry of a request
-   * that succeeded. An amount can be too large because of an earlier refund.
+   * Returns whether the error proves that no refund exists for the request's idempotency key. Only
+   * statuses 400 and 402 qualify, because Stripe stores them as the key's result. Other statuses,
+   * such as 401 or 429, may be the response to the SDK's retry of a successful request. Errors
+   * about the amount do not qualify, because an earlier refund can cause them.
    */
   private static boolean isRefusal(StripeException error) {
     StripeError details = error.getStripeError();

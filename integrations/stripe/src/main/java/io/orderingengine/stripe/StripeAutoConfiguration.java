@@ -20,7 +20,10 @@ import org.springframework.util.ClassUtils;
 import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/** The {@link StripePayments} bean, which the starter uses for refunds, and its endpoint. */
+/**
+ * Auto-configures the webhook endpoint and the {@link StripePayments} bean, which the starter uses
+ * for refunds.
+ */
 @AutoConfiguration
 @ConditionalOnProperty(name = "ordering-engine.stripe.enabled", matchIfMissing = true)
 final class StripeAutoConfiguration {
@@ -62,8 +65,8 @@ final class StripeAutoConfiguration {
   @ConditionalOnProperty(name = PREFIX + "enabled", matchIfMissing = true)
   static final class Endpoint {
     /**
-     * Responds before Spring Security's filters run, so the application's security needs no
-     * exception: the signature authenticates the request.
+     * Registers the webhook filter ahead of Spring Security's filters, so that the application
+     * needs no security rule for the path. Stripe's signature authenticates the request.
      */
     @Bean
     FilterRegistrationBean<Filter> stripeWebhook(
@@ -80,7 +83,10 @@ final class StripeAutoConfiguration {
     }
   }
 
-  /** Loaded only if the application has Spring MVC. */
+  /**
+   * Looks up Spring MVC request mappings. It is a separate class, so that it is loaded only if
+   * Spring MVC is on the class path.
+   */
   private static final class Mvc {
     static boolean maps(ApplicationContext context, String path) {
       return context.getBeanProvider(RequestMappingHandlerMapping.class).stream()

@@ -5,7 +5,7 @@ import java.util.Currency;
 import java.util.Locale;
 
 /**
- * Converts between the engine's amounts, in the minor unit of ISO 4217, and Stripe's. They differ
+ * Converts amounts between the engine's ISO 4217 minor units and Stripe's units. The units differ
  * for ISK and UGX, which have two decimals at Stripe, and for MGA, which has none.
  */
 record StripeCurrency(String code) {
@@ -27,7 +27,10 @@ record StripeCurrency(String code) {
     };
   }
 
-  /** Rounds up a fraction of an ISK or UGX, which only a converted dispute can have. */
+  /**
+   * Converts a Stripe amount to the engine's units. Fractions of an ISK or UGX are rounded up; they
+   * occur only in disputes with currency conversion.
+   */
   Money fromStripe(long amount) {
     return Money.of(
         switch (code) {

@@ -18,7 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the current state of a payment from Stripe's API, as ledger events. Thread-safe. */
+/**
+ * Reads a payment's current state from Stripe's API, and converts it to ledger events. Thread-safe.
+ */
 record StripeEvents(StripeClient client, StripeCurrency currency) {
   static final String REFUND_KEY = "ordering_engine_refund";
   private static final long PAGE = 100;
@@ -26,9 +28,17 @@ record StripeEvents(StripeClient client, StripeCurrency currency) {
   private static final ThrottledLogger NO_DISPUTES =
       new ThrottledLogger(System.getLogger("io.orderingengine.stripe"));
 
-  /** A payment's events, and the reason if its disputes are missing from them. */
+  /**
+   * The ledger events of a payment.
+   *
+   * @param disputeFailure the error that prevented reading the disputes, or null if the events are
+   *     complete
+   */
   record Report(List<PaymentEvent> events, @Nullable Exception disputeFailure) {
-    /** Throws unless the report is complete, or the API key may not read disputes. */
+    /**
+     * Rethrows the failure to read the disputes, if any. A missing API key permission is not
+     * rethrown, because a retry would not help.
+     */
     void throwIfRetryHelps() throws StripeException {
       if (disputeFailure instanceof RuntimeException unchecked) {
         throw unchecked;
@@ -46,7 +56,7 @@ record StripeEvents(StripeClient client, StripeCurrency currency) {
     }
     if (intent.getAmountReceived() == 0) {
       return new Report(
-          List.of(), null); // a released authorization can have a refund, which moved no money
+          List.of(), null); // a released authorization can list a refund, but no money moved
     }
     List<PaymentEvent> events = new ArrayList<>();
     events.add(
@@ -76,7 +86,10 @@ record StripeEvents(StripeClient client, StripeCurrency currency) {
     return "failed".equals(refund.getStatus()) || "canceled".equals(refund.getStatus());
   }
 
-  /** Returns whether this is the rest of a partial capture, which older API versions list. */
+  /**
+   * Returns whether this refund is only the uncaptured remainder of a partial capture, which older
+   * API versions list as a refund.
+   */
   private static boolean isUncapturedRemainder(Refund refund) {
     BalanceTransaction transaction = refund.getBalanceTransactionObject();
     return transaction != null
@@ -95,9 +108,10 @@ record StripeEvents(StripeClient client, StripeCurrency currency) {
   }
 
   /**
-   * Returns the money that a dispute has moved, which its balance transactions show. They are in
-   * the account's settlement currency. If the shop has another currency, a reinstatement counts as
-   * its share of the withdrawal, and a won dispute returns everything, whatever the exchange rate.
+   * Returns a dispute's reversal and reinstatements, derived from its balance transactions. Those
+   * transactions are in the account's settlement currency. If the shop uses another currency, each
+   * reinstatement is converted in proportion to the withdrawal, and a won dispute reinstates the
+   * full amount regardless of the exchange rate.
    */
   private List<PaymentEvent> events(String payment, Dispute dispute) {
     List<BalanceTransaction> moves = dispute.getBalanceTransactions();

@@ -16,10 +16,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open payment as Stripe has just reported it: a PaymentIntent, or a Checkout Session.
- * Immutable.
+ * A snapshot of a PaymentIntent or a Checkout Session, as fetched from Stripe. Immutable.
  *
- * @param intent null for a session that the customer has not completed
+ * @param intent the PaymentIntent, or null for a session that the customer has not completed
  */
 record StripePayment(
     String id, State state, @Nullable PaymentIntent intent, @Nullable Session session) {
@@ -66,7 +65,10 @@ record StripePayment(
     return new StripePayment(intent.getId(), state, intent, null);
   }
 
-  /** A complete session cannot be paid again, so it has ended if its delayed payment failed. */
+  /**
+   * Returns the snapshot of a Checkout Session. A completed session whose delayed payment failed
+   * counts as ended, because it cannot be paid again.
+   */
   private static StripePayment of(StripeClient client, Session session) throws StripeException {
     if (!session.getStatus().equals("complete") || session.getPaymentIntent() == null) {
       State state = session.getStatus().equals("open") ? State.PAYABLE : State.ENDED;
@@ -81,14 +83,16 @@ record StripePayment(
     return new StripePayment(session.getId(), state, intent, session);
   }
 
-  /** Returns the payment after an attempt to cancel it, which the customer may have overtaken. */
+  /**
+   * Tries to cancel the payment, and returns its resulting state. The customer may have paid first.
+   */
   StripePayment cancel(StripeClient client) throws StripeException {
     try {
       if (intent == null) {
         return of(client, send(() -> client.v1().checkout().sessions().expire(id)));
       }
       if (session != null && !intent.getStatus().equals("requires_capture")) {
-        return this; // Stripe cancels no other PaymentIntent of a session
+        return this; // Stripe cancels a session's PaymentIntent only in requires_capture
       }
       String intentId = intent.getId();
       StripePayment result = of(send(() -> client.v1().paymentIntents().cancel(intentId)));
@@ -109,7 +113,10 @@ record StripePayment(
     return metadata != null && fingerprint.equals(metadata.get(PaymentParams.FINGERPRINT));
   }
 
-  /** Retries for at most three seconds if Stripe limits the rate, which the SDK does not. */
+  /**
+   * Sends a request, and retries rate-limit errors for up to three seconds, because the SDK does
+   * not retry them.
+   */
   private static <T> T send(Request<T> request) throws StripeException {
     for (int retry = 0; ; retry++) {
       try {

@@ -59,7 +59,7 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
             .setApiKey(settings.apiKey)
             .setApiBase(settings.apiBase)
             .setConnectTimeout(5_000)
-            .setReadTimeout(20_000) // three attempts end well within the refund lease
+            .setReadTimeout(20_000) // keeps three attempts within the refund lease
             .setMaxNetworkRetries(2)
             .build();
     currency = StripeCurrency.of(shopCurrency);
@@ -324,11 +324,14 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
       return stripe;
     }
 
-    /** Returns null for a mock, and for a decorator that hides the engine's maintenance. */
+    /**
+     * Returns the engine's maintenance settings, or null if the engine is a mock or a decorator
+     * that does not forward {@code maintenance()}.
+     */
     private static @Nullable MaintenanceSettings maintenanceOf(OrderingEngine engine) {
       try {
         Maintenance maintenance = engine.maintenance();
-        if (maintenance.equals(engine.maintenance())) { // the default method returns a new one
+        if (maintenance.equals(engine.maintenance())) { // false for the interface's default method
           return MaintenanceSettings.of(maintenance);
         }
       } catch (RuntimeException e) {

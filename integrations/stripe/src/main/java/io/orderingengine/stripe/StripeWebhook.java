@@ -27,8 +27,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles webhooks. It takes only the id of the PaymentIntent from an event, and records all that
- * Stripe's API reports for that payment. The event's API version, its order and its repetitions
+ * Handles Stripe webhooks. An event is used only to identify the PaymentIntent, whose full state is
+ * then fetched from Stripe's API and recorded. API versions, delivery order and duplicate events
  * therefore do not matter. Thread-safe.
  */
 final class StripeWebhook {
@@ -43,7 +43,10 @@ final class StripeWebhook {
           "payment_intent\\.succeeded|charge\\.(captured|refund.*|dispute\\..*)|refund\\..*"
               + "|checkout\\.session\\.(completed|async_payment_succeeded)");
 
-  /** An event's type, and the id of its PaymentIntent or, in a thin event, of its own object. */
+  /**
+   * An event's type and the id to look up. The id is the PaymentIntent's id or, for a Stripe thin
+   * event, the related object's id.
+   */
   private record Subject(String type, String id) {}
 
   private final OrderingEngine engine;
@@ -63,7 +66,10 @@ final class StripeWebhook {
     this.isLive = isLive;
   }
 
-  /** Returns the metadata of an order's payment. The time tells apart orders with the same id. */
+  /**
+   * Returns the metadata that links a payment to its order. The creation time distinguishes orders
+   * that have the same id in different databases.
+   */
   Map<String, String> metadata(Order order) {
     return Map.of(SHOP, shop, ORDER, order.id().toString(), PLACED, order.createdAt().toString());
   }
@@ -79,7 +85,8 @@ final class StripeWebhook {
       Webhook.Signature.verifyHeader(
           payload, Objects.requireNonNullElse(signature, ""), secret, Webhook.DEFAULT_TOLERANCE);
       subject = subject(JsonParser.parseString(payload).getAsJsonObject());
-    } catch (SignatureVerificationException | RuntimeException e) { // such as for the header "t=x"
+    } catch (SignatureVerificationException
+        | RuntimeException e) { // unchecked for a header like "t=x"
       refused.warnOrDebug("refused a Stripe webhook; check the webhook secret and the clock: " + e);
       return 400;
     }
@@ -148,7 +155,10 @@ final class StripeWebhook {
     return api.charges().retrieve(id).getPaymentIntent();
   }
 
-  /** Throws if the transaction that places the order may still be open. */
+  /**
+   * Returns the order that a PaymentIntent belongs to. Throws if the order is missing but may still
+   * be uncommitted, so that Stripe retries the webhook.
+   */
   private Optional<Order> orderOf(PaymentIntent intent) {
     Map<String, String> metadata = Objects.requireNonNullElse(intent.getMetadata(), Map.of());
     OrderId id = orderId(metadata.getOrDefault(ORDER, ""));
@@ -176,7 +186,10 @@ final class StripeWebhook {
     }
   }
 
-  /** Logs what the ledger can never accept, because a retry would not help. */
+  /**
+   * Records the payment's events. Events that the ledger can never accept are logged and skipped,
+   * because a retry would not help.
+   */
   private void record(OrderId order, PaymentIntent intent, String type) throws StripeException {
     String problem = "payment " + intent.getId() + " of order " + order + " needs an operator: ";
     if (!events.currency().code().equals(intent.getCurrency())) {

@@ -22,8 +22,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The webhook endpoint. It handles an event, and then passes it on if the application has its own
- * endpoint at the same path. Thread-safe.
+ * The servlet filter that serves the webhook endpoint. After handling an event, it forwards the
+ * request if the application has its own endpoint at the same path. Thread-safe.
  */
 record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndpoint)
     implements Filter {
@@ -46,7 +46,7 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
     }
   }
 
-  /** A request whose body can be read again. */
+  /** A request wrapper that serves the already consumed body from a buffer. */
   private static final class Replayed extends HttpServletRequestWrapper {
     private final ByteArrayInputStream body;
 
@@ -91,7 +91,10 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
     }
   }
 
-  /** A response that keeps its status 200 if the application's security rejects the request. */
+  /**
+   * A response wrapper that keeps the status 200 if the application's security filters reject the
+   * forwarded request.
+   */
   private static final class Acknowledged extends HttpServletResponseWrapper {
     Acknowledged(HttpServletResponse response) {
       super(response);

@@ -12,7 +12,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Measures how long abandoned orders take to expire. Runs only if named: see performance.md. */
+/**
+ * Measures how long abandoned orders take to expire. It runs only when selected explicitly; see
+ * docs/performance.md.
+ */
 final class AbandonedOrdersBenchmark extends StripeFixture {
   private static final int ORDERS = Integer.getInteger("orders", 10_000);
   private static final int PER_SECOND = Integer.getInteger("rate", 100);

@@ -22,7 +22,7 @@ final class CheckoutTest extends StripeFixture {
         "checkout.session.completed",
         "checkout.session.async_payment_succeeded"
       })
-  void paymentIsRecordedAndRefundedUnderItsIntent(String type) throws Exception {
+  void sessionPaymentIsRecordedAndRefundedByPaymentIntentId(String type) throws Exception {
     String payment = account.complete(url(), "succeeded");
     deliver(type, payment);
     assertPaidWithoutRefund();
@@ -35,7 +35,7 @@ final class CheckoutTest extends StripeFixture {
   }
 
   @Test
-  void reloadReturnsSamePageUntilAmountChanges() throws Exception {
+  void repeatedCallReturnsSameUrlUntilAmountChanges() throws Exception {
     String first = url();
     account.forgetKeys();
     assertThat(url()).isEqualTo(first);
@@ -45,7 +45,7 @@ final class CheckoutTest extends StripeFixture {
   }
 
   @Test
-  void optionsCannotChangeLinesOrDropMetadata() throws Exception {
+  void customOptionsCannotOverrideLineItemsOrMetadata() throws Exception {
     var line = SessionCreateParams.LineItem.builder().setPrice("price_1").build();
     var intent = SessionCreateParams.PaymentIntentData.builder().putMetadata("own", "1").build();
     String url =
@@ -61,7 +61,7 @@ final class CheckoutTest extends StripeFixture {
   }
 
   @Test
-  void switchingBetweenIntentAndSessionLeavesOnePayable() throws Exception {
+  void switchingBetweenIntentAndSessionCancelsPreviousPayment() throws Exception {
     for (int i = 0; i < 12; i++) {
       charge(0);
       assertThat(sessions()).doesNotContain("open");
@@ -72,14 +72,14 @@ final class CheckoutTest extends StripeFixture {
   }
 
   @Test
-  void sessionThatStripeExpiredIsReplaced() throws Exception {
+  void expiredSessionIsReplaced() throws Exception {
     String first = url();
     account.set(engine.payments().openPayments(order).get(0), "status", "expired");
     assertThat(url()).isNotEqualTo(first);
   }
 
   @Test
-  void expiryExpiresSession() throws Exception {
+  void orderExpiryAlsoExpiresStripeSession() throws Exception {
     url();
     passDeadline();
     assertThat(sessions()).containsExactly("expired");
@@ -87,7 +87,7 @@ final class CheckoutTest extends StripeFixture {
   }
 
   @Test
-  void customerWhoOvertakesExpiryKeepsOrder() throws Exception {
+  void paymentRacingWithSessionExpiryPaysOrder() throws Exception {
     String url = url();
     account.before("/expire", () -> account.complete(url, "succeeded"));
     passDeadline();
@@ -96,7 +96,7 @@ final class CheckoutTest extends StripeFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"processing", "requires_action", "requires_capture"})
-  void delayedPaymentKeepsOrderAndBlocksSecondPage(String status) throws Exception {
+  void delayedPaymentPreventsOrderExpiryAndSecondSession(String status) throws Exception {
     String payment = account.complete(url(), status);
     deliver("checkout.session.completed", payment);
     for (int day = 0; day < 5; day++) {
@@ -110,14 +110,14 @@ final class CheckoutTest extends StripeFixture {
   }
 
   @Test
-  void failedDelayedPaymentAllowsNewPage() throws Exception {
+  void failedDelayedPaymentAllowsNewSession() throws Exception {
     account.complete(url(), PAYABLE);
     url();
     assertThat(sessions()).containsExactly("open", "complete");
   }
 
   @Test
-  void cancellationReleasesHold() throws Exception {
+  void orderCancellationReleasesAuthorizationHold() throws Exception {
     account.complete(url(), "requires_capture");
     engine.orders().cancel(order).orElseThrow();
     runMaintenanceAfter(Duration.ofSeconds(1));

@@ -15,9 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Keeps the public API of the starter and of this module in {@code docs/api/integrations}, where
- * {@code ReleasedApiTest} reads it. Both modules are built after {@code PublicApiTest} has run. To
- * accept a change, run this test with {@code -Dapi.accept}, and commit the files.
+ * Compares the public API of the starter and of this module with the snapshots in {@code
+ * docs/api/integrations}, which {@code ReleasedApiTest} also reads. {@code PublicApiTest} cannot
+ * cover these two modules, because it runs before they are built. To accept a change, run this test
+ * with {@code -Dapi.accept}, and commit the files.
  */
 class IntegrationsApiTest {
   private static final Path FOLDER = Path.of("..", "..", "docs", "api", "integrations");
@@ -25,7 +26,7 @@ class IntegrationsApiTest {
 
   @ParameterizedTest
   @CsvSource({"spring-boot-starter, io.orderingengine.spring", "stripe, io.orderingengine.stripe"})
-  void apiIsAsReviewed(String folder, String module) throws IOException {
+  void publicApiMatchesCommittedSnapshot(String folder, String module) throws IOException {
     String api = describe(Path.of("..", folder, "target", "classes"));
     Path file = FOLDER.resolve(module + ".txt");
     if (System.getProperty("api.accept") != null) {
@@ -55,7 +56,7 @@ class IntegrationsApiTest {
     return text.toString().lines().filter(line -> !line.startsWith("Compiled from")).toList();
   }
 
-  /** Returns a type in the format of the other files in {@code docs/api}. */
+  /** Formats a type like the other snapshot files in {@code docs/api}. */
   private static String block(List<String> lines) {
     String name = lines.get(0).replaceFirst(".*?(?:class|interface) ([\\w.$]+).*", "$1");
     String members =

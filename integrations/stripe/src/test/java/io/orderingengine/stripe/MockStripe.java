@@ -28,7 +28,10 @@ import java.util.concurrent.locks.LockSupport;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** One Stripe account on loopback, with idempotency keys, paged lists and faults. Thread-safe. */
+/**
+ * A mock Stripe account on loopback, with idempotency keys, paginated lists and injectable faults.
+ * Thread-safe.
+ */
 public final class MockStripe implements AutoCloseable {
   public static final String API_KEY = "sk_live_mock";
   public static final String SECRET = "whsec_mock";
@@ -70,7 +73,10 @@ public final class MockStripe implements AutoCloseable {
     return "http://localhost:" + server.getAddress().getPort();
   }
 
-  /** Returns an event in an old API version, whose object has only ids. */
+  /**
+   * Returns the JSON of a webhook event in an old API version. Its object contains little more than
+   * ids.
+   */
   public static String event(String type, String payment) {
     String object =
         type.startsWith("payment_intent.")
@@ -94,7 +100,10 @@ public final class MockStripe implements AutoCloseable {
     }
   }
 
-  /** Adds an object, and returns its id. */
+  /**
+   * Adds a Stripe object whose type is given by an id prefix such as {@code pi}, and returns its
+   * id.
+   */
   public synchronized String add(String prefix, Map<String, ?> fields) {
     Map<String, Object> object = new HashMap<>(fields);
     String id = prefix + "_" + (objects.size() + 1);
@@ -123,7 +132,7 @@ public final class MockStripe implements AutoCloseable {
     find(id).put(field, value);
   }
 
-  /** Returns a field of all objects of a kind, newest first. */
+  /** Returns one field's value from every object of the given type, newest first. */
   public synchronized List<Object> all(String kind, String field) {
     return objects.stream()
         .filter(o -> kind.equals(o.get("object")))
@@ -131,7 +140,7 @@ public final class MockStripe implements AutoCloseable {
         .toList();
   }
 
-  /** Fails the next request whose method and address contain the text. */
+  /** Fails the next request whose HTTP method and URI contain the text {@code request}. */
   synchronized void failNext(String request, int status) {
     faults.put(request, status);
   }
@@ -140,7 +149,10 @@ public final class MockStripe implements AutoCloseable {
     refundStatus = status;
   }
 
-  /** Responds to new refund requests with an error, which is saved under their keys. */
+  /**
+   * Makes new refund requests fail with this error, which is also replayed for their idempotency
+   * keys.
+   */
   synchronized void refuseRefunds(int status, String type, String code, String param) {
     var error = Map.of("type", type, "code", code, "param", param, "message", "mock " + code);
     refusal = new Response(status, gson.toJson(Map.of("error", error)));
@@ -162,7 +174,10 @@ public final class MockStripe implements AutoCloseable {
     losesRefundResponses = true;
   }
 
-  /** Runs an action before the next request whose method and address contain the text. */
+  /**
+   * Runs an action before the next request whose HTTP method and URI contain the text {@code
+   * request}.
+   */
   void before(String request, Runnable action) {
     hooks.put(request, action);
   }
@@ -184,7 +199,7 @@ public final class MockStripe implements AutoCloseable {
     return find(id).get(field);
   }
 
-  /** Gives a PaymentIntent a status, as the customer or the bank does. */
+  /** Sets a PaymentIntent's status, to simulate an action of the customer or the bank. */
   synchronized void advance(String intent, String status) {
     set(intent, "status", status);
     if (status.equals("succeeded")) {
@@ -228,7 +243,8 @@ public final class MockStripe implements AutoCloseable {
           .forEach(Runnable::run);
       Response response = respond(exchange);
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(latencyMillis));
-      // As for a saved 500. Only a 502 makes the SDK retry, which takes half a second.
+      // Allows SDK retries, which take half a second, only for a 502. Stripe also disables retries
+      // for a 500 that it stored under an idempotency key.
       exchange.getResponseHeaders().add("Stripe-Should-Retry", "" + (response.status() == 502));
       byte[] body = response.body().getBytes(UTF_8);
       exchange.sendResponseHeaders(response.status(), body.length);
@@ -282,7 +298,10 @@ public final class MockStripe implements AutoCloseable {
     return fields;
   }
 
-  /** Confirms or cancels a PaymentIntent, or expires a session, where Stripe allows it. */
+  /**
+   * Confirms or cancels a PaymentIntent, or expires a session. Returns an error if Stripe forbids
+   * the action in the current status.
+   */
   private Response act(String id, String action, Map<String, String> params) {
     String status = (String) get(id, "status");
     boolean isPayable =

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class OpenIntentsTest extends StripeFixture {
   @ParameterizedTest
   @ValueSource(strings = {"processing", "requires_capture"})
-  void paymentInProgressKeepsOrderForDays(String status) throws Exception {
+  void paymentInProgressPreventsOrderExpiryForDays(String status) throws Exception {
     String payment = charge(0);
     account.advance(payment, status);
     for (int day = 0; day < 5; day++) {
@@ -57,7 +57,7 @@ final class OpenIntentsTest extends StripeFixture {
   }
 
   @Test
-  void expiryCancelsIntentDespiteRateLimit() throws Exception {
+  void orderExpiryCancelsIntentDespiteRateLimit() throws Exception {
     charge(0);
     account.failNext("/cancel", 429);
     passDeadline();
@@ -67,7 +67,7 @@ final class OpenIntentsTest extends StripeFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"requires_action", "requires_capture"})
-  void cancellationCancelsIntentAndReleasesHold(String status) throws Exception {
+  void orderCancellationCancelsIntentAndReleasesHold(String status) throws Exception {
     account.advance(charge(0), status);
     engine.orders().cancel(order).orElseThrow();
     runMaintenanceAfter(Duration.ofSeconds(1));
@@ -75,7 +75,7 @@ final class OpenIntentsTest extends StripeFixture {
   }
 
   @Test
-  void debitOfCancelledOrderIsRefundedOnceItSucceeds() throws Exception {
+  void debitSucceedingAfterOrderCancellationIsRefunded() throws Exception {
     String payment = charge(0);
     account.advance(payment, "processing");
     engine.orders().cancel(order).orElseThrow();
@@ -87,7 +87,7 @@ final class OpenIntentsTest extends StripeFixture {
   }
 
   @Test
-  void customerWhoOvertakesCancellationKeepsOrder() throws Exception {
+  void paymentRacingWithIntentCancellationPaysOrder() throws Exception {
     String payment = charge(0);
     account.before("/cancel", () -> account.advance(payment, "succeeded"));
     passDeadline();
@@ -95,7 +95,7 @@ final class OpenIntentsTest extends StripeFixture {
   }
 
   @Test
-  void outageKeepsOrder() throws Exception {
+  void stripeOutagePostponesOrderExpiry() throws Exception {
     charge(1_000);
     account.failNext("GET", 503);
     shop.clock().advance(Duration.ofHours(1));
@@ -105,14 +105,14 @@ final class OpenIntentsTest extends StripeFixture {
   }
 
   @Test
-  void reloadAfterKeyExpiryReturnsSameIntent() throws Exception {
+  void repeatedCallReturnsSameIntentAfterIdempotencyKeyExpires() throws Exception {
     String payment = charge(0);
     account.forgetKeys();
     assertThat(charge(0)).isEqualTo(payment);
   }
 
   @Test
-  void couponReplacesIntent() throws Exception {
+  void applyingCouponReplacesIntentWithLowerAmount() throws Exception {
     charge(0);
     var coupon = shop.coupon(engine.users().find(current().userId()).orElseThrow(), 300);
     engine.orders().applyCoupon(order, coupon.id()).orElseThrow();
@@ -128,7 +128,7 @@ final class OpenIntentsTest extends StripeFixture {
     "processing, /cancel",
     "succeeded, /cancel"
   })
-  void noSecondIntentStartsBesideMoney(String status, String step) throws Exception {
+  void noNewIntentIsCreatedIfFirstIsPaidOrInProgress(String status, String step) throws Exception {
     String payment = charge(0);
     engine.orders().payFromBalance(order, Money.of(300)).orElseThrow();
     account.before(step, () -> account.advance(payment, status));
@@ -139,7 +139,7 @@ final class OpenIntentsTest extends StripeFixture {
   }
 
   @Test
-  void declinedCardIsFollowedByAnother() throws Exception {
+  void declinedIntentCanBePaidWithAnotherCard() throws Exception {
     assertThatThrownBy(() -> confirm("pm_declined")).isInstanceOf(CardException.class);
     assertThat(confirm("pm_good").orElseThrow().getStatus()).isEqualTo("succeeded");
     assertThat(confirm("pm_third")).isEmpty();
@@ -148,7 +148,7 @@ final class OpenIntentsTest extends StripeFixture {
   }
 
   @Test
-  void intentIsOpenBeforeItIsConfirmed() throws Exception {
+  void intentIsRecordedAsOpenBeforeConfirmation() throws Exception {
     List<String> open = new CopyOnWriteArrayList<>();
     account.before("/confirm", () -> open.addAll(engine.payments().openPayments(order)));
     String payment = confirm("pm_good").orElseThrow().getId();
@@ -163,7 +163,7 @@ final class OpenIntentsTest extends StripeFixture {
   }
 
   @Test
-  void crashBeforeOpenChargesNothing() throws Exception {
+  void storeFailureBeforeIntentIsRecordedChargesNothing() throws Exception {
     account.before("POST", () -> shop.store().goDown());
     assertThatThrownBy(() -> confirm("pm_good")).isInstanceOf(RuntimeException.class);
     assertThat(intents()).containsExactly(PAYABLE);
@@ -172,10 +172,13 @@ final class OpenIntentsTest extends StripeFixture {
     assertThat(intents()).containsExactly("succeeded");
   }
 
-  /** The other process runs entirely between two steps of this one. */
+  /**
+   * A second instance creates its payment just before the first instance's request {@code step} is
+   * served.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"POST", "GET"})
-  void twoProcessesLeaveOnePayableIntent(String step) throws Exception {
+  void racingInstancesLeaveOnlyOnePayableIntent(String step) throws Exception {
     StripePayments other = settings().build(engine);
     account.before(
         step,
@@ -202,7 +205,7 @@ final class OpenIntentsTest extends StripeFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"maintenance", "payments", "maintenance|payments"})
-  void decoratorWithDefaultMethodsKeepsWorking(String defaults) throws Exception {
+  void engineDecoratorRelyingOnDefaultMethodsIsSupported(String defaults) throws Exception {
     InvocationHandler decorator =
         (proxy, method, arguments) ->
             method.getName().matches(defaults)

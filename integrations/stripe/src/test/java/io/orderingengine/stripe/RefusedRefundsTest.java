@@ -31,7 +31,7 @@ final class RefusedRefundsTest extends StripeFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"bank-1", "pi_of_another_account"})
-  void cardIsRefundedAndForeignPaymentNeedsOperator(String foreign) throws Exception {
+  void cancellationRefundsCardAndLeavesNonStripePaymentToOperator(String foreign) throws Exception {
     OrderId mixed = place(shop, 2_000);
     engine.payments().record(mixed, PaymentEvent.received(foreign, Money.of(1_200))).orElseThrow();
     String card = stripe.createPaymentIntent(mixed).orElseThrow().getId();
@@ -53,8 +53,7 @@ final class RefusedRefundsTest extends StripeFixture {
 
   @ParameterizedTest
   @CsvSource({"400, invalid_request_error, charge_disputed", "402, card_error, card_declined"})
-  void refusedRefundIsSentOnceTheCauseIsFixed(int status, String type, String code)
-      throws Exception {
+  void refusedRefundSucceedsOnRetry(int status, String type, String code) throws Exception {
     pay();
     cancel();
     account.refuseRefunds(status, type, code, "");
@@ -68,7 +67,7 @@ final class RefusedRefundsTest extends StripeFixture {
   }
 
   @Test
-  void refundThatFailsAtOnceIsSentOnceTheCauseIsFixed() throws Exception {
+  void refundCreatedWithFailedStatusSucceedsOnRetry() throws Exception {
     pay();
     cancel();
     account.createRefundsAs("failed");
@@ -91,8 +90,8 @@ final class RefusedRefundsTest extends StripeFixture {
     "429, invalid_request_error, lock_timeout, ''",
     "500, api_error, '', ''"
   })
-  void ambiguousErrorKeepsTheKey(int status, String type, String code, String param)
-      throws Exception {
+  void ambiguousErrorIsRetriedWithSameIdempotencyKey(
+      int status, String type, String code, String param) throws Exception {
     pay();
     cancel();
     account.refuseRefunds(status, type, code, param);
@@ -102,7 +101,7 @@ final class RefusedRefundsTest extends StripeFixture {
   }
 
   @Test
-  void directCallsStillThrowStripesException() throws Exception {
+  void directCallsThrowUntranslatedStripeException() throws Exception {
     var request = new RefundRequest(order, pay(), Money.of(500), RepaymentReason.REFUND, "key");
     account.refuseRefunds(400, INVALID, "charge_disputed", "");
     assertThatThrownBy(() -> stripe.refund(request)).isInstanceOf(InvalidRequestException.class);

@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 
-/** A shop in US dollars with one unpaid order of 1,000, and its Stripe account. */
+/**
+ * The base class of the Stripe tests, with a mock Stripe account and a US dollar shop that has one
+ * unpaid order of 1,000.
+ */
 abstract class StripeFixture {
   static final String SUCCEEDED = "payment_intent.succeeded";
   static final String PAYABLE = "requires_payment_method";
@@ -66,7 +69,10 @@ abstract class StripeFixture {
     return shop.engine().orders().place(cart, UUID.randomUUID().toString()).orElseThrow().id();
   }
 
-  /** Lets Stripe receive an amount for the order, without a webhook. */
+  /**
+   * Returns the id of the order's PaymentIntent, which is created if necessary. A positive amount
+   * marks it as succeeded with that amount, without sending a webhook.
+   */
   final String charge(long amount) throws Exception {
     String payment = stripe.createPaymentIntent(order).orElseThrow().getId();
     if (amount > 0) {

@@ -26,7 +26,7 @@ import org.springframework.core.env.MapPropertySource;
 
 final class StripePaymentsTest extends StripeFixture {
   @Test
-  void paymentIntentIsIdempotentAndForAmountDue() throws Exception {
+  void paymentIntentIsReusedUntilAmountDueChanges() throws Exception {
     assertThat(charge(0)).isEqualTo(charge(0));
     engine.orders().payFromBalance(order, Money.of(300)).orElseThrow();
     var intent =
@@ -39,7 +39,7 @@ final class StripePaymentsTest extends StripeFixture {
   }
 
   @Test
-  void sameAmountDueAgainGetsNewPaymentIntent() throws Exception {
+  void amountDueAfterChargebackGetsNewPaymentIntent() throws Exception {
     String payment = pay();
     assertThat(stripe.createPaymentIntent(order)).isEmpty();
     dispute(payment, "lost", List.of(move(-1_000, "usd")));
@@ -72,7 +72,7 @@ final class StripePaymentsTest extends StripeFixture {
   }
 
   @Test
-  void rateLimitIsThrown() throws Exception {
+  void rateLimitOnCreationIsPropagatedToCaller() throws Exception {
     account.failNext("POST", 429);
     assertThatThrownBy(() -> charge(0)).isInstanceOf(RateLimitException.class);
     assertThat(stripe.createPaymentIntent(order)).isPresent();
@@ -88,7 +88,7 @@ final class StripePaymentsTest extends StripeFixture {
     "UGX, 100000",
     "MGA, 10"
   })
-  void amountsAreInStripesUnit(String code, long atStripe) throws Exception {
+  void amountsAreConvertedToStripeUnits(String code, long atStripe) throws Exception {
     stripe = settings().currency(Currency.getInstance(code)).build(engine);
     String payment = charge(atStripe);
     deliver(SUCCEEDED, payment);
@@ -102,7 +102,7 @@ final class StripePaymentsTest extends StripeFixture {
   }
 
   @Test
-  void fractionOfAriaryIsRefused() {
+  void fractionalMalagasyAriaryAmountIsRejected() {
     stripe = settings().currency(Currency.getInstance("MGA")).build(engine);
     OrderId odd = place(shop, 1_050);
     assertThatThrownBy(() -> stripe.createPaymentIntent(odd)).hasMessageContaining("whole ariary");
@@ -164,7 +164,7 @@ final class StripePaymentsTest extends StripeFixture {
   }
 
   @Test
-  void malformedSecretIsRefusedWithoutShowingIt() {
+  void malformedSecretIsRejectedAndOmittedFromMessage() {
     assertThatThrownBy(() -> settings().apiKey("pk_live_hidden").build(engine))
         .hasMessageContaining("API key")
         .hasMessageNotContaining("hidden");
@@ -175,7 +175,7 @@ final class StripePaymentsTest extends StripeFixture {
 
   @ParameterizedTest
   @CsvSource({"api-key,", "webhook-secret,", "currency,", "currency, dollar"})
-  void startupNamesMissingProperty(String name, String value) {
+  void startupErrorIncludesNameOfMissingProperty(String name, String value) {
     String prefix = "ordering-engine.stripe.";
     Map<String, Object> properties = new HashMap<>();
     properties.put(prefix + "api-base", account.url());
@@ -191,7 +191,7 @@ final class StripePaymentsTest extends StripeFixture {
   }
 
   @Test
-  void switchedOffModuleNeedsNoSettings() {
+  void disabledModuleNeedsNoProperties() {
     try (var context = context(Map.of("ordering-engine.stripe.enabled", "false"))) {
       context.refresh();
       assertThat(context.getBeanNamesForType(StripePayments.class)).isEmpty();
@@ -199,7 +199,7 @@ final class StripePaymentsTest extends StripeFixture {
   }
 
   @Test
-  void lazyInitializationStillCreatesCloserAtStartup() {
+  void beanIsCreatedAtStartupDespiteLazyInitialization() {
     try (var context = context(Map.of())) {
       context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
       assertThatThrownBy(context::refresh).rootCause().hasMessageContaining("api-key");

@@ -80,7 +80,7 @@ final class WebhookTest extends StripeFixture {
   }
 
   @Test
-  void otherCurrencyIsNotRecorded() throws Exception {
+  void paymentInOtherCurrencyIsNotRecorded() throws Exception {
     String payment = charge(1_000);
     account.set(payment, "currency", "jpy");
     deliver(SUCCEEDED, payment);
@@ -89,14 +89,14 @@ final class WebhookTest extends StripeFixture {
   }
 
   @Test
-  void partialCaptureCountsAmountReceived() throws Exception {
+  void partialCaptureRecordsOnlyCapturedAmount() throws Exception {
     deliver(SUCCEEDED, charge(600));
     assertThat(due()).isEqualTo(400);
     assertThat(stripe.createPaymentIntent(order).orElseThrow().getAmount()).isEqualTo(400);
   }
 
   @Test
-  void uncapturedRemainderIsNoRefund() throws Exception {
+  void uncapturedRemainderIsNotRecordedAsRefund() throws Exception {
     String payment = charge(600);
     var reversal = Map.of("id", "txn_1", "reporting_category", "partial_capture_reversal");
     account.set(refund(payment, 400, "succeeded"), "balance_transaction", reversal);
@@ -106,7 +106,7 @@ final class WebhookTest extends StripeFixture {
   }
 
   @Test
-  void releasedAuthorizationIsNoRefund() throws Exception {
+  void releasedAuthorizationIsNotRecordedAsRefund() throws Exception {
     String payment = charge(0);
     refund(payment, 1_000, "succeeded");
     deliver("charge.refunded", payment);
@@ -115,14 +115,14 @@ final class WebhookTest extends StripeFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {SUCCEEDED, "refund.created", "charge.dispute.funds_withdrawn"})
-  void foreignPaymentIsIgnored(String type) throws Exception {
+  void paymentUnrelatedToAnyOrderIsIgnored(String type) throws Exception {
     String invoice =
         account.add("pi", Map.of("amount", 1_000, "amount_received", 1_000, "currency", "usd"));
     refund(invoice, 300, "succeeded");
     dispute(invoice, "lost", List.of(move(-1_000, "usd")));
     deliver(type, invoice);
     deliver(type, "pi_of_connected_account");
-    deliver("refund.created", null); // of a charge without a PaymentIntent
+    deliver("refund.created", null); // a charge without a PaymentIntent
     assertThat(engine.payments().history(order)).isEmpty();
   }
 
@@ -142,7 +142,7 @@ final class WebhookTest extends StripeFixture {
   }
 
   @Test
-  void unknownOrderIsRetriedOnlyWhileItsTransactionMayBeOpen() throws Exception {
+  void webhookForUnknownOrderIsRetriedOnlyWhilePaymentIsRecent() throws Exception {
     String payment = charge(1_000);
     try (TestShop empty = TestShop.open()) {
       stripe = settings().build(empty.engine());
@@ -153,7 +153,7 @@ final class WebhookTest extends StripeFixture {
   }
 
   @Test
-  void paymentRecordedByApplicationIsFollowed() throws Exception {
+  void refundOfManuallyRecordedPaymentIsRecorded() throws Exception {
     String payment =
         account.add("pi", Map.of("amount", 1_000, "amount_received", 1_000, "currency", "usd"));
     engine.payments().record(order, PaymentEvent.received(payment, Money.of(1_000))).orElseThrow();
@@ -170,7 +170,8 @@ final class WebhookTest extends StripeFixture {
     "pending, canceled, charge.refund.updated",
     "pending, failed, charge.refunded"
   })
-  void refundCountsUntilItFails(String before, String after, String type) throws Exception {
+  void refundIsRecordedAndUndoneWhenItFails(String before, String after, String type)
+      throws Exception {
     String payment = pay();
     String refund = refund(payment, 300, before);
     deliver("refund.created", payment);
@@ -192,7 +193,7 @@ final class WebhookTest extends StripeFixture {
   }
 
   @Test
-  void inquiryMovesNoMoney() throws Exception {
+  void disputeInquiryDoesNotReversePayment() throws Exception {
     String payment = pay();
     dispute(payment, "warning_needs_response", List.of());
     deliver("charge.dispute.created", payment);
@@ -202,7 +203,8 @@ final class WebhookTest extends StripeFixture {
 
   @ParameterizedTest
   @CsvSource({"usd, -1000, 300", "eur, -900, 270"})
-  void lostDisputeReinstatesOnlyTheRefund(String settled, long out, long back) throws Exception {
+  void lostDisputeReinstatesOnlyPreviouslyRefundedAmount(String settled, long out, long back)
+      throws Exception {
     String payment = pay();
     engine.orders().refund(order, Money.of(300), "goodwill").orElseThrow();
     assertThat(shop.runMaintenance().sentRefunds()).isEqualTo(1);
@@ -217,7 +219,7 @@ final class WebhookTest extends StripeFixture {
 
   @ParameterizedTest
   @CsvSource({"usd, -1000, 1000", "eur, -900, 880", "eur, -900, 920"})
-  void wonDisputeReturnsEverything(String settled, long out, long back) throws Exception {
+  void wonDisputeReinstatesFullAmount(String settled, long out, long back) throws Exception {
     String payment = pay();
     String dispute = dispute(payment, "needs_response", List.of(move(out, settled)));
     deliver("charge.dispute.funds_withdrawn", payment);
@@ -231,7 +233,7 @@ final class WebhookTest extends StripeFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {SUCCEEDED, "refund.failed", "charge.dispute.funds_reinstated"})
-  void anyEventMayComeFirstAndTwice(String first) throws Exception {
+  void eventOrderAndDuplicatesDoNotAffectResult(String first) throws Exception {
     String payment = charge(1_000);
     refund(payment, 200, "failed");
     refund(payment, 300, "succeeded");
@@ -246,7 +248,7 @@ final class WebhookTest extends StripeFixture {
   }
 
   @Test
-  void allPagesAreRead() throws Exception {
+  void allPagesOfRefundListAreRead() throws Exception {
     String payment = pay();
     for (int i = 0; i < 205; i++) {
       refund(payment, 1, "succeeded");
@@ -259,7 +261,7 @@ final class WebhookTest extends StripeFixture {
 
   @ParameterizedTest
   @CsvSource({"payment_intents, 429", "payment_intents, 401", "refunds, 500", "disputes, 503"})
-  void stripeFailureAsksForRetry(String request, int status) throws Exception {
+  void stripeApiFailureReturns503(String request, int status) throws Exception {
     String payment = charge(1_000);
     account.failNext(request, status);
     assertThat(send(MockStripe.event(SUCCEEDED, payment))).isEqualTo(503);
@@ -269,7 +271,7 @@ final class WebhookTest extends StripeFixture {
 
   @ParameterizedTest
   @CsvSource({"403, 200", "503, 503"})
-  void paymentIsRecordedWithoutItsDisputes(int failure, int response) throws Exception {
+  void paymentIsRecordedEvenIfListingDisputesFails(int failure, int response) throws Exception {
     String payment = charge(1_000);
     account.failNext("disputes", failure);
     assertThat(send(MockStripe.event(SUCCEEDED, payment))).isEqualTo(response);
@@ -279,7 +281,7 @@ final class WebhookTest extends StripeFixture {
   }
 
   @Test
-  void keyWithoutDisputePermissionClosesAndRefunds() throws Exception {
+  void closingAndRefundingWorkWithoutDisputePermission() throws Exception {
     charge(1_000);
     account.failNext("disputes", 403);
     passDeadline();
@@ -345,7 +347,7 @@ final class WebhookTest extends StripeFixture {
   }
 
   @Test
-  void storeFailureAsksForRetry() throws Exception {
+  void storeFailureReturns503() throws Exception {
     String payment = charge(1_000);
     shop.store().goDown();
     assertThat(send(MockStripe.event(SUCCEEDED, payment))).isEqualTo(503);
@@ -355,7 +357,7 @@ final class WebhookTest extends StripeFixture {
   }
 
   @Test
-  void rejectedEventIsAcknowledged() throws Exception {
+  void eventRejectedByLedgerIsAcknowledged() throws Exception {
     String payment = pay();
     String refund = refund(payment, 300, "succeeded");
     engine

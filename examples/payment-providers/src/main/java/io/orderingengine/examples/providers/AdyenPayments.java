@@ -42,24 +42,28 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adyen's standard webhook and refunds. Create each payment with {@link #reference} and {@link
- * #amount}, pass each webhook to {@link #webhook}, and use this object as the refund handler.
+ * An Adyen integration that handles the standard webhook and sends refunds. Create each payment
+ * with {@link #reference} and {@link #amount}, pass each webhook to {@link #webhook}, and use this
+ * object as the refund handler.
  *
- * <p>An authorisation counts as money, whether it is captured at once or later. Multiple partial
- * captures and authorisation adjustments are not supported. Thread-safe.
+ * <p>An authorisation counts as a received payment, whether it is captured immediately or later.
+ * Multiple partial captures and authorisation adjustments are not supported. Thread-safe.
  */
 public final class AdyenPayments implements RefundHandler {
   private static final Logger LOGGER = System.getLogger(AdyenPayments.class.getName());
   private static final int MAX_BODY = 256 * 1024;
   private static final Pattern PSP_REFERENCE = Pattern.compile("[0-9A-Z]{16}");
 
-  /** The reversal id of a payment that is not collected. Several events may report that loss. */
+  /**
+   * The reversal id for a payment that is never collected. It is a constant because several Adyen
+   * events can report that outcome, and it must be counted once.
+   */
   private static final String VOID = "void";
 
-  /** The reversal id of the remainder that a partial capture releases. */
+  /** The reversal id for the authorised amount that a partial capture leaves uncaptured. */
   private static final String UNCAPTURED = "uncaptured";
 
-  /** The statuses of a malformed, forbidden or invalid request. */
+  /** The HTTP statuses of a malformed, forbidden or invalid request. */
   private static final Set<Integer> REFUSALS = Set.of(400, 403, 422);
 
   /** The error code of a request whose idempotency key was already processed or is in progress. */
@@ -80,7 +84,8 @@ public final class AdyenPayments implements RefundHandler {
   /**
    * Creates the integration for one merchant account.
    *
-   * @param api its client's environment determines whether live or test webhooks count
+   * @param api the modifications API; its client's environment determines whether live or test
+   *     webhooks are accepted
    * @param hmacKeys the webhook's HMAC key, and during a rotation also the previous key
    * @param shop 1 to 20 letters or digits, unique among the shops that share the merchant account
    */
@@ -179,7 +184,8 @@ public final class AdyenPayments implements RefundHandler {
     }
     Matcher reference = references.matcher(text(item.getMerchantReference()));
     boolean isOurs = reference.matches();
-    // A refund from the Customer Area can have any reference, so the payment decides first.
+    // A refund made in Adyen's Customer Area can have any merchant reference, so the order is
+    // looked up by its payment first.
     Optional<OrderId> order =
         Optional.ofNullable(item.getOriginalReference())
             .filter(payment -> !payment.isBlank())
@@ -210,8 +216,10 @@ public final class AdyenPayments implements RefundHandler {
   }
 
   /**
-   * Corrects events for the whole authorised amount that were recorded before its partial capture
-   * was reported. An expiry then concerned only the remainder, and a reversal only the rest.
+   * Returns events that correct double counting after a partial capture. An expiry or a
+   * cancel-or-refund that arrived before the capture's webhook was recorded with the full
+   * authorised amount. In fact, the expiry covered only the uncaptured part, and the refund only
+   * the captured part.
    */
   private static List<PaymentEvent> overlaps(String payment, List<PaymentEvent> history) {
     Money total = find(history, payment, PaymentEvent.Type.RECEIVED, payment);
@@ -233,7 +241,7 @@ public final class AdyenPayments implements RefundHandler {
     return corrections;
   }
 
-  /** The events that move money. */
+  /** The kinds of Adyen events that change the amount of a payment. */
   private enum Kind {
     AUTHORISATION,
     CAPTURE,
@@ -272,22 +280,23 @@ public final class AdyenPayments implements RefundHandler {
     String id = text(item.getPspReference());
     Money amount = money(item);
     Money known = find(history, payment, PaymentEvent.Type.RECEIVED, payment);
-    // A reversal is recorded with the authorised amount, but reported with the captured one.
+    // A full reversal is stored with the authorised amount, but Adyen reports the captured amount.
     boolean isReversal =
         known.isPositive() && find(history, payment, PaymentEvent.Type.REFUNDED, id).equals(known);
     Money refunded = isReversal ? known : amount;
     return switch (kind) {
-      // A partial capture may be reported before or after its authorisation.
+      // The webhook of a partial capture may arrive before or after the authorisation's webhook.
       case AUTHORISATION -> received(payment, amount, known.isPositive() ? known : amount, amount);
       case CAPTURE -> received(payment, known, amount, amount);
       case RECAPTURE -> List.of(PaymentEvent.reinstated(payment, VOID, amount));
       case FAILED_CAPTURE -> {
-        // The expiry of a partial capture's remainder may have taken the usual id.
+        // The VOID id may already be in use for the expiry of the uncaptured remainder.
         boolean isTaken =
             find(history, payment, PaymentEvent.Type.REVERSED, VOID).compareTo(amount) > 0;
         yield List.of(PaymentEvent.reversed(payment, isTaken ? "capture" : VOID, amount));
       }
-      // EXPIRE has the authorised amount, even if only the remainder of a capture has expired.
+      // EXPIRE carries the full authorised amount, even if only the uncaptured remainder has
+      // expired.
       case CANCELLATION ->
           find(history, payment, PaymentEvent.Type.REVERSED, UNCAPTURED).isPositive()
               ? List.of()
@@ -301,7 +310,10 @@ public final class AdyenPayments implements RefundHandler {
     };
   }
 
-  /** Returns the reversal first, so that the order is never ready to ship without the money. */
+  /**
+   * Returns the events for a received payment. The reversal of any uncaptured amount comes first,
+   * so that a partly paid order is never briefly ready to ship.
+   */
   private static List<PaymentEvent> received(
       String payment, Money authorised, Money captured, Money reported) {
     Money released = authorised.minus(captured);
@@ -311,7 +323,10 @@ public final class AdyenPayments implements RefundHandler {
         : List.of(received);
   }
 
-  /** Returns the payment of a modification or dispute, whose originalReference is optional. */
+  /**
+   * Returns the id of the payment that a modification or dispute belongs to. If Adyen omits {@code
+   * originalReference}, the payment is inferred from the order's ledger.
+   */
   private static String paymentOf(NotificationRequestItem item, List<PaymentEvent> history) {
     if (!text(item.getOriginalReference()).isBlank()) {
       return item.getOriginalReference();
@@ -343,8 +358,8 @@ public final class AdyenPayments implements RefundHandler {
   }
 
   /**
-   * Refunds a part of a payment, or reverses all of it. Adyen refuses to refund a payment that is
-   * not captured, but a reversal cancels or refunds it, whichever is possible.
+   * Sends a partial refund, or a reversal for the full amount. Adyen refuses to refund an
+   * uncaptured payment, whereas a reversal cancels or refunds the payment, whichever is possible.
    */
   @Override
   public String refund(RefundRequest request) throws ApiException, IOException {
@@ -384,7 +399,10 @@ public final class AdyenPayments implements RefundHandler {
     return Duration.ofDays(7);
   }
 
-  /** Returns a lease that outlasts two tries with the library's three timeouts of a minute each. */
+  /**
+   * Returns a lease that outlasts two attempts, each of which can run into the Adyen library's
+   * three one-minute timeouts.
+   */
   @Override
   public Duration lease() {
     return Duration.ofMinutes(10);
@@ -394,7 +412,7 @@ public final class AdyenPayments implements RefundHandler {
     return engine.payments().history(order).stream().map(RecordedPaymentEvent::event).toList();
   }
 
-  /** Returns the amount of a recorded event, or zero. */
+  /** Returns the amount of the matching ledger event, or zero if there is none. */
   private static Money find(
       List<PaymentEvent> history, String payment, PaymentEvent.Type type, String id) {
     return history.stream()

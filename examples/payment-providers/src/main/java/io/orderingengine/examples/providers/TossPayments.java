@@ -37,12 +37,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Toss Payments' confirmation, webhook and refunds, for a shop in won. Open the payment window with
- * {@link #newOrderId}, call {@link #confirm} from the success URL, pass each webhook to {@link
- * #webhook}, and use this object as the refund handler.
+ * A Toss Payments integration for a shop with prices in won. It confirms payments, handles webhooks
+ * and sends refunds. Open the payment window with {@link #newOrderId}, call {@link #confirm} from
+ * the success URL, pass each webhook to {@link #webhook}, and use this object as the refund
+ * handler.
  *
- * <p>Anyone can send a webhook, so its content only selects a payment. This class fetches that
- * payment with the secret key, and records how it differs from the ledger. Thread-safe.
+ * <p>Anyone can send a webhook, so its body is used only to identify a payment. This class fetches
+ * that payment with the secret key, and records the events that the ledger is missing. Thread-safe.
  */
 public final class TossPayments implements RefundHandler {
   private static final Logger LOGGER = System.getLogger(TossPayments.class.getName());
@@ -53,8 +54,8 @@ public final class TossPayments implements RefundHandler {
   private static final String REASON = "Refund ";
 
   /**
-   * The error codes of a cancellation that moved no money. Codes that an earlier cancellation can
-   * cause, such as {@code NOT_CANCELABLE_AMOUNT}, are no proof of that.
+   * The error codes which prove that a cancellation refunded nothing. Codes such as {@code
+   * NOT_CANCELABLE_AMOUNT} are excluded, because an earlier successful attempt can cause them.
    */
   private static final Set<String> REFUSALS =
       Set.of(
@@ -165,13 +166,14 @@ public final class TossPayments implements RefundHandler {
   }
 
   /**
-   * Confirms a payment with the parameters of the success URL, and records it. The call can be
-   * repeated. After a virtual account was issued, the returned order still awaits its payment.
+   * Confirms a payment with the parameters of the success URL, and records it. The call is safe to
+   * retry. If Toss has only issued a virtual account, the returned order still awaits payment.
    *
-   * @throws IllegalArgumentException if the parameters are not those of an amount that is due
+   * @throws IllegalArgumentException if the parameters do not match an order of this shop and its
+   *     amount due
    * @throws TossException if the payment has definitely failed; the customer may try another card
-   * @throws IOException of any other class if the outcome is unknown; a repeated call or the
-   *     webhook records it
+   * @throws IOException (other than {@code TossException}) if the outcome is unknown; a retry or
+   *     the webhook records the outcome
    */
   public Order confirm(String paymentKey, String orderId, long amount) throws IOException {
     Order order = orderOf(orderId).orElse(null);
@@ -257,8 +259,9 @@ public final class TossPayments implements RefundHandler {
   }
 
   /**
-   * Makes the ledger agree with Toss. A status can go back, and a concurrent call may have seen a
-   * newer one. So the ledger is read before the payment, and each change is checked by a new fetch.
+   * Records the events that bring the ledger in line with Toss. A payment can return to an earlier
+   * status, and a concurrent call may have recorded a newer status. Therefore the ledger is read
+   * before the payment is fetched, and the payment is fetched again after each change.
    *
    * @return the payment, or null if Toss has no such payment for the order
    */
@@ -299,15 +302,16 @@ public final class TossPayments implements RefundHandler {
     boolean isCounted = !known.isEmpty() && !isReversed;
     boolean isPaid = Set.of("DONE", "PARTIAL_CANCELED").contains(payment.status());
     List<PaymentEvent> events = new ArrayList<>();
-    // A cancelled payment holds nothing, and may never have had a deposit. Unless the ledger counts
-    // it already, it is left out. Refunds come first, so that no refund is sent twice.
+    // A cancelled payment has no money left, and may never have received a deposit, so it is
+    // skipped unless the ledger already counts it. Refunds are recorded before the payment, so that
+    // the engine does not send them again.
     if (isPaid || (isCounted && payment.status().equals("CANCELED"))) {
       cancels(payment).forEach(cancel -> events.add(event(key, cancel)));
       events.add(PaymentEvent.received(key, total));
       if (isReversed) {
         events.add(PaymentEvent.reinstated(key, "deposit-" + reversals, total));
       }
-    } else if (isCounted) { // the bank has taken a deposit back
+    } else if (isCounted) { // the bank has reversed a deposit
       events.add(PaymentEvent.reversed(key, "deposit-" + (reversals + 1), total));
     }
     return events.stream().filter(event -> !known.contains(event.withRefundKey(null))).toList();
@@ -332,7 +336,10 @@ public final class TossPayments implements RefundHandler {
         reason.startsWith(REASON) ? reason.substring(REASON.length()) : null);
   }
 
-  /** Cancels an amount. The reason contains the key, which identifies the cancellation later. */
+  /**
+   * Refunds an amount by cancelling it at Toss. The cancellation reason contains the idempotency
+   * key, so that the cancellation can be matched to this request later.
+   */
   @Override
   public String refund(RefundRequest request) throws IOException {
     String paymentKey = request.paymentId();
@@ -368,7 +375,10 @@ public final class TossPayments implements RefundHandler {
     }
   }
 
-  /** Records the payment's events itself, as a webhook does, and so returns no further events. */
+  /**
+   * Records the payment's missing events directly, as the webhook does, and therefore returns an
+   * empty list. Returns an empty optional if the payment is unknown.
+   */
   @Override
   public Optional<List<PaymentEvent>> events(String paymentId) throws IOException {
     Order order = engine.orders().findByPaymentReference(paymentId).orElse(null);

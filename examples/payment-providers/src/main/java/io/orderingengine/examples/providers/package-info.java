@@ -1,4 +1,7 @@
-/** Payment providers. Each class is complete, and can be copied without the other. */
+/**
+ * Example integrations for Adyen and Toss Payments. Each class is self-contained, and can be copied
+ * on its own.
+ */
 @NullMarked
 package io.orderingengine.examples.providers;
 

@@ -109,14 +109,14 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void previousKeyIsAcceptedDuringRotation() throws IOException {
+  void previousHmacKeyIsAcceptedDuringRotation() throws IOException {
     mock.key = OLD_KEY;
     pay();
     shop.assertSettled(mock.held, 1_000);
   }
 
   @Test
-  void invalidKeyIsRejectedWithoutBeingShown() {
+  void invalidHmacKeyIsRejectedAndOmittedFromMessage() {
     assertThatThrownBy(() -> create(shop.engine, List.of("s3cret")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageNotContaining("s3cret");
@@ -149,7 +149,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void testPaymentDoesNotPayLiveShop() throws IOException {
+  void liveShopIgnoresPaymentFromTestEnvironment() throws IOException {
     client.getConfig().setEnvironment(Environment.LIVE);
     deliver(List.of(authorisation()));
     assertThat(shop.ledger()).isEmpty();
@@ -167,8 +167,8 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void eventsThatCanNeverSucceedDoNotHoldBackPayment() throws IOException {
-    mock.book("CHARGEBACK", "D1", "", 1_000, 0); // no payment is known
+  void unrecordableEventsAreLoggedAndDoNotBlockLaterEvents() throws IOException {
+    mock.book("CHARGEBACK", "D1", "", 1_000, 0); // the order has no payment yet
     mock.book("REFUND", "R0", PAYMENT, 0, 0);
     mock.reference = "mugs-987654321";
     mock.book("AUTHORISATION", "PAYMENT000000002", "", 1_000, 0);
@@ -210,7 +210,7 @@ final class AdyenPaymentsTest {
     "REQUEST_FOR_INFORMATION, true",
     "A_FUTURE_EVENT, true"
   })
-  void eventThatMovesNoMoneyChangesNothing(String code, boolean success) throws IOException {
+  void eventWithoutFinancialEffectIsIgnored(String code, boolean success) throws IOException {
     pay();
     deliver(List.of(mock.webhook(code, success, "OTHER", PAYMENT, 1_000, "")));
     shop.assertSettled(mock.held, 1_000);
@@ -225,7 +225,7 @@ final class AdyenPaymentsTest {
     "EXPIRE, false", "EXPIRE, true",
     "CHARGEBACK, false", "CHARGEBACK, true"
   })
-  void lostMoneyStopsShipping(String code, boolean isReversed) throws IOException {
+  void reversedOrRefundedPaymentBlocksShipping(String code, boolean isReversed) throws IOException {
     mock.authorise(1_000);
     mock.book(code, "M1", PAYMENT, 1_000, -1_000);
     deliver(isReversed);
@@ -238,7 +238,7 @@ final class AdyenPaymentsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void expiryWithoutOriginalReference(boolean isReversed) throws IOException {
+  void expiryWithoutOriginalReferenceReversesPayment(boolean isReversed) throws IOException {
     mock.authorise(1_000);
     mock.book("EXPIRE", PAYMENT, "", 1_000, -1_000);
     deliver(isReversed);
@@ -247,7 +247,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void failedCaptureAndExpiryCountOnce() throws IOException {
+  void failedCaptureAndExpiryReversePaymentOnlyOnce() throws IOException {
     pay();
     mock.book("CAPTURE_FAILED", "C1", PAYMENT, 1_000, -1_000);
     mock.book("EXPIRE", PAYMENT, "", 1_000, 0);
@@ -280,7 +280,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void expiryOfRemainderBeforePartialCaptureLeavesCapturedMoney() throws IOException {
+  void capturedAmountIsKeptWhenExpiryArrivesBeforePartialCapture() throws IOException {
     pay();
     mock.book("EXPIRE", PAYMENT, "", 1_000, 0);
     mock.book("CAPTURE", "C1", PAYMENT, 600, -400);
@@ -292,7 +292,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void reversalBeforeWebhookOfPartialCaptureReturnsOnlyCapturedMoney() throws IOException {
+  void reversalArrivingBeforePartialCaptureRefundsOnlyCapturedAmount() throws IOException {
     pay();
     mock.book("CANCEL_OR_REFUND", "R1", PAYMENT, 1_000, -600);
     mock.book("CAPTURE", "C1", PAYMENT, 600, -400);
@@ -306,7 +306,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void secondChargebackWithoutOriginalReferenceFindsItsDispute() throws IOException {
+  void secondChargebackWithoutOriginalReferenceIsMatchedByDisputeId() throws IOException {
     pay();
     mock.book("CHARGEBACK", "D1", PAYMENT, 1_000, -1_000);
     mock.book("AUTHORISATION", "PAYMENT000000002", "", 200, 200);
@@ -320,7 +320,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void disputeWithoutOriginalReferenceUsesOnlyPaymentButDoesNotGuess() throws IOException {
+  void disputeWithoutOriginalReferenceIsRecordedOnlyIfPaymentIsUnambiguous() throws IOException {
     pay();
     mock.book("CHARGEBACK", "D1", "", 300, -300);
     mock.book("AUTHORISATION", "PAYMENT000000002", "", 300, 300);
@@ -337,7 +337,7 @@ final class AdyenPaymentsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void anyOrderOfWebhooksMatchesBooks(int seed) throws IOException {
+  void ledgerMatchesProviderForShuffledWebhooks(int seed) throws IOException {
     mock.authorise(1_000);
     mock.book("CAPTURE", "C1", PAYMENT, 1_000, 0);
     mock.book("REFUND", "R1", PAYMENT, 300, -300);
@@ -356,7 +356,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void refundFromCustomerAreaIsFoundByItsPayment() throws IOException {
+  void dashboardRefundIsMatchedByPaymentId() throws IOException {
     pay();
     mock.reference = "goodwill";
     mock.book("REFUND", "R1", PAYMENT, 300, -300);
@@ -366,7 +366,7 @@ final class AdyenPaymentsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void cancellingSendsOneReversalIn120Runs(boolean isCaptured) throws IOException {
+  void cancellationSendsExactlyOneReversal(boolean isCaptured) throws IOException {
     mock.isCaptured = isCaptured;
     pay();
     shop.cancel();
@@ -379,7 +379,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void partialRefundOfUncapturedPaymentStopsForOperator() throws IOException {
+  void partialRefundOfUncapturedPaymentNeedsOperator() throws IOException {
     mock.isCaptured = false;
     pay();
     shop.refund(300);
@@ -398,7 +398,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void uncapturedOrderWithPartialRefundIsCancelledByOperator() throws IOException {
+  void manualCancellationAtAdyenResolvesRefundsOfUncapturedPayment() throws IOException {
     mock.isCaptured = false;
     pay();
     shop.refund(300);
@@ -429,7 +429,7 @@ final class AdyenPaymentsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void lostResponseAndRestartRefundOnce(boolean isWebhookFirst) throws IOException {
+  void refundIsMadeOnceDespiteLostResponseAndRestart(boolean isWebhookFirst) throws IOException {
     pay();
     shop.refund(300);
     mock.losesResponses = true;
@@ -450,7 +450,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void lostResponseIsNotRepeatedAfterKeyHasExpired() throws IOException {
+  void refundWithUnknownOutcomeIsNotRetriedAfterKeyExpires() throws IOException {
     pay();
     shop.refund(300);
     mock.losesResponses = true;
@@ -476,7 +476,7 @@ final class AdyenPaymentsTest {
 
   @ParameterizedTest
   @CsvSource({"EUR,1000", "JPY,1000", "KWD,1000", "IDR,10", "CVE,10", "CLP,100000", "ISK,100000"})
-  void amountsHaveAdyensDecimals(String currency, long value) throws IOException {
+  void amountsAreConvertedToAdyenMinorUnits(String currency, long value) throws IOException {
     mock.currency = currency;
     connect();
     assertThat(adyen.amount(Money.of(1_000)).getValue()).isEqualTo(value);
@@ -489,7 +489,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void fractionOfRupiahIsNotRounded() throws IOException {
+  void refundOfFractionalRupiahFailsInsteadOfRounding() throws IOException {
     mock.currency = "IDR";
     connect();
     mock.authorise(10);
@@ -501,7 +501,7 @@ final class AdyenPaymentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"bank transfer 1", "TRANSFER00000001"})
-  void cardIsRefundedAndTransferNeedsOperator(String transfer) throws IOException {
+  void cancellationRefundsCardAndLeavesBankTransferToOperator(String transfer) throws IOException {
     shop.receiveElsewhere(transfer);
     mock.authorise(400);
     deliver();
@@ -519,7 +519,7 @@ final class AdyenPaymentsTest {
 
   @ParameterizedTest
   @CsvSource({"403, 010", "422, 137"})
-  void refusedRefundIsSentOnceTheCauseIsFixed(int status, String code) throws IOException {
+  void refusedRefundSucceedsOnRetry(int status, String code) throws IOException {
     failRefund(status, code);
     shop.sendRefunds();
     deliver();
@@ -528,7 +528,7 @@ final class AdyenPaymentsTest {
 
   @ParameterizedTest
   @CsvSource({"409, 704", "422, 704", "401, 000", "403, ''", "500, 905"})
-  void ambiguousErrorKeepsTheKey(int status, String code) throws IOException {
+  void ambiguousErrorIsRetriedWithSameIdempotencyKey(int status, String code) throws IOException {
     failRefund(status, code);
     assertThat(shop.maintainAfter(Duration.ofMinutes(20))).isOne();
     assertThat(mock.keys()).isOne();

@@ -14,7 +14,7 @@ import java.util.Map;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Adyen's books for one payment, its modification API, and its queue of signed webhooks. */
+/** A mock of Adyen with one payment, the modification API, and a queue of signed webhooks. */
 final class MockAdyen extends MockProvider {
   static final String KEY = "0123456789ABCDEF".repeat(4);
   static final String PAYMENT = "PAYMENT000000001";
@@ -27,13 +27,13 @@ final class MockAdyen extends MockProvider {
   boolean isCaptured = true;
   boolean refusesRefunds;
 
-  /** The money that the shop has or can capture, in Adyen's units. */
+  /** The amount that the shop has received or can still capture, in Adyen's minor units. */
   volatile long held;
 
   private final List<String> webhooks = new ArrayList<>();
   private int modifications;
 
-  /** Books an event of the payment, and queues its webhook. */
+  /** Adds {@code change} to the held amount, and queues a webhook for the event. */
   synchronized void book(String code, String id, String original, long amount, long change) {
     held += change;
     webhooks.add(webhook(code, true, id, original, amount, ""));
@@ -84,7 +84,7 @@ final class MockAdyen extends MockProvider {
     }
   }
 
-  /** Accepts each modification, and reports its outcome in a webhook. */
+  /** Accepts a refund or reversal request, and queues a webhook with its outcome. */
   @Override
   synchronized Response respond(List<String> path, Headers headers, JsonObject body) {
     if (!"api-key".equals(headers.getFirst("x-api-key"))

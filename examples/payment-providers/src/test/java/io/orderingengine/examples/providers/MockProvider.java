@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A provider's API on loopback, with idempotency keys and faults. */
+/**
+ * The base class for mock payment provider APIs on loopback, with idempotency keys and injectable
+ * faults.
+ */
 abstract class MockProvider implements AutoCloseable {
   static final Gson GSON = new Gson();
 
@@ -31,17 +34,18 @@ abstract class MockProvider implements AutoCloseable {
     }
   }
 
-  /** The method and the last path segment of each request. */
+  /** The HTTP method and the last path segment of each received request. */
   final List<String> requests = new CopyOnWriteArrayList<>();
 
-  /** Whether POST requests take effect without a response. */
+  /** If true, POST requests are processed, but their responses are dropped. */
   volatile boolean losesResponses;
 
-  /** The response to every request, or null. */
+  /** If not null, every request gets this response and is not processed. */
   volatile Response outage;
 
   /**
-   * The response to new requests with an idempotency key, which is saved under that key, or null.
+   * If not null, each request with a new idempotency key gets this response, which is also replayed
+   * for that key.
    */
   volatile Response refusal;
 

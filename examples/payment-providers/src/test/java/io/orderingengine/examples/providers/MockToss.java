@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Toss's books and API for one payment. */
+/** A mock of the Toss Payments API with one payment. */
 final class MockToss extends MockProvider {
   static final String SECRET = "test_sk_example";
   static final String PAYMENT = "payment_key-1";
@@ -23,16 +23,16 @@ final class MockToss extends MockProvider {
   volatile boolean declines;
   volatile JsonObject refundAccount;
 
-  /** Replaces the response to a confirmation, which still takes effect. */
+  /** If not null, replaces the response to a confirmation. The confirmation is still processed. */
   volatile Response confirmationError;
 
-  /** Replaces the response to each fetch. */
+  /** If not null, replaces the response to each payment lookup. */
   volatile Response fetchError;
 
-  /** Runs once, after the next response to a fetch was composed. */
+  /** A hook that runs once, after the next lookup's response is built but before it is sent. */
   volatile Runnable afterFetch;
 
-  /** The money that the shop has. */
+  /** The amount that the shop has received, minus refunds. */
   volatile long held;
 
   private final List<Map<String, Object>> cancels = new ArrayList<>();

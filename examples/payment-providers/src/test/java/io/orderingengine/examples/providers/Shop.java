@@ -26,13 +26,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
-/** A shop with one placed order of 1,000, whose engine can be restarted. */
+/** A fixture with a restartable engine and one unpaid order of 1,000. */
 final class Shop implements AutoCloseable {
   private final InMemoryStore store = InMemoryStore.create();
   private final SettableClock clock = SettableClock.at(TestShop.START);
   private final Logger logger;
 
-  /** What the provider's class has logged. */
+  /** The messages that the integration under test has logged. */
   final List<String> errors = new CopyOnWriteArrayList<>();
 
   OrderingEngine engine = open();
@@ -82,7 +82,7 @@ final class Shop implements AutoCloseable {
     MaintenanceSettings.of(engine.maintenance()).refundHandler(handler);
   }
 
-  /** Runs the maintenance after some time, and returns the number of failures. */
+  /** Advances the clock, runs maintenance once, and returns the number of failures. */
   int maintainAfter(Duration time) {
     clock.advance(time);
     return engine.maintenance().runOnce().failures().size();
@@ -92,13 +92,14 @@ final class Shop implements AutoCloseable {
     assertThat(maintainAfter(Duration.ofMinutes(20))).as("failures").isZero();
   }
 
-  /** Records a payment of 600 that is not the provider's. */
+  /** Records a payment of 600 from another provider. */
   void receiveElsewhere(String paymentId) {
     engine.payments().record(id, PaymentEvent.received(paymentId, Money.of(600))).orElseThrow();
   }
 
   /**
-   * Cancels the order, and asserts that only the foreign payment's refund is left, to an operator.
+   * Cancels the order, and asserts that the only refund left is for the other provider's payment,
+   * and needs an operator.
    */
   void cancelAndAssertOperatorHas(String paymentId) {
     cancel();
@@ -128,7 +129,7 @@ final class Shop implements AutoCloseable {
     return engine.payments().history(id).stream().map(RecordedPaymentEvent::event).toList();
   }
 
-  /** Returns what the order holds according to the ledger. */
+  /** Returns the order's net received amount, computed from the ledger. */
   long held() {
     List<PaymentEvent> ledger = ledger();
     List<String> failed =
@@ -148,7 +149,10 @@ final class Shop implements AutoCloseable {
         .sum();
   }
 
-  /** Asserts that the ledger and the provider's books hold an amount, and nothing is left to do. */
+  /**
+   * Asserts that both the provider and the ledger show the expected net amount, with no pending
+   * refunds and no logged errors.
+   */
   void assertSettled(long books, long expected) {
     assertThat(books).as("the provider's books").isEqualTo(expected);
     assertThat(held()).as("the ledger").isEqualTo(expected);

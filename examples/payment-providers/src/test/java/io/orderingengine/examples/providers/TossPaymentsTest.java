@@ -75,7 +75,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void confirmationPaysOnce() throws IOException {
+  void repeatedConfirmationRecordsOnePayment() throws IOException {
     assertThat(confirm().state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
     assertThat(confirm().state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
     deliver(mock.statusChanged(), mock.statusChanged());
@@ -89,7 +89,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void changedAmountIsNotConfirmed() {
+  void confirmationWithWrongAmountIsRejected() {
     mock.total = 10;
     assertThatIllegalArgumentException().isThrownBy(this::confirm);
     assertThat(mock.requests).isEmpty();
@@ -103,7 +103,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void declinedCardLeavesOrderOpen() throws IOException {
+  void declinedCardLeavesOrderAwaitingPayment() throws IOException {
     mock.declines = true;
     assertThatThrownBy(this::confirm)
         .isInstanceOfSatisfying(
@@ -129,7 +129,7 @@ final class TossPaymentsTest {
     "400, ALREADY_PROCESSED_PAYMENT",
     "500, REJECT_CARD_PAYMENT"
   })
-  void paymentInProgressIsNotADecline(int status, String code) throws IOException {
+  void paymentInProgressIsReportedAsUnknownOutcome(int status, String code) throws IOException {
     mock.refusal = MockToss.error(status, code);
     assertThatIOException().isThrownBy(this::confirm).isNotInstanceOf(TossException.class);
     mock.deposit();
@@ -138,7 +138,7 @@ final class TossPaymentsTest {
 
   @ParameterizedTest
   @CsvSource({"500, COMMON_ERROR", "403, FORBIDDEN_CONSECUTIVE_REQUEST", "404, NOT_FOUND_PAYMENT"})
-  void failedLookupIsNotADecline(int status, String code) throws IOException {
+  void failedLookupIsReportedAsUnknownOutcome(int status, String code) throws IOException {
     mock.fetchError = MockToss.error(status, code);
     assertThatIOException().isThrownBy(this::confirm).isNotInstanceOf(TossException.class);
     mock.fetchError = null;
@@ -148,14 +148,14 @@ final class TossPaymentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ABORTED", "EXPIRED"})
-  void failedPaymentIsADeclineWhateverTheErrorCode(String status) {
+  void abortedOrExpiredPaymentIsReportedAsDeclined(String status) {
     mock.status = status;
     assertThatThrownBy(this::confirm).isInstanceOf(TossException.class);
     shop.assertSettled(mock.held, 0);
   }
 
   @Test
-  void declineNeedsNoLookup() {
+  void declineIsReportedWithoutPaymentLookup() {
     mock.declines = true;
     mock.fetchError = MockToss.error(500, "COMMON_ERROR");
     assertThatThrownBy(this::confirm)
@@ -165,7 +165,7 @@ final class TossPaymentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"webhook", "repeat", "repeat without key"})
-  void lostConfirmationIsRecordedAfterRestart(String recovery) throws IOException {
+  void paymentIsRecordedAfterLostResponseAndRestart(String recovery) throws IOException {
     mock.losesResponses = true;
     assertThatIOException().isThrownBy(this::confirm);
     mock.losesResponses = false;
@@ -183,7 +183,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void forgedWebhookPaysNothing() throws IOException {
+  void forgedWebhookRecordsNoPayment() throws IOException {
     issueVirtualAccount();
     String forged = mock.statusChanged().replace("WAITING_FOR_DEPOSIT", "DONE");
     deliver(forged, forged.replace(PAYMENT, "unknown"));
@@ -203,7 +203,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void otherShopsAndInvalidKeysCauseNoRequest() throws IOException {
+  void foreignOrderIdOrInvalidPaymentKeyCausesNoApiRequest() throws IOException {
     mock.deposit();
     String webhook = mock.statusChanged();
     deliver(webhook.replace("mugs", "cups"), webhook.replace(PAYMENT, "../x"), "{}");
@@ -241,7 +241,7 @@ final class TossPaymentsTest {
 
   @ParameterizedTest
   @CsvSource({"401,{}", "404,<html>", "429,{}", "500,{}", "200,<html>"})
-  void webhookFailsWhileTossCannotBeAsked(int status, String text) throws IOException {
+  void webhookFailsWhileTossApiIsUnavailable(int status, String text) throws IOException {
     mock.deposit();
     mock.outage = new MockProvider.Response(status, text);
     assertThatIOException().isThrownBy(() -> deliver(mock.statusChanged()));
@@ -251,7 +251,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void virtualAccountCancelledBeforeDepositDoesNotPay() throws IOException {
+  void virtualAccountCancelledBeforeDepositLeavesOrderUnpaid() throws IOException {
     issueVirtualAccount();
     mock.cancel(1_000, "changed my mind");
     deliver(mock.statusChanged(), mock.depositCallback());
@@ -260,7 +260,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void depositCanGoBackRepeatedly() throws IOException {
+  void depositCanBeReversedRepeatedly() throws IOException {
     issueVirtualAccount();
     for (int round = 0; round < 3; round++) {
       deposit();
@@ -280,7 +280,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void depositThatGoesBackDuringFetchIsCorrected() throws IOException {
+  void depositReversalDuringLookupIsDetected() throws IOException {
     issueVirtualAccount();
     mock.deposit();
     mock.afterFetch = mock::takeDepositBack;
@@ -289,7 +289,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void depositThatWentBackIsNotRefunded() throws IOException {
+  void reversedDepositIsNotRefunded() throws IOException {
     issueVirtualAccount();
     deposit();
     shop.cancel();
@@ -300,7 +300,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void dashboardRefundsInReverseOrderMatchBooks() throws IOException {
+  void dashboardRefundsAreRecordedDespiteOutOfOrderWebhooks() throws IOException {
     mock.deposit();
     String paid = mock.statusChanged();
     mock.cancel(400, "goodwill");
@@ -314,7 +314,7 @@ final class TossPaymentsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void lostResponseAndRestartRefundOnce(boolean isWebhookFirst) throws IOException {
+  void refundIsMadeOnceDespiteLostResponseAndRestart(boolean isWebhookFirst) throws IOException {
     confirm();
     shop.refund(300);
     mock.losesResponses = true;
@@ -363,7 +363,7 @@ final class TossPaymentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"bank transfer 1", "transfer-1"})
-  void cardIsRefundedAndTransferNeedsOperator(String transfer) throws IOException {
+  void cancellationRefundsCardAndLeavesBankTransferToOperator(String transfer) throws IOException {
     shop.receiveElsewhere(transfer);
     mock.total = 400;
     confirm();
@@ -382,7 +382,7 @@ final class TossPaymentsTest {
 
   @ParameterizedTest
   @CsvSource({"400, INVALID_REFUND_ACCOUNT_INFO", "403, NOT_AVAILABLE_BANK"})
-  void refusedRefundIsSentOnceTheCauseIsFixed(int status, String code) throws IOException {
+  void refusedRefundSucceedsOnRetry(int status, String code) throws IOException {
     failRefund(status, code);
     shop.sendRefunds();
     shop.assertSettled(mock.held, 700);
@@ -396,7 +396,7 @@ final class TossPaymentsTest {
     "409, IDEMPOTENT_REQUEST_PROCESSING",
     "500, FAILED_REFUND_PROCESS"
   })
-  void ambiguousErrorKeepsTheKey(int status, String code) throws IOException {
+  void ambiguousErrorIsRetriedWithSameIdempotencyKey(int status, String code) throws IOException {
     failRefund(status, code);
     assertThat(shop.maintainAfter(Duration.ofMinutes(20))).isOne();
     assertThat(mock.keys()).isOne();

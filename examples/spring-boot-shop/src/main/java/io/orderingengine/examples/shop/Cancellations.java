@@ -13,7 +13,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Remembers why orders were cancelled, in a table of the shop's own. */
+/** Stores the reasons for order cancellations in the application's own table. */
 @Repository
 class Cancellations {
   enum Reason {
@@ -28,7 +28,10 @@ class Cancellations {
     this.database = database;
   }
 
-  /** Cancels an order and notes why, or does neither: the engine joins the transaction. */
+  /**
+   * Cancels an order and stores the reason. Both writes are atomic, because the engine joins this
+   * transaction.
+   */
   @Transactional
   public Order because(Reason reason, Supplier<Outcome<Order>> cancellation) {
     Order order = cancellation.get().orElseThrow();
@@ -39,14 +42,17 @@ class Cancellations {
     return order;
   }
 
-  /** The reason for each of these orders that is cancelled. */
+  /** Returns the cancellation reason of each cancelled order in the list. */
   public Map<OrderId, Reason> reasons(List<Order> orders) {
     return orders.stream()
         .filter(order -> order.status() == OrderStatus.CANCELLED)
         .collect(Collectors.toMap(Order::id, this::reason));
   }
 
-  /** Without a note, the engine cancelled an order that nobody paid in time, or the staff did. */
+  /**
+   * Returns the stored reason. An order without a stored reason has expired, or was cancelled by
+   * staff.
+   */
   private Reason reason(Order order) {
     return database
         .sql("SELECT reason FROM cancellation WHERE order_id = ?")

@@ -7,20 +7,20 @@ import java.time.Duration;
 import org.springframework.stereotype.Component;
 
 /**
- * Imitates a payment provider that knows one good card. A real one is called over the network, and
- * never charges or refunds twice under the same key.
+ * A fake payment provider that accepts a single card number. A real provider is called over the
+ * network, and never charges or refunds twice for the same idempotency key.
  */
 @Component
 final class CardProvider implements RefundHandler {
   private static final String GOOD_CARD = "4242";
   private static final String PAYMENT = "card-payment-";
 
-  /** The card was declined, so nothing was paid. */
+  /** Thrown when a card is declined. Nothing was charged. */
   static final class CardDeclinedException extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
 
-  /** Charges a card, and returns the reference of the payment. */
+  /** Charges a card, and returns the payment id. */
   String charge(String card, Money amount, String key) {
     if (!card.equals(GOOD_CARD)) {
       throw new CardDeclinedException();
@@ -28,7 +28,9 @@ final class CardProvider implements RefundHandler {
     return PAYMENT + key;
   }
 
-  /** Returns money to a card. The starter calls this after an order was cancelled, for example. */
+  /**
+   * Refunds a card payment. The starter calls this method, for example after an order is cancelled.
+   */
   @Override
   public String refund(RefundRequest request) {
     if (!request.paymentId().startsWith(PAYMENT)) {

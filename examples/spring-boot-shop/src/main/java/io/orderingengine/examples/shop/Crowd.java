@@ -18,7 +18,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.springframework.stereotype.Component;
 
-/** Shoppers who all come within ten seconds, claim a coupon if they can, and buy something. */
+/**
+ * Simulates shoppers who arrive within ten seconds, try to claim a coupon, and buy a random
+ * product.
+ */
 @Component
 final class Crowd {
   private static final PageRequest ALL = PageRequest.oldestFirst(100);

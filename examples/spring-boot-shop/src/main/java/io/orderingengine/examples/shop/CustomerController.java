@@ -34,7 +34,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 
-/** What a customer does. A real shop takes the customer from the session, not from the path. */
+/**
+ * The REST endpoints for customer actions. A real shop would take the customer's id from the
+ * session, not from the path.
+ */
 @RestController
 @RequestMapping("/api/customers")
 final class CustomerController {
@@ -52,11 +55,11 @@ final class CustomerController {
   }
 
   /**
-   * What a customer has.
+   * A customer's points, coupons and recent orders.
    *
-   * @param points the balance that the engine keeps for each user
-   * @param cancelled why orders were cancelled
-   * @param refunds the money that each order has returned
+   * @param points the user's balance in the engine
+   * @param cancelled the cancellation reason of each cancelled order
+   * @param refunds the refunded and pending amounts of each order
    */
   record Purse(
       Money points,
@@ -66,18 +69,18 @@ final class CustomerController {
       Map<OrderId, Refunds> refunds) {}
 
   /**
-   * The refunds of an order.
+   * The refund amounts of an order.
    *
-   * @param granted what the shop has refunded without cancelling the order, in points or by card
-   * @param pending what the provider has not refunded to the card yet
+   * @param granted the amount refunded without cancelling the order, in points or to the card
+   * @param pending the amount that the provider has not yet refunded to the card
    */
   record Refunds(Money granted, Money pending) {}
 
   /**
-   * What a customer wants to buy.
+   * The body of a checkout request.
    *
-   * @param total the amount that the customer has seen, with delivery and after the coupon
-   * @param points how much to pay with points; the card pays the rest
+   * @param total the total shown to the customer, including delivery and the coupon's discount
+   * @param points the amount to pay with points; the rest is charged to the card
    * @param card the last digits of a card, or null to pay everything with points
    */
   record Basket(
@@ -87,7 +90,7 @@ final class CustomerController {
       Money points,
       @Nullable String card) {}
 
-  /** Registers a customer. The same key returns the same customer again. */
+  /** Registers a customer. A repeated idempotency key returns the same customer. */
   @PostMapping
   User register(@RequestParam String name, @RequestHeader(KEY) String key) {
     NewUser customer = NewUser.named(name).openingBalance(WELCOME_POINTS);
@@ -157,7 +160,7 @@ final class CustomerController {
 
   /**
    * Charges a card, unless the order was paid or cancelled in the meantime. If the card is
-   * declined, the order keeps its units, coupon and points until another card pays it, or until it
+   * declined, the order's stock, coupon and points stay reserved until the order is paid or
    * expires.
    */
   private Order payByCard(Order order, String card) {
@@ -169,7 +172,10 @@ final class CustomerController {
     return engine.payments().record(order.id(), received).orElseThrow();
   }
 
-  /** Cancels an order. Points are returned at once, and {@link CardProvider} returns the rest. */
+  /**
+   * Cancels an order. Points are refunded immediately; a card payment is refunded later through
+   * {@link CardProvider}.
+   */
   @PostMapping("/{user}/orders/{order}/cancel")
   Order cancel(@PathVariable UserId user, @PathVariable OrderId order) {
     return cancellations.because(

@@ -21,8 +21,8 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /**
- * Tells customers why something did not work, and what to do next. It comes before the starter's
- * own handler, whose messages are for developers.
+ * Turns rejections into messages that explain the problem and the next step to the customer. It
+ * takes precedence over the starter's exception handler, whose messages are meant for developers.
  */
 @RestControllerAdvice
 @Order(Ordered.HIGHEST_PRECEDENCE)
@@ -33,7 +33,10 @@ final class CustomerMessages {
     this.engine = engine;
   }
 
-  /** The code and the details are for the page, the message is for people. */
+  /**
+   * Returns a message for the customer, plus the rejection's code and details for the page's
+   * script.
+   */
   @ExceptionHandler
   ProblemDetail rejected(RejectedException rejected) {
     ProblemDetail problem = problem(message(rejected.reason()));
@@ -55,7 +58,10 @@ final class CustomerMessages {
     return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, message);
   }
 
-  /** Each reason is a record with its details. If no detail is needed, its code is enough. */
+  /**
+   * Returns the customer's message for a rejection. Messages with amounts read the rejection
+   * record's fields; the other messages are chosen by code.
+   */
   private String message(Rejection reason) {
     if (reason instanceof OutOfStock stock) {
       return stock.available() == 0

@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
 
-/** Another system that wants to know of every order. It recognises one that it is told twice. */
+/**
+ * Simulates a downstream system that receives an event for every order. It deduplicates by order
+ * id, because an event can be delivered twice.
+ */
 @Component
 final class DataPlatform implements OrderingEventHandler {
   private final Set<OrderId> orders = ConcurrentHashMap.newKeySet();

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
 
-/** Fills the shelves of a new shop. Because of the keys, a restarted shop is not filled again. */
+/**
+ * Creates the shop's products and coupon at startup. Idempotency keys prevent duplicates after a
+ * restart.
+ */
 @Component
 final class Shelves {
   static final Money DELIVERY = cents(4_00);
@@ -24,7 +27,7 @@ final class Shelves {
     this.engine = engine;
   }
 
-  /** How many units of each option there were at first. */
+  /** Returns the initial stock of each product option. */
   Map<ProductOptionId, Long> sizes() {
     return sizes;
   }

@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What everybody sees. */
+/** The REST endpoints for the storefront, which is the same for all customers. */
 @RestController
 @RequestMapping("/api/shop")
 final class ShopController {
@@ -35,12 +35,12 @@ final class ShopController {
   }
 
   /**
-   * The shop at this moment.
+   * The current state of the storefront.
    *
-   * @param shelves how many units of each option there were at first
-   * @param delivery what the delivery of an order costs
-   * @param top what sold best in three days
-   * @param sent how many orders the data platform has
+   * @param shelves the initial stock of each product option
+   * @param delivery the delivery fee per order
+   * @param top the best sellers of the last three days
+   * @param sent the number of orders that the data platform has received
    */
   record ShopWindow(
       List<Product> products,

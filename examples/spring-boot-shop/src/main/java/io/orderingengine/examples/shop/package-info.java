@@ -1,4 +1,4 @@
-/** A web shop: all that this model's tables are for, behind one page. */
+/** A single-page Spring Boot web shop that demonstrates the engine's features. */
 @NullMarked
 package io.orderingengine.examples.shop;
 

@@ -30,16 +30,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Cancels the 20,000 orders of a coupon among a million others in Chromium, and prints the times.
- * See docs/console.md for the command.
+ * Measures a bulk cancellation through the console in Chromium. It cancels the 20,000 orders that
+ * used one coupon, in a database with a million other orders. See docs/performance.md for the
+ * command.
  */
 @EnabledIfSystemProperty(named = "postgresql.url", matches = ".+")
 final class BulkCancellationBenchmark {
   private static final int ORDERS = 20_000;
 
   /**
-   * A million shipped orders, half of them older and half newer than the coupon's. Their ids are
-   * far above the engine's.
+   * SQL that inserts a million shipped orders, half before and half after the coupon's orders.
+   * Their ids are far above the ids that the engine assigns.
    */
   private static final String OTHERS =
       """
@@ -54,7 +55,7 @@ final class BulkCancellationBenchmark {
 
   @Test
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
-  void cancel() throws Exception {
+  void cancelsAllOrdersOfOneCoupon() throws Exception {
     String url = System.getProperty("postgresql.url");
     List<String> settings =
         List.of("--spring.datasource.url=" + url, "--ordering-engine.schema=migrate");

@@ -41,10 +41,12 @@ import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chromium.ChromiumNetworkConditions;
 import org.springframework.context.annotation.Bean;
 
-/** The console's actions in Chromium, with a second process on the same database. */
+/**
+ * Tests the console's actions in Chromium, with a second application process on the same database.
+ */
 @Tag("everything")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.MethodName.class) // the second process starts during the first tests
+@TestMethodOrder(MethodOrderer.MethodName.class) // gives the second process time to start
 final class ConsoleActionsInBrowserTest {
   private static final String DATABASE = "jdbc:h2:mem:actions";
 
@@ -55,8 +57,8 @@ final class ConsoleActionsInBrowserTest {
   private int secondPort;
 
   /**
-   * Signs everybody in, without CSRF protection. It has no annotation, so other tests do not find
-   * it.
+   * A configuration that authenticates every request, without CSRF protection. It is not annotated,
+   * so that component scans in other tests skip it.
    */
   static class Login {
     @Bean
@@ -155,7 +157,7 @@ final class ConsoleActionsInBrowserTest {
   }
 
   @Test
-  void backAfterARefundOffersNoSecondOne() throws IOException {
+  void backButtonAfterRefundDoesNotRefundAgain() throws IOException {
     Order order = engine.orders().checkout(cart(mug(1))).orElseThrow();
     open("find?of=order&q=" + order.id());
     visit.follow("Refund");
@@ -174,9 +176,12 @@ final class ConsoleActionsInBrowserTest {
     visit.photograph("console-stale");
   }
 
-  /** A busy browser may drop one of the two requests, so the test tries until both were sent. */
+  /**
+   * Repeats the double click until both requests reach the server, because a busy browser may drop
+   * one request.
+   */
   @Test
-  void doubleClickOnRefundShowsTheRefundAndRefundsOnce() {
+  void doubleClickOnRefundButtonRefundsOnce() {
     var network = new ChromiumNetworkConditions();
     network.setLatency(Duration.ofMillis(100));
     visit.browser.setNetworkConditions(network);
@@ -210,7 +215,7 @@ final class ConsoleActionsInBrowserTest {
   }
 
   @Test
-  void enterSavesAPriceOnlyAfterBothValuesWereShown() {
+  void enterKeyShowsOldAndNewPriceBeforeSaving() {
     ProductOptionId mug = mug(1);
     open("act?do=price&id=" + mug);
     visit.navigate(() -> visit.fill("price", "1.200").sendKeys(Keys.ENTER));
@@ -224,7 +229,7 @@ final class ConsoleActionsInBrowserTest {
   }
 
   @Test
-  void excessPaymentAsksAgain() throws IOException {
+  void excessPaymentRequiresConfirmation() throws IOException {
     Order order = engine.orders().place(cart(mug(1))).orElseThrow();
     open("act?do=confirm&id=" + order.id());
     visit.fill("reference", "ch_1");
@@ -236,7 +241,7 @@ final class ConsoleActionsInBrowserTest {
   }
 
   @Test
-  void formFromASiblingHostIsRefusedOverPlainHttp() {
+  void formFromSiblingSubdomainIsRejectedOverPlainHttp() {
     Order order = engine.orders().checkout(cart(mug(1))).orElseThrow();
     String console =
         "http://admin.shop.test:"
@@ -273,7 +278,7 @@ final class ConsoleActionsInBrowserTest {
   }
 
   @Test
-  void twoOperatorsOnTwoProcessesCorrectAStockOnce() throws Exception {
+  void twoProcessesApplyDuplicateStockCorrectionOnce() throws Exception {
     ProductOptionId mug = mug(10);
     openOnSecond("act?do=stock&id=" + mug);
     visit.fill("onHand", "50");
@@ -285,7 +290,7 @@ final class ConsoleActionsInBrowserTest {
   }
 
   @Test
-  void twoProcessesRefundOneFormOnce() throws Exception {
+  void twoProcessesApplyDuplicateRefundFormOnce() throws Exception {
     Order order = engine.orders().checkout(cart(mug(1))).orElseThrow();
     openOnSecond("act?do=refund&id=" + order.id());
     visit.fill("amount", "8");
@@ -299,7 +304,7 @@ final class ConsoleActionsInBrowserTest {
   }
 
   @Test
-  void whenAProcessDiesABulkCancellationCanBeContinued() throws Exception {
+  void whenProcessCrashesBulkCancellationCanBeResumed() throws Exception {
     ProductOptionId mug = mug(203);
     Checkout cart = cart(mug);
     List<Order> orders =

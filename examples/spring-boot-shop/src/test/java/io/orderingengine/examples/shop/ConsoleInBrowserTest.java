@@ -21,8 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /**
- * Looks after an open shop in Chromium, by keyboard and on a phone. Takes 25 seconds, because the
- * charts show parts of ten seconds. The pictures are in {@code target/console-*.png}.
+ * Tests the console's pages in Chromium, with keyboard navigation and at phone width. Takes 25
+ * seconds, because the charts use ten-second intervals. Screenshots are saved as {@code
+ * target/console-*.png}.
  */
 @Tag("everything")
 final class ConsoleInBrowserTest {
@@ -45,7 +46,7 @@ final class ConsoleInBrowserTest {
     return Checkout.by(customer).item(option, 1);
   }
 
-  /** An order that was paid with points and a card, and cancelled. */
+  /** Returns an order that was paid with points and a card, partly refunded, and then cancelled. */
   private static Order cancelled(ShopVisit visit) {
     Orders orders = visit.engine().orders();
     Checkout cart = cart(visit);
@@ -113,7 +114,7 @@ final class ConsoleInBrowserTest {
   }
 
   @Test
-  void anOperatorLooksAfterTheShop() throws IOException {
+  void consoleCanBeOperatedByKeyboardAcrossRefreshes() throws IOException {
     try (var visit = new ShopVisit("/ordering-engine")) {
       Order order = visit.engine().orders().checkout(cart(visit)).orElseThrow();
       visit.letIn(100);

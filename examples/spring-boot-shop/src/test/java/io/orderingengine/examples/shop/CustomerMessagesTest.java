@@ -35,7 +35,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.ProblemDetail;
 import org.springframework.web.client.RestClient;
 
-/** What a customer reads if something does not work. */
+/** Tests the example shop's payment flows, and the error messages that customers see. */
 final class CustomerMessagesTest {
   private static final String GOOD = "4242";
   private static final String DECLINED = "0002";
@@ -83,7 +83,10 @@ final class CustomerMessagesTest {
     return new Basket(items, coupon, total, Money.of(10_00), card);
   }
 
-  /** Sends a request as the page does, and returns what the customer reads, if it was rejected. */
+  /**
+   * Sends a request as the page does. Returns the error message for the customer, or null on
+   * success.
+   */
   private static @Nullable String send(String path, Object body) {
     return http.post()
         .uri(path)
@@ -105,7 +108,7 @@ final class CustomerMessagesTest {
   }
 
   @Test
-  void pointsAndACardPayOneOrder() {
+  void splitPaymentIsChargedAndRefundedToPointsAndCard() {
     assertThat(buy(basket(clock(20_00, 1), 1, null, GOOD))).isNull();
     assertThat(lastOrder().status()).isEqualTo(OrderStatus.PAID);
     assertThat(lastOrder().paymentAmount()).isEqualTo(Money.of(24_00));
@@ -124,7 +127,7 @@ final class CustomerMessagesTest {
   }
 
   @Test
-  void anotherCardPaysTheOrderAfterADecline() {
+  void orderCanBePaidWithAnotherCardAfterDecline() {
     ProductOption clock = clock(20_00, 1);
     IssuedCoupon coupon = coupon(NewCoupon.of(Money.of(5_00), 1));
     assertThat(buy(basket(clock, 1, coupon.id(), DECLINED)))
@@ -143,13 +146,13 @@ final class CustomerMessagesTest {
   }
 
   @Test
-  void tooFewPoints() {
+  void insufficientBalanceMessageShowsMissingAmount() {
     assertThat(buy(basket(clock(18_00, 1), 1, null, null)))
         .isEqualTo("You need $12.00 more in points. Add some, or pay the rest by card.");
   }
 
   @Test
-  void soldOut() {
+  void outOfStockMessageShowsProductAndRemainingUnits() {
     assertThat(buy(basket(clock(20_00, 0), 1, null, GOOD)))
         .isEqualTo("Clock, round is sold out. Remove it from your basket.");
     assertThat(buy(basket(clock(20_00, 2), 5, null, GOOD)))
@@ -157,7 +160,7 @@ final class CustomerMessagesTest {
   }
 
   @Test
-  void aNewPrice() {
+  void priceChangeRejectsCheckoutWithExplanation() {
     ProductOption clock = clock(20_00, 1);
     engine.catalog().changePrice(clock.id(), Money.of(25_00)).orElseThrow();
     assertThat(buy(basket(clock, 1, null, GOOD)))
@@ -171,7 +174,7 @@ final class CustomerMessagesTest {
   }
 
   @Test
-  void whyAnOrderWasCancelled() {
+  void cancellationReasonDistinguishesCustomerShopAndExpiry() {
     ProductOption clock = clock(5_00, 9);
     assertThat(buy(basket(clock, 1, null, null))).isNull();
     assertThat(whyCancelled()).isNull();
@@ -191,7 +194,7 @@ final class CustomerMessagesTest {
   }
 
   @Test
-  void aCouponThatDoesNotApply() {
+  void unusableCouponIsExplainedAtCheckout() {
     NewCoupon five = NewCoupon.of(Money.of(5_00), 1);
     IssuedCoupon big = coupon(five.minimumOrder(Money.of(30_00)));
     assertThat(buy(basket(clock(20_00, 1), 1, big.id(), GOOD)))
@@ -209,7 +212,7 @@ final class CustomerMessagesTest {
   }
 
   @Test
-  void noCouponForThisCustomer() {
+  void duplicateOrSoldOutCouponClaimIsExplained() {
     IssuedCoupon mine = coupon(NewCoupon.of(Money.of(5_00), 1));
     assertThat(send("/" + ada + "/coupons/" + mine.couponId(), ""))
         .isEqualTo("You already got this coupon. If you have not used it, it is in your basket.");
@@ -219,7 +222,7 @@ final class CustomerMessagesTest {
   }
 
   @Test
-  void aCustomerOfTheShopBeforeItsRestart() {
+  void unknownCustomerIsAskedToReloadPage() {
     assertThat(send("/987654321/points?amount=5000", ""))
         .isEqualTo("The shop was restarted. Reload the page to go on.");
   }

@@ -41,14 +41,14 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
 /**
- * Nine incidents of a night, one after the other. An operator hears of each from the console alone,
- * and ends it there. Prints the clicks that each takes.
+ * Simulates nine production incidents in sequence, and checks that an operator can detect and
+ * resolve each incident with only the console. Prints the number of clicks per incident.
  */
 @Tag("everything")
 final class NightOnDutyTest {
   /**
-   * What the shop depends on, and can fail. Without an annotation, or the shops of other tests
-   * would find it too.
+   * Stubs of the shop's dependencies, with switches that make them fail. The class is not
+   * annotated, so that component scans in other tests skip it.
    */
   static class Night {
     static final Duration LEASE = Duration.ofSeconds(10);
@@ -92,7 +92,7 @@ final class NightOnDutyTest {
       };
     }
 
-    /** The time goes on by itself, and can be moved. */
+    /** Returns a clock that runs in real time, plus an offset that the test can increase. */
     @Bean
     Clock clock() {
       return new Clock() {
@@ -187,7 +187,7 @@ final class NightOnDutyTest {
   }
 
   @Test
-  void eachIncidentIsEndedWithThePagesAlone() throws Exception {
+  void everyIncidentCanBeResolvedFromConsole() throws Exception {
     try (var open =
         new ShopVisit("/ordering-engine", List.of(), ShopApplication.class, Night.class)) {
       visit = open;
@@ -232,7 +232,10 @@ final class NightOnDutyTest {
     ended("the warehouse hangs");
   }
 
-  /** Saves waiting a minute for the maintenance. The provider may fail. */
+  /**
+   * Sends pending refunds now instead of waiting a minute for scheduled maintenance. Provider
+   * failures are ignored.
+   */
   private void sendRefunds() {
     var unused = engine.maintenance().runOnce(MaintenanceTask.REFUNDS);
   }
@@ -245,7 +248,7 @@ final class NightOnDutyTest {
     sendRefunds();
     isNamed("failed: the card has expired");
     Night.refundsFail = false;
-    Night.passed = Night.passed.plus(Night.LEASE); // the backoff is longer
+    Night.passed = Night.passed.plus(Night.LEASE); // ends the lease, but not the backoff
     click("A refund of");
     click("Retry refund");
     confirm("Retry refund", "The refund will be retried.");
@@ -259,7 +262,7 @@ final class NightOnDutyTest {
     incident();
     try (Connection only = DriverManager.getConnection("jdbc:h2:mem:shop", "sa", "");
         Statement statement = only.createStatement()) {
-      statement.execute("SET EXCLUSIVE TRUE"); // all others wait
+      statement.execute("SET EXCLUSIVE TRUE"); // blocks all other connections
       isNamed("has not responded");
       statement.execute("SET EXCLUSIVE FALSE");
     }
@@ -296,7 +299,10 @@ final class NightOnDutyTest {
     ended("a payment that the shop never heard of");
   }
 
-  /** Orders of all products, some minutes before what comes next. */
+  /**
+   * Places ordinary orders for all products as a baseline, and then advances the clock by eight
+   * minutes.
+   */
   private void sellAsUsual() {
     List<Product> products = engine.catalog().page(PageRequest.oldestFirst(100)).items();
     for (int i = 0; i < 60; i++) {

@@ -14,7 +14,7 @@ import org.springframework.boot.tomcat.TomcatWebServer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** The shop as a whole. */
+/** Tests the example shop's startup and restart. */
 @Tag("everything")
 final class OpenShopTest {
   private static ConfigurableApplicationContext open(String database) {
@@ -29,7 +29,7 @@ final class OpenShopTest {
   }
 
   @Test
-  void onlyThisMachineCanOpenIt() {
+  void serverListensOnlyOnLoopback() {
     try (var shop = open("loopback")) {
       var server = (TomcatWebServer) ((WebServerApplicationContext) shop).getWebServer();
       var protocol = (AbstractProtocol<?>) server.getTomcat().getConnector().getProtocolHandler();
@@ -38,7 +38,7 @@ final class OpenShopTest {
   }
 
   @Test
-  void itsShelvesKeepTheirSizeAfterARestart() {
+  void restartKeepsCurrentAndInitialStock() {
     String database = "kept;DB_CLOSE_DELAY=-1";
     try (var shop = open(database)) {
       ProductOption mug = redMug(shop.getBean(ShopController.class).look());

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.support.ui.Select;
 
 /**
- * Buys from the page in Chromium. Takes a minute, most of it for the browser. The pictures of the
- * page are in {@code target/shop-*.png}.
+ * Tests the storefront in Chromium. Takes about a minute, mostly in the browser. Screenshots are
+ * saved as {@code target/shop-*.png}.
  */
 @Tag("everything")
 final class ShopInBrowserTest {
@@ -59,7 +59,7 @@ final class ShopInBrowserTest {
   }
 
   @Test
-  void aCustomerBuysWhileACrowdDoes() throws IOException {
+  void purchaseAndSimulatedTrafficUpdateThePage() throws IOException {
     try (var visit = new ShopVisit("/")) {
       visit.until(
           "the shelves are full", () -> visit.find("#products").getText().contains("40 left"));
@@ -92,7 +92,7 @@ final class ShopInBrowserTest {
   }
 
   @Test
-  void aHigherPriceIsShownBeforeItIsCharged() throws IOException {
+  void priceIncreaseIsShownBeforeCustomerIsCharged() throws IOException {
     try (var visit = new ShopVisit("/")) {
       visit.click(RED_MUG);
       Catalog catalog = visit.engine().catalog();
@@ -116,7 +116,7 @@ final class ShopInBrowserTest {
   }
 
   @Test
-  void anOrderWithoutAnAnswerIsNotPlacedAgain() {
+  void reloadAfterLostResponseDoesNotDuplicateOrder() {
     try (var visit = new ShopVisit("/")) {
       visit.click(RED_MUG);
       visit.browser.executeScript(
@@ -135,7 +135,7 @@ final class ShopInBrowserTest {
   }
 
   @Test
-  void ordersSayWhatWasBoughtAndWhyTheyWereCancelled() throws IOException {
+  void orderListShowsItemsAndCancellationReasons() throws IOException {
     try (var visit = new ShopVisit("/")) {
       Orders orders = visit.engine().orders();
       visit.click(RED_MUG);
@@ -177,10 +177,10 @@ final class ShopInBrowserTest {
   }
 
   @Test
-  void refundsAreShownAndItemsOffSaleAreNotOffered() throws IOException {
+  void pageShowsRefundsAndHidesItemsNotForSale() throws IOException {
     try (var visit = new ShopVisit("/")) {
       OrderingEngine engine = visit.engine();
-      engine.maintenance().start().close(); // so that the refund stays pending
+      engine.maintenance().start().close(); // stops maintenance, so the refund stays pending
       visit.click(RED_MUG);
       visit.click("#pay");
       untilItSays(visit, "Thank you! .*");
@@ -210,7 +210,7 @@ final class ShopInBrowserTest {
   }
 
   @Test
-  void everythingFitsOnEveryScreen() throws IOException {
+  void pageFitsPhoneAndDesktopWithLongProductNames() throws IOException {
     try (var visit = new ShopVisit("/")) {
       NewProduct longest =
           NewProduct.of("Acme", "Donaudampfschifffahrtskapitänsmützenständer, <i>foldable</i>")

@@ -6,7 +6,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 
-/** The shop in a second JVM. */
+/** The example shop, running in a child JVM. */
 final class ShopProcess implements AutoCloseable {
   private final Process process;
 

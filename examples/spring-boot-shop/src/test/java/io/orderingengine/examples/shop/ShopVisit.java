@@ -25,7 +25,10 @@ import org.openqa.selenium.support.ui.WebDriverWait;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** An open shop, and Chromium with one of its pages, where the machine has one. */
+/**
+ * A running example shop and a headless Chromium that shows one of its pages. The test is skipped
+ * if Chromium is not installed.
+ */
 final class ShopVisit implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -37,8 +40,10 @@ final class ShopVisit implements AutoCloseable {
   }
 
   /**
+   * Starts the shop and the browser, and opens {@code path}.
+   *
    * @param settings arguments such as {@code --spring.datasource.url=...}
-   * @param sources the application, and beans to add
+   * @param sources the application class and additional configuration classes
    */
   ShopVisit(String path, List<String> settings, Class<?>... sources) {
     Optional<File> chromium = program("chromium");
@@ -97,7 +102,10 @@ final class ShopVisit implements AutoCloseable {
     find(selector).click();
   }
 
-  /** Waits for a condition. While a page is being replaced, the driver fails in many ways. */
+  /**
+   * Waits until a condition is true. WebDriver exceptions are ignored, because many kinds occur
+   * while a page is being replaced.
+   */
   void until(String what, BooleanSupplier condition) {
     new WebDriverWait(browser, PATIENCE, Duration.ofMillis(100))
         .ignoring(WebDriverException.class)
@@ -105,7 +113,10 @@ final class ShopVisit implements AutoCloseable {
         .until(page -> condition.getAsBoolean());
   }
 
-  /** Returns the text of the main part in one step, because the page may refresh at any time. */
+  /**
+   * Returns the text of the page's {@code main} element. It uses a single script call, because the
+   * page may refresh at any time.
+   */
   String text() {
     return String.valueOf(
         browser.executeScript("return document.querySelector('main')?.innerText"));
@@ -115,7 +126,10 @@ final class ShopVisit implements AutoCloseable {
     until("the page shows " + text, () -> text().contains(text));
   }
 
-  /** Clicks the first link or button of the main part that starts with this text. */
+  /**
+   * Clicks the first link or button in the {@code main} element whose label starts with {@code
+   * text}.
+   */
   void press(String text) {
     By control = By.xpath("//main//*[self::a or self::button][starts-with(., \"" + text + "\")]");
     until(
@@ -126,7 +140,7 @@ final class ShopVisit implements AutoCloseable {
         });
   }
 
-  /** Presses a link or button, and waits for the next page. */
+  /** Clicks a link or button, and waits for the next page to load. */
   void follow(String text) {
     navigate(() -> press(text));
   }
@@ -151,7 +165,7 @@ final class ShopVisit implements AutoCloseable {
     return input;
   }
 
-  /** Shows the page in a window of this width, and in light or dark colors. */
+  /** Emulates a window of the given width, with the light or dark color scheme. */
   void show(int width, String colorScheme) {
     browser.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",
@@ -161,7 +175,7 @@ final class ShopVisit implements AutoCloseable {
         Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colorScheme))));
   }
 
-  /** Takes a picture of the page, to look at. */
+  /** Saves a screenshot in {@code target} for manual review. */
   void photograph(String name) throws IOException {
     Files.write(Path.of("target", name + ".png"), browser.getScreenshotAs(OutputType.BYTES));
   }

@@ -42,7 +42,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.Timeout;
 
-/** What docs/quarkus-micronaut-jakarta.md promises, on each framework. */
+/**
+ * The tests that every framework's example must pass. They cover the behaviour documented in
+ * docs/quarkus-micronaut-jakarta.md.
+ */
 @TestInstance(Lifecycle.PER_CLASS)
 abstract class ShopContract {
   private static final int CALLERS = 60;
@@ -57,7 +60,7 @@ abstract class ShopContract {
   /** Runs the work in a transaction, which is rolled back if it throws. */
   abstract <T> T inTransaction(Supplier<T> work);
 
-  /** Marks the transaction of this thread, runs the work in it, and rolls it back. */
+  /** Begins a transaction, marks it rollback-only, runs the work in it, and rolls it back. */
   abstract void inMarkedTransaction(Runnable work);
 
   abstract int port();
@@ -76,10 +79,13 @@ abstract class ShopContract {
     mug = engine.catalog().add(mugs).orElseThrow().option("red").id();
   }
 
-  /** The engine keeps some until it is closed. */
+  /**
+   * Closes the engine, which holds some connections while it is open, and waits until the pool has
+   * all connections back.
+   */
   @AfterAll
   @Timeout(30)
-  void eachConnectionIsGivenBack() {
+  void awaitAllConnectionsReturned() {
     engine.close();
     while (openConnections() > 0) {
       Thread.onSpinWait();
@@ -87,7 +93,7 @@ abstract class ShopContract {
   }
 
   @Test
-  void theMaintenanceIsRunning() {
+  void maintenanceStartsAutomatically() {
     assertTrue(
         Thread.getAllStackTraces().keySet().stream()
             .anyMatch(thread -> thread.getName().equals("ordering-engine-expiry")));
@@ -119,7 +125,7 @@ abstract class ShopContract {
   }
 
   @Test
-  void aTransactionHasTheOrderAndTheRowOrNeither() throws SQLException {
+  void orderAndApplicationRowCommitAtomically() throws SQLException {
     long before = inTransaction(this::greetings);
     Checkout cart = cart();
     gifts.order(cart, "Happy birthday", "first");
@@ -133,7 +139,7 @@ abstract class ShopContract {
   }
 
   @Test
-  void anOrderEndsWithTheRollbackOfItsTransaction() {
+  void rollbackDiscardsOrder() {
     assertThrows(
         IllegalStateException.class,
         () ->
@@ -145,13 +151,13 @@ abstract class ShopContract {
   }
 
   @Test
-  void anOrderInATransactionThatIsMarkedForRollbackNeverCommits() {
+  void orderInRollbackOnlyTransactionIsNotCommitted() {
     inMarkedTransaction(this::buy);
     assertSold(0);
   }
 
   @Test
-  void anOrderIsPlacedAndPaidInOneTransaction() {
+  void orderCanBePlacedAndPaidInOneTransaction() {
     Order paid =
         inTransaction(
             () -> {
@@ -162,9 +168,12 @@ abstract class ShopContract {
     assertSold(1);
   }
 
-  /** Each holds a connection already, of fewer than there are callers. */
+  /**
+   * The pool has fewer connections than there are callers, and each caller already holds a
+   * connection when it calls the engine.
+   */
   @Test
-  void moreCallersThanConnectionsAreAllServed() throws Exception {
+  void allCheckoutsSucceedWithMoreCallersThanConnections() throws Exception {
     ExecutorService callers = Executors.newFixedThreadPool(CALLERS);
     CyclicBarrier start = new CyclicBarrier(CALLERS);
     try {
@@ -217,7 +226,7 @@ abstract class ShopContract {
   }
 
   @Test
-  void aRejectedOrderIsAnHttpError() throws Exception {
+  void rejectedCheckoutReturnsHttpErrorStatus() throws Exception {
     HttpResponse<String> soldOut = post(mug, CALLERS + 1);
     assertEquals(422, soldOut.statusCode(), soldOut.body());
     assertTrue(soldOut.body().contains("\"code\":\"OUT_OF_STOCK\""), soldOut.body());
@@ -227,7 +236,7 @@ abstract class ShopContract {
   }
 
   @Test
-  void aHugeCartIsRefused() throws Exception {
+  void oversizedRequestBodyIsRejected() throws Exception {
     BodyPublisher cart = BodyPublishers.ofString("[" + " ".repeat(1 << 20) + "]");
     assertEquals(413, post(BodyPublishers.fromPublisher(cart)).statusCode(), "chunked");
   }

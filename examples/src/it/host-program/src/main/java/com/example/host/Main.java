@@ -20,13 +20,14 @@ import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 
 /**
- * A stranger's shop, in memory and in a database: it sells the last mug, and no other. Then it
- * imports a user.
+ * A standalone application that uses the published jars. With the in-memory store and with a
+ * database, it sells the last mug and checks that a second checkout is rejected. It then imports a
+ * user.
  */
 public final class Main {
   private Main() {}
 
-  /** Ends well only if the engine did what its documentation says. */
+  /** Runs the checks, and throws if the engine does not behave as documented. */
   public static void main(String[] args) {
     var database = new JdbcDataSource();
     database.setURL("jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1");

@@ -7,7 +7,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 
-/** Ignores what must not be ignored. */
+/** Code that ignores return values on purpose. The build must report each ignored value. */
 final class Careless {
   private Careless() {}
 

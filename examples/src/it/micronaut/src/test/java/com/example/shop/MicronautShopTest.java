@@ -53,13 +53,13 @@ class MicronautShopTest extends ShopContract {
   }
 
   @Test
-  void anOrderOutsideOfTransactionsCommitsOnItsOwn() {
+  void orderOutsideTransactionIsCommittedByEngine() {
     connections.executeWrite(open -> buy());
     assertSold(1);
   }
 
   @Test
-  void anEngineCanBeCreatedInATransaction() {
+  void engineCanBeCreatedInsideTransaction() {
     inTransaction(
         () -> {
           try (OrderingEngine second = new Ordering().engine(database, resolver, transactions)) {
@@ -70,7 +70,7 @@ class MicronautShopTest extends ShopContract {
   }
 
   @Test
-  void aStoreThatWouldNotJoinIsRefused() {
+  void buildingStoreWithoutTransactionJoiningFails() {
     String reason =
         assertThrows(IllegalStateException.class, () -> JdbiStore.of(database).build())
             .getMessage();

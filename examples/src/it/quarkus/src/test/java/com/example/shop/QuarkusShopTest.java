@@ -53,7 +53,7 @@ class QuarkusShopTest extends ShopContract {
   }
 
   @Test
-  void anOrderInATransactionThatHasTimedOutNeverCommits() {
+  void orderInTimedOutTransactionIsNotCommitted() {
     QuarkusTransaction.begin(QuarkusTransaction.beginOptions().timeout(1));
     buy();
     while (registry.getTransactionStatus() != Status.STATUS_ROLLEDBACK) {
@@ -65,7 +65,7 @@ class QuarkusShopTest extends ShopContract {
   }
 
   @Test
-  void aStoreThatWouldNotJoinSaysSo() {
+  void buildingStoreWithoutTransactionJoiningLogsWarning() {
     List<String> warnings = new ArrayList<>();
     Logger logger = Logger.getLogger("io.orderingengine.jdbi");
     Filter before = logger.getFilter();

@@ -36,7 +36,7 @@ final class ShopTest {
   }
 
   @Test
-  void eachTestHasOneShop(TestShop shop) {
+  void extensionInjectsSameShopThroughoutTest(TestShop shop) {
     assertSame(this.shop, shop);
     shop.store().failCommit(2);
     User ada = shop.user("Ada", 10_000);
@@ -45,7 +45,7 @@ final class ShopTest {
   }
 
   @Test
-  void theStockIsSoldOnce() {
+  void concurrentBuyersCannotOversell() {
     assertEquals(5, shop.race(20, this::buy).accepted());
   }
 }

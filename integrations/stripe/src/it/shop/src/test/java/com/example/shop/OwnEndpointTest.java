@@ -26,7 +26,10 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** An application with its own endpoint at the webhook's path, for its subscriptions. */
+/**
+ * Tests an application that has its own endpoint at the webhook's path, for example for
+ * subscription events.
+ */
 final class OwnEndpointTest {
   private static final MockStripe ACCOUNT = new MockStripe();
   private static final List<String> RECEIVED = new CopyOnWriteArrayList<>();
@@ -43,7 +46,10 @@ final class OwnEndpointTest {
       return ResponseEntity.status(body.contains("invoice.voided") ? 500 : 204).build();
     }
 
-    /** Permits the webhook, unless its query asks for one of the usual mistakes. */
+    /**
+     * Permits all requests. The query strings {@code csrf} and {@code login} simulate two common
+     * misconfigurations, which require a CSRF token or a login for the webhook.
+     */
     @Bean
     SecurityFilterChain security(HttpSecurity http) throws Exception {
       return http.csrf(
@@ -88,7 +94,7 @@ final class OwnEndpointTest {
   }
 
   @Test
-  void endpointGetsBodyAndDecidesStatus() throws Exception {
+  void applicationEndpointReceivesBodyAndSetsStatus() throws Exception {
     String payment = MockStripe.event("payment_intent.succeeded", "pi_unknown");
     String failing = MockStripe.event("invoice.voided", "pi_1");
     assertThat(send("", INVOICE, MockStripe.SECRET)).isEqualTo(204);
@@ -98,13 +104,13 @@ final class OwnEndpointTest {
   }
 
   @Test
-  void eventWithWrongSignatureIsNotPassedOn() throws Exception {
+  void eventWithWrongSignatureIsNotForwarded() throws Exception {
     assertThat(send("", INVOICE, "whsec_other")).isEqualTo(400);
     assertThat(RECEIVED).isEmpty();
   }
 
   @Test
-  void eventThatSecurityRejectsIsAcknowledged() throws Exception {
+  void eventIsAcknowledgedWhenSecurityBlocksApplicationEndpoint() throws Exception {
     assertThat(send("?csrf", INVOICE, MockStripe.SECRET)).isEqualTo(200);
     assertThat(send("?login", INVOICE, MockStripe.SECRET)).isEqualTo(200);
     assertThat(RECEIVED).isEmpty();

@@ -51,12 +51,15 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.view.RedirectView;
 
-/** A shop with Boot's default security, pool and database, in which 40 customers pay at once. */
+/**
+ * Tests Stripe payments in a Spring Boot application with the default security, pool and database,
+ * including 40 concurrent customers.
+ */
 final class ShopTest {
   private static final int CUSTOMERS = 40;
   private static final String LOGIN =
       "Basic " + Base64.getEncoder().encodeToString("user:test".getBytes(UTF_8));
-  private static final PasswordEncoder PASSWORDS = new BCryptPasswordEncoder(4); // the fastest
+  private static final PasswordEncoder PASSWORDS = new BCryptPasswordEncoder(4); // minimum cost
   private static final MockStripe ACCOUNT = new MockStripe();
   private static final HttpClient STRIPE = HttpClient.newHttpClient();
   private static ConfigurableApplicationContext context;
@@ -144,7 +147,7 @@ final class ShopTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/plain", "/transactional"})
-  void fortyCustomersPayAndAreRefunded(String path) throws Exception {
+  void concurrentCustomersPayAndCancelledOrderIsRefunded(String path) throws Exception {
     OrderingEngine engine = context.getBean(OrderingEngine.class);
     ShopFixtures shop = ShopFixtures.over(engine);
     long mug = shop.product("Mug", 1_000, CUSTOMERS).id().value();
