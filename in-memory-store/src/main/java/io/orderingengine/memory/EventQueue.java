@@ -8,8 +8,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Undelivered events. They are only sorted when somebody looks at them, so that commits are short.
- * Guarded by the lock of the {@link Tables}: one thread writes, or several read.
+ * The undelivered events. Sorting is deferred until the events are read or removed, so that commits
+ * stay short. Guarded by the read-write lock in {@link Tables}.
  */
 final class EventQueue {
   private final SortedSet<EventRow> sorted = new TreeSet<>(EventQueue::inDeliveryOrder);
@@ -31,7 +31,7 @@ final class EventQueue {
     sort().remove(event);
   }
 
-  /** Returns all in the order of their delivery. */
+  /** Returns all events in delivery order. */
   SortedSet<EventRow> sorted() {
     return Collections.unmodifiableSortedSet(sort());
   }

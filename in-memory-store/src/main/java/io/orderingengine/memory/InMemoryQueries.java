@@ -42,34 +42,29 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Queries in memory, each on one snapshot. */
+/** The queries of the in-memory store. Each query reads one consistent snapshot. */
 final class InMemoryQueries implements StoreQueries {
   private final Tables tables;
-  private final Reading reading;
+  private final ReadIsolation isolation;
 
-  /** Isolates a query from commits. */
-  interface Reading {
-    <R extends @Nullable Object> R read(Supplier<R> query);
-  }
-
-  InMemoryQueries(Tables tables, Reading reading) {
+  InMemoryQueries(Tables tables, ReadIsolation isolation) {
     this.tables = tables;
-    this.reading = reading;
+    this.isolation = isolation;
   }
 
   @Override
   public <R extends Row> @Nullable R find(Table<R> table, long id) {
-    return reading.<@Nullable R>read(() -> tables.find(table, id));
+    return isolation.<@Nullable R>read(() -> tables.find(table, id));
   }
 
   @Override
   public <R> @Nullable R find(UniqueKey<R> key) {
-    return reading.<@Nullable R>read(() -> tables.find(key));
+    return isolation.<@Nullable R>read(() -> tables.find(key));
   }
 
   @Override
   public @Nullable ProductRows product(long id) {
-    return reading.<@Nullable ProductRows>read(
+    return isolation.<@Nullable ProductRows>read(
         () -> {
           ProductRow product = tables.find(Table.PRODUCTS, id);
           return product == null ? null : withDetails(product);
@@ -83,7 +78,7 @@ final class InMemoryQueries implements StoreQueries {
 
   @Override
   public @Nullable OrderRows order(long id) {
-    return reading.<@Nullable OrderRows>read(
+    return isolation.<@Nullable OrderRows>read(
         () -> {
           OrderRow order = tables.find(Table.ORDERS, id);
           return order == null ? null : whole(order);
@@ -147,15 +142,15 @@ final class InMemoryQueries implements StoreQueries {
 
   private <R extends Row, V> List<V> page(
       long owner, Table<R> table, Keyset keyset, Function<R, V> view) {
-    return reading.read(
+    return isolation.read(
         () ->
             tables.timeline(owner).page(table, keyset, tables.rows()).stream().map(view).toList());
   }
 
-  /** Scans all orders, which are not indexed by status. */
+  /** Scans all orders, because there is no index on the status. */
   @Override
   public List<OrderRows> orders(OrderStatus status, Keyset keyset) {
-    return reading.read(
+    return isolation.read(
         () ->
             keyset
                 .page(
@@ -166,10 +161,10 @@ final class InMemoryQueries implements StoreQueries {
                 .toList());
   }
 
-  /** Scans the orders of the filter's user, or all orders. */
+  /** Scans the user's orders if the filter has a user, and all orders otherwise. */
   @Override
   public List<OrderRows> orders(OrderFilter filter, Keyset keyset) {
-    return reading.read(
+    return isolation.read(
         () -> {
           List<OrderRow> orders =
               filter.userId() == null
@@ -190,7 +185,7 @@ final class InMemoryQueries implements StoreQueries {
 
   @Override
   public List<OrderReasonRow> orderReasons(long orderId) {
-    return reading.read(() -> tables.timeline(orderId).rows(Table.ORDER_REASONS, tables.rows()));
+    return isolation.read(() -> tables.timeline(orderId).rows(Table.ORDER_REASONS, tables.rows()));
   }
 
   @Override
@@ -204,7 +199,7 @@ final class InMemoryQueries implements StoreQueries {
   }
 
   private <R extends Row> List<R> ofOrders(Table<R> table, RowIds orderIds) {
-    return reading.read(
+    return isolation.read(
         () ->
             LongStream.of(orderIds.toArray())
                 .boxed()
@@ -212,10 +207,10 @@ final class InMemoryQueries implements StoreQueries {
                 .toList());
   }
 
-  /** Runs the default's queries on one snapshot. */
+  /** Runs all queries of the default implementation on one snapshot. */
   @Override
   public @Nullable StockRows stock(long optionId) {
-    return reading.<@Nullable StockRows>read(
+    return isolation.<@Nullable StockRows>read(
         () -> new InMemoryQueries(tables, Supplier::get).stockByScan(optionId));
   }
 
@@ -225,7 +220,7 @@ final class InMemoryQueries implements StoreQueries {
 
   @Override
   public @Nullable StockMovements stockSince(long optionId, Instant since) {
-    return reading.<@Nullable StockMovements>read(
+    return isolation.<@Nullable StockMovements>read(
         () -> new InMemoryQueries(tables, Supplier::get).stockSinceByScan(optionId, since));
   }
 
@@ -235,12 +230,12 @@ final class InMemoryQueries implements StoreQueries {
 
   @Override
   public List<ShipmentItemRow> shipmentItems(long orderId) {
-    return reading.read(() -> tables.timeline(orderId).rows(Table.SHIPMENT_ITEMS, tables.rows()));
+    return isolation.read(() -> tables.timeline(orderId).rows(Table.SHIPMENT_ITEMS, tables.rows()));
   }
 
   @Override
   public List<OrderRows> orderChunk(long afterId, int limit) {
-    return reading.read(
+    return isolation.read(
         () ->
             tables.rows().after(afterId, limit, Table.ORDERS).stream()
                 .filter(this::isWhole)
@@ -250,7 +245,7 @@ final class InMemoryQueries implements StoreQueries {
 
   @Override
   public List<OrderRows> expiredOrders(Instant time, int limit) {
-    return reading.read(
+    return isolation.read(
         () ->
             tables.expiring.headSet(new Expiry(time, Long.MAX_VALUE)).stream()
                 .limit(limit)
@@ -262,12 +257,12 @@ final class InMemoryQueries implements StoreQueries {
 
   @Override
   public List<OpenPaymentRow> openPayments(long orderId) {
-    return reading.read(() -> tables.timeline(orderId).rows(Table.OPEN_PAYMENTS, tables.rows()));
+    return isolation.read(() -> tables.timeline(orderId).rows(Table.OPEN_PAYMENTS, tables.rows()));
   }
 
   @Override
   public List<EventRow> events(long fromBucket, int limit) {
-    return reading.read(
+    return isolation.read(
         () ->
             tables.events.sorted().stream()
                 .filter(event -> event.bucket() >= fromBucket)
@@ -278,7 +273,7 @@ final class InMemoryQueries implements StoreQueries {
 
   @Override
   public List<EventDelayRow> dueEventDelays(Instant time, int limit) {
-    return reading.read(
+    return isolation.read(
         () ->
             tables.delays.values().stream()
                 .filter(delay -> delay.retryAt() != null && !delay.retryAt().isAfter(time))
@@ -291,7 +286,7 @@ final class InMemoryQueries implements StoreQueries {
 
   @Override
   public List<CommandKeyRow> keys(Instant from, Instant before, int limit) {
-    return reading.read(
+    return isolation.read(
         () ->
             tables
                 .keyRows()
@@ -304,7 +299,7 @@ final class InMemoryQueries implements StoreQueries {
 
   @Override
   public List<SalesRow> sales(Instant from, Instant before, int limit) {
-    return reading.read(
+    return isolation.read(
         () ->
             tables.sales.tailSet(new SalesRow(0, "", from)).stream()
                 .takeWhile(row -> row.createdAt().isBefore(before))
@@ -314,37 +309,41 @@ final class InMemoryQueries implements StoreQueries {
 
   @Override
   public List<EventDelayRow> eventDelays(Keyset keyset) {
-    return reading.read(() -> keyset.page(tables.delays.values().stream()));
+    return isolation.read(() -> keyset.page(tables.delays.values().stream()));
   }
 
   @Override
   public List<OutsidePaymentRow> outsidePayments(long orderId) {
-    return reading.read(() -> tables.timeline(orderId).rows(Table.OUTSIDE_PAYMENTS, tables.rows()));
+    return isolation.read(
+        () -> tables.timeline(orderId).rows(Table.OUTSIDE_PAYMENTS, tables.rows()));
   }
 
   @Override
   public List<RepaymentRow> dueRepayments(Keyset keyset) {
-    return reading.read(() -> keyset.page(repayments().filter(row -> row.doneAt() == null)));
+    return isolation.read(() -> keyset.page(repayments().filter(row -> row.doneAt() == null)));
   }
 
   @Override
   public List<RepaymentRow> repayments(long orderId) {
-    return reading.read(() -> tables.timeline(orderId).rows(Table.REPAYMENTS, tables.rows()));
+    return isolation.read(() -> tables.timeline(orderId).rows(Table.REPAYMENTS, tables.rows()));
   }
 
   @Override
   public List<RepaymentRow> repayments(String reference) {
-    return reading.read(
+    return isolation.read(
         () -> repayments().filter(row -> row.reference().equals(reference)).toList());
   }
 
-  /** Scans all, which are few: only refunds of external payments have one. */
+  /**
+   * Returns all refund rows by a full scan. The table is small, because only refunds of provider
+   * payments have a row.
+   */
   private Stream<RepaymentRow> repayments() {
     return tables.rows().after(0, Integer.MAX_VALUE, Table.REPAYMENTS).stream();
   }
 
   @Override
   public <R extends Row> List<R> chunk(Table<R> table, long afterId, int limit) {
-    return reading.read(() -> tables.rows().after(afterId, limit, table));
+    return isolation.read(() -> tables.rows().after(afterId, limit, table));
   }
 }

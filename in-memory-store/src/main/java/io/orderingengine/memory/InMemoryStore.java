@@ -1,6 +1,5 @@
 package io.orderingengine.memory;
 
-import io.orderingengine.memory.InMemoryQueries.Reading;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RowKeys;
@@ -21,11 +20,14 @@ import org.jspecify.annotations.Nullable;
  * the commit may be half written.
  */
 public final class InMemoryStore implements OrderingStore {
-  /** The size in the class comment, with some room for other JVMs. Checked by a test. */
+  /**
+   * The memory per order that the class comment states, plus a margin for other JVMs. {@code
+   * FootprintTest} checks this limit.
+   */
   static final int BYTES_PER_ORDER = 1_200;
 
-  private static final Reading UNGUARDED =
-      new Reading() {
+  private static final ReadIsolation ALREADY_LOCKED =
+      new ReadIsolation() {
         @Override
         public <R extends @Nullable Object> R read(Supplier<R> query) {
           return query.get();
@@ -60,7 +62,7 @@ public final class InMemoryStore implements OrderingStore {
   /** Runs the reads on a consistent snapshot, blocking commits until the reads have finished. */
   @Override
   public <R> R atOneMoment(Function<StoreQueries, R> reads) {
-    return tables.read(() -> reads.apply(new InMemoryQueries(tables, UNGUARDED)));
+    return tables.read(() -> reads.apply(new InMemoryQueries(tables, ALREADY_LOCKED)));
   }
 
   @Override

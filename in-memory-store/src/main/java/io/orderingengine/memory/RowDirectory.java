@@ -9,23 +9,24 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A paged array of values by id: a lookup takes a few loads, without hashing or boxing. Pages are
- * allocated as ids are used; each id costs 4 bytes, used or not. Ids that are far from the others,
- * as only the application can choose them, are kept in a map.
+ * A map from ids to values, implemented as a paged array so that a lookup needs neither hashing nor
+ * boxing. Pages are allocated on demand, and each id in a page costs 4 bytes, even if unused. Ids
+ * too distant for the array are kept in a sorted map; only ids chosen by the application can be
+ * that distant.
  *
- * <p>Any thread can read, but only one at a time can write. Values are safely published.
+ * <p>Any thread can read, but only one thread at a time can write. Values are safely published.
  */
 final class RowDirectory<V> {
   private static final int BITS = 10;
   private static final int PAGE = 1 << BITS;
 
-  /** How many pages an array can have: enough for two billion ids. */
+  /** The maximum number of pages, which is enough for two billion ids. */
   private static final int MAX_PAGES = 1 << 21;
 
   private final ConcurrentNavigableMap<Long, V> far = new ConcurrentSkipListMap<>();
   private volatile Pages<V> near = new Pages<>(0, pages(0));
 
-  /** Pages with consecutive numbers, which are the upper bits of their ids. */
+  /** A range of consecutive pages. A page's number is the upper bits of the ids in that page. */
   private static final class Pages<V> {
     /** The number of the first page. */
     final long first;
@@ -42,7 +43,10 @@ final class RowDirectory<V> {
       return index >= 0 && index < all.length ? all[(int) index] : null;
     }
 
-    /** With room for another page, or null if it is too far away. */
+    /**
+     * Returns a range that includes the given page number, or null if the range would get too
+     * large.
+     */
     @Nullable Pages<V> with(long number) {
       if (all.length == 0) {
         return new Pages<>(number, pages(1));
@@ -63,7 +67,7 @@ final class RowDirectory<V> {
     }
   }
 
-  @SuppressWarnings({"unchecked", "rawtypes"}) // an array of a generic type
+  @SuppressWarnings({"unchecked", "rawtypes"}) // generic array creation
   private static <V> @Nullable AtomicReferenceArray<V>[] pages(int count) {
     return new AtomicReferenceArray[count];
   }
@@ -76,7 +80,9 @@ final class RowDirectory<V> {
     return far.isEmpty() ? null : far.get(id);
   }
 
-  /** Finds values of one type with ids above this one, in the order of their ids. */
+  /**
+   * Returns up to {@code limit} values of the given type with ids above {@code id}, in id order.
+   */
   <T extends V> List<T> after(long id, int limit, Class<T> type) {
     List<T> found = new ArrayList<>();
     Pages<V> pages = near;
@@ -114,7 +120,7 @@ final class RowDirectory<V> {
     }
   }
 
-  @SuppressWarnings("NullAway") // an element that was never put is null as well
+  @SuppressWarnings("NullAway") // null is also the value of an element that was never set
   void put(long id, @Nullable V value) {
     AtomicReferenceArray<V> page = page(id >> BITS);
     if (page != null) {
@@ -126,7 +132,7 @@ final class RowDirectory<V> {
     }
   }
 
-  /** The page with this number, or null if it is far away. */
+  /** Returns a page, allocating it if needed, or null if the page is too distant for the array. */
   private @Nullable AtomicReferenceArray<V> page(long number) {
     AtomicReferenceArray<V> page = near.get(number);
     Pages<V> pages = page == null ? near.with(number) : null;

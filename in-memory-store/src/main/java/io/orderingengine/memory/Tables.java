@@ -1,7 +1,6 @@
 package io.orderingengine.memory;
 
 import io.orderingengine.exception.StoreException;
-import io.orderingengine.memory.InMemoryQueries.Reading;
 import io.orderingengine.memory.TakenKey.Sought;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.CouponRow;
@@ -29,29 +28,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of an in-memory store. Rows are immutable: an update replaces the row. Commits hold the
- * write lock; readers hold the read lock, or check that nobody has written in the meantime. So a
- * reader sees all of a commit or nothing of it.
+ * The data of an in-memory store. Rows are immutable, so an update replaces the row. Commits hold
+ * the write lock, and readers either hold the read lock or validate an optimistic read. A reader
+ * therefore never sees a partial commit.
  */
-final class Tables implements Reading {
-  /** The owner of the timeline of all products and coupons. */
+final class Tables implements ReadIsolation {
+  /** The id of the shop-wide timeline, which lists all products and coupons. */
   static final long SHOP = 0;
 
   /**
-   * How often to try the write lock before blocking. It is held for some microseconds, and a thread
-   * that was blocked takes ten times as long to go on.
+   * The number of times to spin for the write lock before blocking. The lock is held for a few
+   * microseconds, and waking a blocked thread takes ten times as long.
    */
   private static final int TRIES = Runtime.getRuntime().availableProcessors() > 1 ? 1_000 : 0;
 
-  /** Placed orders, by expiry time. */
+  /** The orders that await payment, sorted by expiry time. */
   final TreeSet<Expiry> expiring = new TreeSet<>();
 
   final EventQueue events = new EventQueue();
 
-  /** The delays of events, by their ids. */
+  /** The rows that track failed event deliveries, by id. */
   final Map<Long, EventDelayRow> delays = new TreeMap<>();
 
-  /** Sales, by time. */
+  /** The sales rows for best sellers, sorted by time. */
   final TreeSet<SalesRow> sales =
       new TreeSet<>(Comparator.comparing(SalesRow::createdAt).thenComparingLong(SalesRow::id));
 
@@ -59,7 +58,9 @@ final class Tables implements Reading {
   private final RowsById rows = new RowsById();
   private final RowDirectory<Timeline> timelines = new RowDirectory<>();
 
-  /** Each under itself, to be found by a {@link Sought} key. */
+  /**
+   * The unique keys in use. Each entry is its own map key, and is looked up with a {@link Sought}.
+   */
   private final Map<Object, TakenKey<?>> keys = new ConcurrentHashMap<>();
 
   private final StampedLock lock = new StampedLock();
@@ -78,12 +79,11 @@ final class Tables implements Reading {
     return nextId.getAndAdd(count);
   }
 
-  /** Never reserves ids up to this one. */
+  /** Makes sure that all ids reserved later are greater than {@code last}. */
   void reserveIdsUpTo(long last) {
     nextId.accumulateAndGet(last + 1, Math::max);
   }
 
-  /** All rows, by id. */
   RowsById rows() {
     return rows;
   }
@@ -108,7 +108,9 @@ final class Tables implements Reading {
     keys.put(key, key);
   }
 
-  /** The idempotency keys, which have no ids. */
+  /**
+   * Returns the rows of the idempotency keys, which have no ids and so are only in the key index.
+   */
   Stream<CommandKeyRow> keyRows() {
     return keys.values().stream()
         .map(TakenKey::row)
@@ -123,13 +125,13 @@ final class Tables implements Reading {
     }
   }
 
-  /** Removes a row, if it is there. */
+  /** Removes a row and its unique key, if the row exists. */
   <R extends Row> void remove(Table<R> table, R row) {
     forgetKey(table, row.id());
     rows.remove(table, row.id());
   }
 
-  /** Makes the unique key of a row free again. */
+  /** Removes a row's unique key from the index, so that another row can use the key. */
   <R extends Row> void forgetKey(Table<R> table, long id) {
     R row = find(table, id);
     UniqueKey<R> key = row == null ? null : table.keyOf(row);
@@ -138,7 +140,7 @@ final class Tables implements Reading {
     }
   }
 
-  /** The rows that belong to a user, a product, an order, or the shop. */
+  /** Returns the timeline of a user, product, option or order, or the shop-wide timeline. */
   Timeline timeline(long owner) {
     return Objects.requireNonNullElse(timelines.get(owner), Timeline.EMPTY);
   }
@@ -152,7 +154,10 @@ final class Tables implements Reading {
     timeline.add(table, row, rows);
   }
 
-  /** Reads the rows that the keys name, without a lock if nobody writes in the meantime. */
+  /**
+   * Reads the requested rows optimistically, and falls back to the read lock if a commit
+   * interferes.
+   */
   Rows read(RowKeys named) {
     long stamp = lock.tryOptimisticRead();
     if (stamp != 0) {
@@ -192,7 +197,7 @@ final class Tables implements Reading {
     }
   }
 
-  /** Runs a query on one snapshot. */
+  /** Runs a query under the read lock, so that the query sees one snapshot. */
   @Override
   public <R extends @Nullable Object> R read(Supplier<R> query) {
     long stamp = lock.readLock();
@@ -205,8 +210,8 @@ final class Tables implements Reading {
   }
 
   /**
-   * Makes a commit: checks all guards before it writes anything. If writing fails, for example
-   * because memory runs out, it is unknown how much was written.
+   * Applies a commit, checking all guards before writing anything. If writing fails, for example
+   * because memory runs out, the commit may be half written, and all later calls fail.
    */
   void commit(Commit commit) {
     long stamp = writeLock();

@@ -5,11 +5,11 @@ import io.orderingengine.spi.UniqueKey;
 import java.util.Objects;
 
 /**
- * The unique key of a row, which takes its values from there: every command leaves one, so it is
- * small.
+ * An entry of the unique-key index. The entry derives the key's values from the row instead of
+ * storing them, to save memory, because every command adds an entry.
  *
- * @param hash that of the {@link UniqueKey}
- * @param row as it was added; its key stays the same
+ * @param hash the hash code of the {@link UniqueKey}
+ * @param row the row as it was inserted; updates do not change its key
  */
 record TakenKey<R>(int hash, Table<R> table, R row) {
   static <R> TakenKey<R> of(UniqueKey<?> key, Table<R> table, R row) {
@@ -30,7 +30,7 @@ record TakenKey<R>(int hash, Table<R> table, R row) {
     return hash;
   }
 
-  /** A key to look up among those that are taken. */
+  /** A lookup key that is equal to the index entry with the same {@link UniqueKey}. */
   record Sought(UniqueKey<?> key) {
     @Override
     public boolean equals(Object other) {

@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The ids of rows of several tables, ordered by creation time and id. Almost every row is added at
- * the end, so the time of the last row is cached. Guarded by the lock of the {@link Tables}.
+ * An index of the rows that belong to one owner, such as a user, sorted by creation time and id.
+ * The rows can be from several tables. The last row's time is cached, because almost every row is
+ * appended. Guarded by the lock in {@link Tables}.
  */
 final class Timeline {
   static final Timeline EMPTY = new Timeline();
 
   private long[] ids = new long[4];
 
-  /** The ordinals of their tables. */
+  /** The table ordinal of each row in {@link #ids}. */
   private byte[] tables = new byte[4];
 
   private int size;
@@ -52,7 +53,10 @@ final class Timeline {
     return Objects.requireNonNull(rows.get(Table.WITH_ID.get(tables[index]), ids[index]));
   }
 
-  /** The index of the first row that is not before a position, which is mostly near the end. */
+  /**
+   * Returns the index of the first row at or after the given time and id. Searches exponentially
+   * from the end, because the result is usually near the end.
+   */
   private int first(Instant time, long id, RowsById rows) {
     int low = size;
     int high = size;
@@ -71,14 +75,14 @@ final class Timeline {
     return low;
   }
 
-  /** The rows of one table, in the order of their ids. */
+  /** Returns the timeline's rows from the given table, in id order. */
   <R extends Row> List<R> rows(Table<R> table, RowsById rows) {
     List<R> found = page(table, new Keyset(false, null, Integer.MAX_VALUE), rows);
     found.sort((one, other) -> Long.compare(one.id(), other.id()));
     return List.copyOf(found);
   }
 
-  /** A page of the rows of one table. */
+  /** Returns a page of the timeline's rows from the given table. */
   <R extends Row> List<R> page(Table<R> table, Keyset keyset, RowsById rows) {
     List<R> page = new ArrayList<>();
     int step = keyset.newestFirst() ? -1 : 1;
@@ -92,7 +96,10 @@ final class Timeline {
     return page;
   }
 
-  /** Rows of several tables can have the same place. */
+  /**
+   * Returns the index at which a page starts. Skips all rows at the keyset's position, because rows
+   * from different tables can have the same time and id.
+   */
   private int start(Keyset keyset, RowsById rows) {
     Position after = keyset.after();
     if (after == null) {
