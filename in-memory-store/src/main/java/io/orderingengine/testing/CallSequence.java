@@ -4,12 +4,12 @@ import io.orderingengine.exception.InvalidArgumentException;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counts the calls of one kind, and holds the faults planned for them. Thread-safe. */
+/** The faults scheduled for future reads or for future commits, by call number. Thread-safe. */
 final class CallSequence {
   private final Map<Long, Fault> planned = new HashMap<>();
   private long made;
 
-  /** Plans a fault for the nth call from now on, and replaces an earlier one. */
+  /** Schedules a fault for the nth call from now, replacing any fault scheduled for that call. */
   synchronized void plan(int n, Fault fault) {
     if (n < 1) {
       throw new InvalidArgumentException("n", n, "must be at least 1, but was " + n);
@@ -17,7 +17,7 @@ final class CallSequence {
     planned.put(made + n, fault);
   }
 
-  /** Counts a call, and returns its fault. */
+  /** Counts a call and returns the fault scheduled for it, or {@link Fault#NONE}. */
   synchronized Fault next() {
     made++;
     Fault fault = planned.remove(made);

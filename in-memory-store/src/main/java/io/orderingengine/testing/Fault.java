@@ -1,6 +1,6 @@
 package io.orderingengine.testing;
 
-/** Actions before and after a call to the store. Immutable. */
+/** An injected fault: the actions to run before and after a store call. Immutable. */
 record Fault(Runnable before, Runnable after) {
   static final Fault NONE = new Fault(Fault::nothing, Fault::nothing);
 

@@ -8,7 +8,7 @@ import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.StoreQueries;
 import java.util.function.Function;
 
-/** Adds the faults planned by a test to a working store. Thread-safe. */
+/** A store decorator that injects the faults scheduled through a {@link TestStore}. Thread-safe. */
 final class FaultyStore extends ForwardingStore {
   private final TestStore faults;
 

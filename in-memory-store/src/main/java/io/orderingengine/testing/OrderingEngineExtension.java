@@ -38,8 +38,8 @@ public final class OrderingEngineExtension
   private static final Namespace NAMESPACE = Namespace.create(OrderingEngineExtension.class);
 
   /**
-   * The shop passed to a constructor, until its test starts on the same thread: JUnit does not say
-   * for which test it calls a constructor.
+   * Holds the shop passed to a test class's constructor until the test starts on the same thread.
+   * This is needed because JUnit does not expose which test an instance is constructed for.
    */
   private static final ThreadLocal<@Nullable TestShop> CONSTRUCTED = new ThreadLocal<>();
 

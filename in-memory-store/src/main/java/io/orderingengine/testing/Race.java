@@ -11,7 +11,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Buyers who start at the same moment, each on its own thread. Can {@link #run} once. */
+/**
+ * Runs one purchase per buyer concurrently, each on its own thread. An instance can {@link #run}
+ * only once.
+ */
 final class Race<T> {
   static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -44,9 +47,9 @@ final class Race<T> {
   }
 
   /**
-   * Runs all purchases, and returns their outcomes.
+   * Runs all purchases and returns their results.
    *
-   * @throws AssertionError if one fails or does not finish in time
+   * @throws AssertionError if a purchase throws or does not finish in time
    */
   List<T> run(Duration patience) {
     try {

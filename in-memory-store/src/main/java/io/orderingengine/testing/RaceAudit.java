@@ -20,17 +20,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares the store with the orders or coupons that were returned to the buyers of a race.
+ * Verifies after a race that the stored orders or coupons match those returned to the buyers.
  *
- * @param told the returned orders
+ * @param told the orders that were returned to the buyers
  */
 record RaceAudit(OrderingEngine engine, List<User> buyers, List<Order> told) {
   private static final int MAX_SHOWN = 20;
 
   /**
-   * Runs all checks.
+   * Checks that the audit is clean and that the buyers have exactly the returned orders.
    *
-   * @throws AssertionError if something is wrong
+   * @throws AssertionError if a check fails
    */
   void check() {
     requireNone(
@@ -38,9 +38,9 @@ record RaceAudit(OrderingEngine engine, List<User> buyers, List<Order> told) {
   }
 
   /**
-   * Checks that the users hold exactly the returned coupons.
+   * Checks that the audit is clean and that the users hold exactly the returned coupons.
    *
-   * @throws AssertionError if something is wrong
+   * @throws AssertionError if a check fails
    */
   static void checkCoupons(OrderingEngine engine, List<User> users, List<IssuedCoupon> returned) {
     Coupons coupons = engine.coupons();
@@ -96,7 +96,10 @@ record RaceAudit(OrderingEngine engine, List<User> buyers, List<Order> told) {
         "order %s was returned as %s, but is stored as %s".formatted(order.id(), order, stored));
   }
 
-  /** Of an order that has changed since, only the fields that never change are compared. */
+  /**
+   * Compares a returned order with the stored order. If the order was updated after it was
+   * returned, compares only its immutable fields.
+   */
   private static boolean isSame(Order order, Order stored) {
     return stored.version() > order.version()
         ? origin(stored).equals(origin(order))

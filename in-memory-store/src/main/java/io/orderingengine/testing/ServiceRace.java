@@ -8,7 +8,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A race of calls that throw an exception when they are rejected. Can {@link #run} once. */
+/**
+ * A {@link Race} for a service that reports rejections by throwing exceptions. An instance can
+ * {@link #run} only once.
+ */
 final class ServiceRace<T> {
   private static final int MAX_CAUSES = 20;
 

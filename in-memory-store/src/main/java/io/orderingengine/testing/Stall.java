@@ -33,7 +33,7 @@ public final class Stall {
     released.countDown();
   }
 
-  /** Blocks the calling thread. After 30 seconds the call fails. */
+  /** Blocks the calling thread until {@link #release} is called, or throws after 30 seconds. */
   void hold() {
     reached.countDown();
     if (!await(released)) {
@@ -42,7 +42,7 @@ public final class Stall {
     }
   }
 
-  /** Returns false after 30 seconds, or if the calling thread is interrupted. */
+  /** Waits for the latch. Returns false after 30 seconds or if the thread is interrupted. */
   private static boolean await(CountDownLatch latch) {
     try {
       return latch.await(PATIENCE_SECONDS, TimeUnit.SECONDS);

@@ -133,8 +133,8 @@ public final class TestStore {
   }
 
   /**
-   * Fails if the store is down. The engine parks its thread before a retry; the permit makes that
-   * return at once.
+   * Throws if an outage is being simulated. Unparks the current thread first, so that the engine's
+   * backoff before the next retry returns immediately.
    */
   private void requireUp() {
     Function<String, ? extends RuntimeException> exception = outage;

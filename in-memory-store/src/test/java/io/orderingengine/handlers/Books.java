@@ -9,20 +9,23 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What really happened to the money of one order. Never reads the engine. Not thread-safe. */
+/**
+ * The true record of one order's payments and refunds, kept independently of the engine. Not
+ * thread-safe.
+ */
 final class Books {
   static final long PRICE = 1_000;
 
-  /** The payment that the handler does not know. */
+  /** The id of a bank transfer, which the refund handler rejects as an unknown payment. */
   static final String TRANSFER = "transfer";
 
-  /** The events so far. A refund has a key if the engine has requested it. */
+  /** All payment events so far. A refund has an idempotency key only if the engine requested it. */
   final List<PaymentEvent> events = new ArrayList<>();
 
-  /** The events that a webhook or an operator has recorded. */
+  /** The events that a webhook or an operator has recorded in the engine. */
   final Set<PaymentEvent> delivered = new HashSet<>();
 
-  /** What the shop may keep. */
+  /** The amount that the shop is entitled to keep. */
   long entitled = PRICE;
 
   long paidManually;
@@ -55,14 +58,17 @@ final class Books {
     return all(type).filter(event -> all(undo).noneMatch(other -> other.id().equals(event.id())));
   }
 
-  /** Returns what the provider still holds of a payment. */
+  /** Returns a payment's received amount minus its outstanding refunds and chargebacks. */
   long held(String payment) {
     Predicate<PaymentEvent> isOfPayment = event -> event.paymentId().equals(payment);
     return sum(all(PaymentEvent.Type.RECEIVED).filter(isOfPayment))
         - sum(outflows().filter(isOfPayment));
   }
 
-  /** Returns what the shop holds beyond what it may keep, if only some outflows count. */
+  /**
+   * Returns how much more the shop holds than it is entitled to, deducting only the outflows that
+   * match {@code counts}.
+   */
   long excess(Predicate<PaymentEvent> counts) {
     return sum(all(PaymentEvent.Type.RECEIVED))
         - sum(outflows().filter(counts))
@@ -70,7 +76,10 @@ final class Books {
         - entitled;
   }
 
-  /** Returns the reinstatements that may offset another chargeback until their own is delivered. */
+  /**
+   * Returns the total of the reinstated chargebacks whose own webhook has not been delivered. Until
+   * that webhook arrives, the engine may offset the reinstatement against another chargeback.
+   */
   long earlyReinstatements() {
     return sum(all(PaymentEvent.Type.REVERSED).filter(event -> !delivered.contains(event)))
         - sum(chargebacks().filter(event -> !delivered.contains(event)));

@@ -1,36 +1,41 @@
 package io.orderingengine.handlers;
 
-/** What can go wrong in one call of a refund handler. */
+/** The faults that can be injected into one call of a refund handler. */
 enum Fault {
   NONE,
   THROWS_BEFORE,
   THROWS_AFTER,
   ERROR_BEFORE,
   ERROR_AFTER,
-  /** The provider refuses, and replays that under the key. */
+  /** The provider refuses the refund, and replays the refusal for the same idempotency key. */
   REFUSED,
-  /** The provider refuses, and the response is lost. */
+  /** The provider refuses the refund, and the response is lost. */
   REFUSAL_LOST,
-  /** The provider refuses without looking at the key, as after a change of its credentials. */
+  /**
+   * The provider refuses before it checks the idempotency key, as it does for invalid credentials.
+   */
   REFUSED_UNSEEN,
-  /** The handler denies a payment that it should know. */
+  /** The handler reports an existing payment as unknown. */
   UNKNOWN_PAYMENT,
   NULL_ID,
   BLANK_ID,
-  /** The id that the handler has last returned. */
+  /** The handler returns the same refund id as on its previous call. */
   REPEATED_ID,
-  /** The id of any other refund of the order: the engine's or the dashboard's, of any payment. */
+  /**
+   * The handler returns the id of a random refund of the order, which may be a dashboard refund or
+   * belong to another payment.
+   */
   FOREIGN_ID,
   INVENTED_ID,
-  /** Anything may happen between the refund and the response, within the lease. */
+  /** Other actors run between the refund and the response, but the lease does not expire. */
   OVERTAKEN,
-  /** The response outlasts the lease, and anything may happen meanwhile. */
+  /** The response arrives after the lease has expired, and other actors run in the meantime. */
   SLOW_RESPONSE,
-  /** The request reaches the provider after the lease, and after a run of the other engine. */
+  /** The request reaches the provider after the lease has expired and the other engine has run. */
   SLOW_REQUEST,
   LISTING_THROWS,
   LISTING_ERROR,
   LISTING_NULL,
-  /** The listing outlasts the lease, and is stale when it returns. */
+  /** The list of events arrives after the lease has expired, and is stale by then. */
   SLOW_LISTING
 }

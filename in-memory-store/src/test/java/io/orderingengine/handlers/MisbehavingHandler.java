@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * A handler with up to three seeded faults. A slow call runs the other actors before it returns, so
- * one thread suffices and a seed repeats exactly. Not thread-safe.
+ * A refund handler with up to three kinds of fault, chosen by the seed. A slow call runs the other
+ * actors before it returns, so the test needs only one thread and is deterministic. Not
+ * thread-safe.
  */
 final class MisbehavingHandler implements RefundHandler {
   private static final Fault[] FAULTS = Fault.values();
@@ -30,10 +31,14 @@ final class MisbehavingHandler implements RefundHandler {
   final boolean listsEvents;
   private final boolean listsKeys;
 
-  /** The refunds that the engine had recorded when it first used a key. */
+  /**
+   * For each idempotency key, the events that the engine had recorded when it first used the key.
+   */
   private final Map<String, List<PaymentEvent>> knownAtFirstUse = new HashMap<>();
 
-  /** The wrong ids that the engine could not tell from right ones. */
+  /**
+   * The wrong refund ids that the handler returned and that the engine could not detect as wrong.
+   */
   final Set<String> deceptions = new HashSet<>();
 
   private int faultPercent;
@@ -65,7 +70,8 @@ final class MisbehavingHandler implements RefundHandler {
   private Fault nextFault() {
     Fault fault =
         random.nextInt(100) < faultPercent ? faults.get(random.nextInt(faults.size())) : Fault.NONE;
-    // No engine can stop a request that outlasts its lease, unless its key has a result by then.
+    // A request that outlasts its lease is harmless only if the provider has stored a result for
+    // its key by then, so the refusal must be stored while such a request is in flight.
     return hasRequestUnderway && fault == Fault.REFUSED_UNSEEN ? Fault.REFUSED : fault;
   }
 

@@ -14,8 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Runs seeded {@linkplain RefundHistory histories}. {@code -Dhandlers.seeds=N} runs more of them,
- * and {@code -Dhandlers.from=N} others. Isolated, because it hides the engine's warnings.
+ * Runs seeded {@linkplain RefundHistory refund scenarios}. {@code -Dhandlers.seeds=N} sets the
+ * number of seeds, and {@code -Dhandlers.from=N} sets the first seed. The test is isolated, because
+ * it turns off the engine's logging.
  */
 @Isolated
 class MisbehavingHandlersTest {
@@ -42,7 +43,7 @@ class MisbehavingHandlersTest {
   }
 
   @Test
-  void everyRefundIsSentOnceOrReachesAnOperator() {
+  void everyRefundIsSentOnceOrEscalatedToOperator() {
     long from = Long.getLong("handlers.from", 1);
     for (long seed = from; seed < from + Long.getLong("handlers.seeds", SEEDS); seed++) {
       RefundHistory history = run(seed, PlantedBug.NONE);
@@ -59,7 +60,7 @@ class MisbehavingHandlersTest {
     "FAILURES_ARE_NOT_REPORTED, the customer gets too little",
     "CLOCK_STANDS_STILL, the sender does not stop"
   })
-  void plantedBugIsFound(PlantedBug bug, String violation) {
+  void seededBugIsDetected(PlantedBug bug, String violation) {
     boolean isFound =
         LongStream.rangeClosed(1, SEEDS)
             .anyMatch(

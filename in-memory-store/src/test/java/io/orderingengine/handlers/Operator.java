@@ -4,12 +4,13 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 
-/** Resolves the refunds that need an operator, as the documents describe it. */
+/** A simulated operator who resolves stuck refunds by following the documented procedure. */
 record Operator(RefundHistory history, Payments payments, boolean looksUp) {
   /**
    * Retries a refund, or pays it by bank transfer.
    *
-   * @param isListed whether the handler lists events, so that a retry needs no look-up
+   * @param isListed whether the handler lists the provider's events, in which case the operator can
+   *     retry without first looking up the provider's refunds
    */
   void resolve(PendingRefund refund, boolean paysManually, boolean isListed) {
     boolean isManual = paysManually || refund.paymentId().equals(Books.TRANSFER);

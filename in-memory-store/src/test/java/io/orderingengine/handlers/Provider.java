@@ -9,7 +9,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** A card provider that replays the refund or refusal of a key for a day. Not thread-safe. */
+/**
+ * A fake card provider that replays the result of an idempotency key for one day. Not thread-safe.
+ */
 final class Provider {
   static final Duration KEY_LIFETIME = Duration.ofDays(1);
 
@@ -18,7 +20,9 @@ final class Provider {
   private final boolean honoursKeys;
   private final Map<String, Result> results = new HashMap<>();
 
-  /** The result of a key. Its refund is null after a refusal. */
+  /**
+   * The stored result for an idempotency key. {@code refund} is null if the request was refused.
+   */
   private record Result(PaymentEvent refund, Instant expiresAt) {}
 
   Provider(Books books, Clock clock, boolean honoursKeys) {
@@ -32,7 +36,9 @@ final class Provider {
     return honoursKeys && result != null && clock.instant().isBefore(result.expiresAt());
   }
 
-  /** Returns the id of the request's refund, or nothing if the request is refused. */
+  /**
+   * Executes or replays a request, and returns the refund's id, or empty if the request is refused.
+   */
   Optional<String> refund(RefundRequest request, boolean hasFunds) {
     if (!replays(request.key())) {
       long amount = request.amount().amount();

@@ -22,13 +22,14 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * One seeded history of an order on two engines. First anything happens; then only maintenance
- * runs, and must stop; then the handler is repaired, an operator works, and all webhooks arrive.
+ * A seeded random scenario for the refunds of one order on two engines. It has three phases. First,
+ * random actions and faults occur. Next, only maintenance runs, and must eventually stop sending.
+ * Finally, the handler is repaired, an operator resolves stuck refunds, and all webhooks arrive.
  *
- * <p>A handler can deceive the engine with a wrong id that the ledger did not have for that payment
- * before the request. The refund then counts under that id, and again when its webhook brings the
- * right one, so the customer may get too little. Such histories are checked only for termination,
- * the audit, and requests beyond what the shop has granted.
+ * <p>The engine cannot detect a wrong refund id if the payment's ledger did not contain that id
+ * before the request. The refund is then counted under the wrong id, and again when its webhook
+ * brings the right id, so the customer may get too little. Such scenarios are checked only for
+ * termination, for a clean audit, and for requests above the amount that the shop has granted.
  */
 final class RefundHistory implements AutoCloseable {
   private static final Duration LONGEST_BACKOFF = Duration.ofHours(9);
@@ -143,7 +144,7 @@ final class RefundHistory implements AutoCloseable {
     }
   }
 
-  /** Makes a refund in the dashboard, or a chargeback. */
+  /** Makes a dashboard refund or a chargeback on a random payment. */
   private void takeOutside(long amount) {
     String payment = any(books.all(PaymentEvent.Type.RECEIVED)).orElseThrow().paymentId();
     if (books.held(payment) >= amount) {
@@ -154,7 +155,7 @@ final class RefundHistory implements AutoCloseable {
     }
   }
 
-  /** Lets a refund fail, or reinstates a chargeback. */
+  /** Fails a refund, or reinstates a chargeback. */
   private void undo(PaymentEvent event) {
     PaymentEvent.Type type =
         event.type() == PaymentEvent.Type.REFUNDED
@@ -196,7 +197,7 @@ final class RefundHistory implements AutoCloseable {
     operator.resolve(refund, paysManually, handler.listsEvents);
   }
 
-  /** Runs an engine that is not running yet, if there is one. */
+  /** Advances the clock, and runs the refund task on an idle engine if there is one. */
   private void send(Duration pause) {
     clock.advance(bug == PlantedBug.CLOCK_STANDS_STILL ? Duration.ZERO : pause);
     if (runningEngines < engines.size()) {
@@ -206,7 +207,7 @@ final class RefundHistory implements AutoCloseable {
     }
   }
 
-  /** Lets time pass during a call of the handler, while the other engine runs. */
+  /** Simulates a slow handler call: advances the clock and runs the other engine. */
   void duringCall(Duration time, boolean othersAct) {
     boolean wasQuiet = isQuiet;
     isQuiet |= !othersAct;
@@ -223,7 +224,11 @@ final class RefundHistory implements AutoCloseable {
     isQuiet = wasQuiet;
   }
 
-  /** A listing can reveal one more refund to send for each event that was not delivered. */
+  /**
+   * Runs the refund task until no refund is waiting, and reports a violation if that takes too many
+   * runs. The limit allows one extra refund per undelivered event, because listing the provider's
+   * events can reveal such refunds.
+   */
   private void sendUntilNothingWaits() {
     int refunds =
         shop.payments().pendingRefunds(order).size() + books.events.size() - books.delivered.size();
@@ -239,7 +244,10 @@ final class RefundHistory implements AutoCloseable {
     return Stream.concat(pending(Status.WAITING), pending(Status.SENDING)).findAny().isPresent();
   }
 
-  /** After a deception, listings may conflict with the ledger forever, so retries cannot help. */
+  /**
+   * Lets the operator resolve all stuck refunds. After an undetected wrong id, the operator pays
+   * manually, because the provider's events may conflict with the ledger on every retry.
+   */
   private void resolveAll() {
     for (int round = 0; round < OPERATOR_ROUNDS; round++) {
       boolean paysManually = isDeceived() && round > 0;
@@ -252,7 +260,10 @@ final class RefundHistory implements AutoCloseable {
     }
   }
 
-  /** Checks money that is about to leave. Outside movements count once they were delivered. */
+  /**
+   * Checks that an amount about to be refunded is actually owed. Dashboard refunds and chargebacks
+   * count only after their webhooks were delivered.
+   */
   void checkOwed(Money amount) {
     long owed =
         books.excess(
@@ -263,7 +274,10 @@ final class RefundHistory implements AutoCloseable {
         "more is sent than is owed: " + amount + " of " + owed);
   }
 
-  /** If a deceiving id belongs to a failed refund, the engine has to send the money again. */
+  /**
+   * Returns whether an undetected wrong id belongs to a failed refund. In that case, the engine is
+   * right to send the money again.
+   */
   private boolean hasFailedDeception() {
     return books
         .all(PaymentEvent.Type.REFUND_FAILED)

@@ -1,2 +1,2 @@
-/** A seeded simulation of refund handlers that misbehave, against independent books. */
+/** A seeded simulation of faulty refund handlers, checked against independent payment records. */
 package io.orderingengine.handlers;

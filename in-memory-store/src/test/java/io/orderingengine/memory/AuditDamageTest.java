@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Damages each money and stock column of each row in turn. The columns come from {@link Table}, so
- * a new column fails here until {@link VariedShop} fills it and the audit checks it, or until it is
- * excused below.
+ * Corrupts each money and stock column of each row in turn, and checks that the audit reports the
+ * corruption. The columns come from {@link Table}, so a new column fails this test until {@link
+ * VariedShop} fills it and the audit checks it, or until it is exempted below.
  */
 class AuditDamageTest {
   private static final Set<Table<?>> WITHOUT_MONEY_OR_STOCK =
@@ -44,7 +44,7 @@ class AuditDamageTest {
   private static final String SETTING = "a setting, which no other row repeats";
   private static final String NO_AMOUNT = "no amount depends on it";
 
-  /** The columns that the audit does not check, with the reason. */
+  /** The columns that the audit does not check, each with the reason. */
   private static final Map<String, String> UNCHECKED =
       Map.ofEntries(
           entry("coupon.discount_price", SETTING),
@@ -63,7 +63,7 @@ class AuditDamageTest {
 
   private final OrderingStore shop = VariedShop.create();
 
-  /** The damage after which the rows still agree with each other. */
+  /** The corruptions that the audit cannot detect, because the rows stay consistent. */
   private final List<Excuse> excuses =
       List.of(
           new Excuse(
@@ -154,12 +154,12 @@ class AuditDamageTest {
   }
 
   @Test
-  void undamagedShopIsClean() {
+  void uncorruptedShopPassesAudit() {
     assertThat(drifts(row -> row)).isEmpty();
   }
 
   @Test
-  void everyDamageIsReportedOrExcused() {
+  void everyCorruptionIsReportedOrExempt() {
     List<Damage<?>> missed = damages().filter(damage -> !isReported(damage)).toList();
     assertThat(missed)
         .filteredOn(damage -> excuses.stream().noneMatch(excuse -> excuse.covers(damage)))
@@ -172,14 +172,14 @@ class AuditDamageTest {
   }
 
   @Test
-  void shopHasAValueInEveryCheckedColumn() {
+  void fixtureFillsEveryCheckedColumn() {
     List<String> filled =
         damages().filter(damage -> damage.before() != null).map(Damage::column).toList();
     assertThat(Table.WITH_ID.stream().flatMap(AuditDamageTest::checkedNames)).isSubsetOf(filled);
   }
 
   @Test
-  void amountsWithoutATotalAreReportedBeyondTheirRange() {
+  void outOfRangeRefundAmountsAreReported() {
     for (String column : List.of("refund.returned_amount", "repayment.matched_amount")) {
       assertThat(damages().filter(damage -> damage.column().equals(column)))
           .isNotEmpty()
@@ -188,7 +188,7 @@ class AuditDamageTest {
   }
 
   @Test
-  void lostShortageIsReportedEvenAfterAWriteOff() {
+  void erasedStockShortageIsReportedEvenAfterWriteOff() {
     assertThat(damages().filter(damage -> damage.column().equals("product_details.shortage")))
         .filteredOn(damage -> damage.before() != null && hasCancelledOrder(damage.row().id()))
         .isNotEmpty()
@@ -196,7 +196,7 @@ class AuditDamageTest {
   }
 
   @Test
-  void shipmentOfAnotherItemOrderOrOptionIsReported() {
+  void shipmentWithWrongOrderItemOrOptionIdIsReported() {
     ShipmentItemRow row = rows(Table.SHIPMENT_ITEMS).get(0);
 
     assertThat(Table.SHIPMENT_ITEMS.columns())
@@ -208,7 +208,7 @@ class AuditDamageTest {
   }
 
   @Test
-  void entryOfAnUnknownPaymentOrWithAnUnknownReasonIsReported() {
+  void ledgerEntryWithUnknownPaymentOrReasonIsReported() {
     RepaymentRow row = rows(Table.REPAYMENTS).get(0);
     assertThat(Table.REPAYMENTS.columns())
         .filteredOn(column -> Set.of("reference", "reason").contains(column.name()))
@@ -295,7 +295,7 @@ class AuditDamageTest {
     return !drifts(row -> row.equals(damage.row()) ? damage.result() : row).isEmpty();
   }
 
-  /** Audits a changed copy of the shop. */
+  /** Applies {@code change} to each row of a copy of the shop, and returns the audit's findings. */
   private List<Drift> drifts(UnaryOperator<Row> change) {
     Changes.Builder rows = Changes.builder();
     Table.WITH_ID.forEach(table -> copy(table, change, rows));

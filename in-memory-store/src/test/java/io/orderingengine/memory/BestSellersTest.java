@@ -17,7 +17,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Caching of best sellers, and merging of their rows. */
+/** Tests the caching of best sellers and the compaction of sales rows. */
 class BestSellersTest {
   private static final Instant NOW = Instant.parse("2026-03-01T10:30:00Z");
   private static final Duration WINDOW = Duration.ofDays(3);
@@ -55,7 +55,7 @@ class BestSellersTest {
   }
 
   @Test
-  void resultsOfFewRowsAreNotCached() {
+  void rankingFromFewRowsIsNotCached() {
     sold(1_000, NOW);
     assertThat(units()).isEqualTo(1_000);
     sold(1, NOW);
@@ -63,7 +63,7 @@ class BestSellersTest {
   }
 
   @Test
-  void resultsOfManyRowsAreCachedForAMinute() {
+  void rankingFromManyRowsIsCachedAndRefreshedAfter30Seconds() {
     sold(1_001, NOW);
     assertThat(units()).isEqualTo(1_001);
     sold(1_500, NOW);
@@ -73,7 +73,7 @@ class BestSellersTest {
   }
 
   @Test
-  void rowsAreMergedAndDeleted() {
+  void queryMergesSalesRowsAndDeletesOldRows() {
     sold(5_000, NOW);
     sold(9, NOW.minus(Duration.ofHours(1)));
     sold(3, NOW.minus(Duration.ofDays(64)));
@@ -87,7 +87,7 @@ class BestSellersTest {
   }
 
   @Test
-  void bestSellersAreAnErrorIfTheyAreOff() {
+  void queryThrowsIfBestSellersAreDisabled() {
     try (OrderingEngine plain = OrderingEngine.builder().store(store).build()) {
       assertThatThrownBy(() -> plain.catalog().bestSellers(WINDOW, 5))
           .isInstanceOf(IllegalStateException.class)

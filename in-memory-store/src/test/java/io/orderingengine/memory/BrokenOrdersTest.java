@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** Orders that refer to rows which somebody has deleted, in tables without foreign keys. */
+/** Tests orders that refer to deleted rows, which is possible in tables without foreign keys. */
 class BrokenOrdersTest {
   private static final long GONE = 1_000_000;
   private static final int BROKEN = 150;
@@ -28,14 +28,14 @@ class BrokenOrdersTest {
   private final SettableClock clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
 
   @Test
-  void theyKeepNoOtherOrderFromExpiring() {
+  void ordersWithDeletedOptionDoNotBlockExpiryOfOthers() {
     try (OrderingEngine engine = OrderingEngine.builder().store(store).clock(clock).build()) {
       var shop = ShopFixtures.over(engine);
       var ada = shop.user("Ada", 100).id();
       var mug = shop.product("Mug", 10, 5).id();
-      OrderId broken = OrderId.of(copy(ada.value()));
+      OrderId broken = OrderId.of(insertBrokenOrder(ada.value()));
       for (int i = 1; i < BROKEN; i++) {
-        copy(ada.value());
+        insertBrokenOrder(ada.value());
       }
       clock.advance(Duration.ofMinutes(1));
       var whole = engine.orders().place(Checkout.by(ada).item(mug, 1)).orElseThrow();
@@ -49,8 +49,10 @@ class BrokenOrdersTest {
     }
   }
 
-  /** Inserts an unpaid order of an option that does not exist. */
-  private long copy(long user) {
+  /**
+   * Inserts an unpaid order for a product option that does not exist, and returns the order's id.
+   */
+  private long insertBrokenOrder(long user) {
     Instant now = clock.instant();
     long id = store.reserveIds(3);
     Instant end = now.plusSeconds(1);

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Code of the application runs with the class loader of the thread that has built the engine. */
+/**
+ * Checks that application callbacks run with the context class loader of the thread that built the
+ * engine or started the event delivery.
+ */
 class ClassLoadersTest {
   private final Thread thread = Thread.currentThread();
   private final ClassLoader before = thread.getContextClassLoader();
@@ -39,11 +42,13 @@ class ClassLoadersTest {
     return Stream.of(Grouping.none(), Grouping.of(2, 100));
   }
 
-  /** A clock runs where commands are decided. */
+  /**
+   * Observes the class loader through the clock, which is called on the thread that runs commands.
+   */
   @ParameterizedTest
   @MethodSource("groupings")
-  void callersDoNotChooseIt(Grouping grouping) throws Exception {
-    Clock clock = asking(() -> met.add(Thread.currentThread().getContextClassLoader()));
+  void commandsUseClassLoaderFromEngineCreation(Grouping grouping) throws Exception {
+    Clock clock = clockWithCallback(() -> met.add(Thread.currentThread().getContextClassLoader()));
     thread.setContextClassLoader(application);
     try (OrderingEngine engine =
         OrderingEngine.builder()
@@ -63,7 +68,7 @@ class ClassLoadersTest {
   }
 
   @Test
-  void anEventHandlerHasThatOfTheCallerWhoBringsIt() {
+  void eventHandlerUsesCallersClassLoader() {
     try (OrderingEngine engine =
         OrderingEngine.builder().store(InMemoryStore.create()).events(true).build()) {
       ShopFixtures.over(engine).user("Ada", 100);
@@ -75,7 +80,7 @@ class ClassLoadersTest {
     assertThat(met).containsExactly(application);
   }
 
-  private static Clock asking(Runnable asked) {
+  private static Clock clockWithCallback(Runnable asked) {
     InstantSource time =
         () -> {
           asked.run();

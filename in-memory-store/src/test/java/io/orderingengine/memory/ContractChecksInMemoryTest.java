@@ -3,7 +3,7 @@ package io.orderingengine.memory;
 import io.orderingengine.contract.ContractChecksSuite;
 import io.orderingengine.contract.StoreFixture;
 
-/** The checks of the contract, with the in-memory store. */
+/** Uses the in-memory store to check that the contract tests detect seeded bugs. */
 class ContractChecksInMemoryTest extends ContractChecksSuite {
   @Override
   protected StoreFixture newFixture() {

@@ -9,17 +9,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One wrong value in one row. */
+/** A deliberate corruption that replaces the value of one column in one row. */
 record Damage<R extends Row>(Table<R> table, TableColumn<R> field, R row, @Nullable Object after) {
   static final String UNKNOWN_KIND = "OTHER";
 
-  /** The times and texts that decide whether a row counts. */
+  /** The time and text columns that determine whether a row counts toward a total. */
   private static final Set<String> DECIDING =
       Set.of("done_at", "failed_at", "paid_at", "used_at", "check_at", "voided_at", "kind");
 
   private static final Instant LATER = Instant.parse("2027-01-01T00:00:00Z");
 
-  /** Returns whether a column may hold money or stock, or decides whether its row counts. */
+  /**
+   * Returns whether a column may hold money or stock, or determines whether its row counts toward a
+   * total.
+   */
   static boolean appliesTo(TableColumn<?> column) {
     boolean isId = column.name().equals("id") || column.name().endsWith("_id");
     boolean isTimeOrText = column.type() == String.class || column.type() == Instant.class;
@@ -32,7 +35,7 @@ record Damage<R extends Row>(Table<R> table, TableColumn<R> field, R row, @Nulla
         .map(after -> new Damage<>(table, column, row, after));
   }
 
-  /** Returns the table's and the column's name, such as {@code order.status}. */
+  /** Returns the qualified column name, such as {@code order.status}. */
   String column() {
     return name(table, field);
   }

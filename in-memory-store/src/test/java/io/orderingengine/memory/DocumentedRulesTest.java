@@ -25,7 +25,10 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What the Javadoc states about commands without a key, partial payments and withheld refunds. */
+/**
+ * Checks the Javadoc's claims about commands without an idempotency key, partial payments and
+ * withheld refunds.
+ */
 @ExtendWith(OrderingEngineExtension.class)
 final class DocumentedRulesTest {
   private final TestShop shop;
@@ -83,7 +86,7 @@ final class DocumentedRulesTest {
   }
 
   @Test
-  void aRepeatedReturnUnpaidIsRejected() {
+  void secondReturnUnpaidCallIsRejected() {
     OrderId order = orders.acceptUnpaid(place()).orElseThrow().id();
     orders.ship(order).orElseThrow();
     orders.returnUnpaid(order).orElseThrow();
@@ -91,7 +94,7 @@ final class DocumentedRulesTest {
   }
 
   @Test
-  void payTakesAllAndPayFromBalanceOnlyTheAmountDue() {
+  void payDebitsFullPriceButPayFromBalanceDebitsAmountDue() {
     OrderId whole = partlyPaid("first");
     assertThat(orders.findByPaymentReference("first").orElseThrow().toPay())
         .isEqualTo(Money.of(700));
@@ -107,7 +110,7 @@ final class DocumentedRulesTest {
   }
 
   @Test
-  void aLatePaymentAndARefundBeforeItsPaymentAreFound() {
+  void findByPaymentReferenceCoversLatePaymentsAndEarlyRefunds() {
     OrderId order = orders.cancel(place()).orElseThrow().id();
     engine.payments().record(order, PaymentEvent.received("late", Money.of(1_000))).orElseThrow();
     engine.payments().record(order, PaymentEvent.refunded("early", "r", Money.of(1))).orElseThrow();
@@ -116,7 +119,7 @@ final class DocumentedRulesTest {
   }
 
   @Test
-  void aRefundOrACancellationBeforeShippingReturnsWhatWasKept() {
+  void withheldAmountIsReturnedByCancellationOrLaterRefund() {
     List<ReturnedItem> worn = List.of(ReturnedItem.toStock(mug.id(), 1).keep(Money.of(300)));
     OrderId waiting = orders.pay(place()).orElseThrow().id();
     orders.refundItems(waiting, worn).orElseThrow();

@@ -37,7 +37,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** No exception or rejection copies a huge argument into its message. */
+/** Checks that no exception or rejection copies a huge argument into its message. */
 class EchoedValuesTest {
   private static final String HUGE = "9".repeat(100_000);
   private static final int MAX_MESSAGE = 700;
@@ -55,7 +55,7 @@ class EchoedValuesTest {
     engine.close();
   }
 
-  /** Objects whose methods are called, and which also serve as the other arguments. */
+  /** Returns the objects whose methods the test calls. These objects also serve as arguments. */
   private List<Object> samples() {
     return List.of(
         engine.users(),
@@ -82,7 +82,7 @@ class EchoedValuesTest {
   }
 
   @Test
-  void noMethodEchoesAHugeText() throws IllegalAccessException {
+  void apiErrorMessagesTruncateHugeArguments() throws IllegalAccessException {
     Map<Class<?>, Object> arguments =
         new HashMap<>(Map.of(String.class, "a", long.class, 1L, int.class, 1));
     arguments.put(Instant.class, Instant.EPOCH);
@@ -116,7 +116,10 @@ class EchoedValuesTest {
     return methods;
   }
 
-  /** Returns null for a type without a sample, which the method may reject first. */
+  /**
+   * Returns a sample argument of the given type, or null if there is no sample. The called method
+   * may reject the null before it checks the huge argument.
+   */
   private static Object argument(Class<?> type, Map<Class<?>, Object> arguments) {
     return type == boolean.class ? true : arguments.get(type);
   }
@@ -133,7 +136,7 @@ class EchoedValuesTest {
   }
 
   @Test
-  void noRejectionEchoesAHugeText() {
+  void rejectionMessagesTruncateHugeValues() {
     PaymentEvent event = PaymentEvent.received("card", Money.of(1)).withRefundKey(HUGE);
     List<Rejection> rejections =
         List.of(
@@ -149,7 +152,7 @@ class EchoedValuesTest {
   }
 
   @Test
-  void aValueIsCutAfter255CharactersAndNotInsideASurrogatePair() {
+  void truncationKeeps255CharactersAndWholeSurrogatePairs() {
     String longest = "x".repeat(255);
     assertThatThrownBy(() -> PageRequest.of(longest)).hasMessageEndingWith("'" + longest + "'");
     assertThatThrownBy(() -> PageRequest.of(longest + "x")).hasMessageEndingWith(longest + "…'");

@@ -21,9 +21,9 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Events in a store that was written for the first version of the engine. */
+/** Tests event delivery with a custom store that was written for the engine's first release. */
 class FirstStoresTest {
-  /** More than a delivery takes at once. */
+  /** More events than one delivery batch holds. */
   private static final int MANY = 1_100;
 
   private final OrderingEngine engine =
@@ -48,7 +48,7 @@ class FirstStoresTest {
     engine.close();
   }
 
-  /** Finds delays by the ids of subjects, as that version numbered them. */
+  /** A store that looks up failed deliveries by the plain subject id, as the first release did. */
   private static final class FirstStore extends ForwardingStore {
     FirstStore(OrderingStore store) {
       super(store);
@@ -106,7 +106,7 @@ class FirstStoresTest {
   }
 
   @Test
-  void aFailedEventHoldsUpNoOther() {
+  void failedEventDoesNotBlockOtherEvents() {
     register(1);
     engine.events().deliver(away);
     engine.events().deliver(away);
@@ -115,9 +115,11 @@ class FirstStoresTest {
     assertThat(deliver()).isEqualTo(EventRow.BUCKETS);
   }
 
-  /** A new event is found behind them. It arrives, and brings them too. */
+  /**
+   * A new event is delivered despite the backlog, and its success triggers a retry of the backlog.
+   */
   @Test
-  void manyFailedEventsHideNoOther() {
+  void backlogOfFailedEventsDoesNotBlockNewEvent() {
     register(MANY);
     engine.events().deliver(away);
     assertThat(failures).hasValue(MANY);

@@ -28,14 +28,16 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Very long queues: longer than the stack is deep, or than the queue allows. */
+/** Tests a command queue that is long enough to overflow the stack, and a queue that is full. */
 class FloodTest {
   private static final int MAX_WAITING = 100_000;
   private static final int PATIENCE_SECONDS = 120;
   private static final UserId NOBODY = UserId.of(Long.MAX_VALUE);
   private static final CouponId NOTHING = CouponId.of(Long.MAX_VALUE);
 
-  /** A clock that stands still for the first command, which then holds its lane. */
+  /**
+   * A clock that blocks until it is released, so that the first command occupies the commit thread.
+   */
   private static final class HoldingClock extends Clock {
     private final CountDownLatch asked = new CountDownLatch(1);
     private final CountDownLatch go = new CountDownLatch(1);
@@ -79,8 +81,8 @@ class FloodTest {
         .build();
   }
 
-  /** Holds the lane with a command that will be refused. */
-  private CompletableFuture<Outcome<?>> holdLane(OrderingEngine engine) {
+  /** Blocks the commit thread with a command that is rejected once the clock is released. */
+  private CompletableFuture<Outcome<?>> blockCommitThread(OrderingEngine engine) {
     var held = new CompletableFuture<Outcome<?>>();
     new Thread(() -> held.complete(engine.balances().topUp(NOBODY, Money.of(1)))).start();
     HoldingClock.await(clock.asked);
@@ -96,7 +98,7 @@ class FloodTest {
     return stages;
   }
 
-  private static void assertAllAnswered(List<CompletableFuture<Outcome<IssuedCoupon>>> stages)
+  private static void assertAllRejected(List<CompletableFuture<Outcome<IssuedCoupon>>> stages)
       throws Exception {
     Outcome<IssuedCoupon> no = Outcome.rejected(new CouponNotFound(NOTHING));
     Set<Outcome<IssuedCoupon>> told = new HashSet<>();
@@ -106,22 +108,22 @@ class FloodTest {
     assertThat(told).containsExactly(no);
   }
 
-  /** Each is a group of its own, and the executor runs in whoever gives it a task. */
+  /** Each command forms its own group, and the executor runs tasks on the submitting thread. */
   @Test
-  void aLongQueueOfGroupsDoesNotOverflowTheStack() throws Exception {
+  void longQueueDoesNotOverflowStack() throws Exception {
     OrderingEngine engine = engine(Grouping.of(1, 1), Runnable::run);
-    CompletableFuture<Outcome<?>> first = holdLane(engine);
+    CompletableFuture<Outcome<?>> first = blockCommitThread(engine);
     List<CompletableFuture<Outcome<IssuedCoupon>>> stages = flood(engine, 20_000);
     clock.go.countDown();
     assertThat(first.get(PATIENCE_SECONDS, TimeUnit.SECONDS).isAccepted()).isFalse();
-    assertAllAnswered(stages);
+    assertAllRejected(stages);
     engine.close();
   }
 
   @Test
-  void aFullQueueRefusesTheNext() throws Exception {
+  void fullQueueRejectsNewCommands() throws Exception {
     OrderingEngine engine = engine(Grouping.of(1, 1_000), ForkJoinPool.commonPool());
-    CompletableFuture<Outcome<?>> first = holdLane(engine);
+    CompletableFuture<Outcome<?>> first = blockCommitThread(engine);
     List<CompletableFuture<Outcome<IssuedCoupon>>> stages = flood(engine, MAX_WAITING);
     assertThat(engine.coupons().issueAsync(NOTHING, NOBODY))
         .failsWithin(Duration.ofSeconds(PATIENCE_SECONDS))
@@ -135,7 +137,7 @@ class FloodTest {
         .isFalse();
     clock.go.countDown();
     assertThat(first.get(PATIENCE_SECONDS, TimeUnit.SECONDS).isAccepted()).isFalse();
-    assertAllAnswered(stages);
+    assertAllRejected(stages);
     assertThat(engine.balances().topUp(NOBODY, Money.of(1)).isAccepted()).isFalse();
     engine.close();
   }

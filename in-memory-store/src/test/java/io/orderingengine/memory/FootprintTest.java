@@ -14,14 +14,17 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The bytes that the Javadoc of {@link InMemoryStore} names. Takes a second: it fills the heap. */
+/**
+ * Checks the memory per order that the Javadoc of {@link InMemoryStore} states. Takes about a
+ * second, because it creates many orders.
+ */
 @Tag("alone")
 @Tag("everything")
 class FootprintTest {
   private static final int ORDERS = 20_000;
 
   @Test
-  void anOrderTakesAsMuchMemoryAsTheJavadocSays() {
+  void memoryPerOrderMatchesJavadoc() {
     OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build();
     NewUser rich = NewUser.named("Ada").openingBalance(Money.of(1_000_000_000));
     UserId ada = engine.users().register(rich).orElseThrow().id();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The store contract on the in-memory store with group commit. */
+/** Runs the store contract on the in-memory store with group commit enabled. */
 @Tag("soak")
 @Execution(ExecutionMode.CONCURRENT)
 class GroupedInMemoryTest extends StoreContractSuite {

@@ -6,7 +6,7 @@ import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.OrderingStore;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The in-memory store as one that asks for groups. It counts its commits. */
+/** A store decorator that enables group commit and counts the commits. */
 final class GroupedStore extends ForwardingStore {
   private final Grouping grouping;
   private final AtomicInteger commits = new AtomicInteger();

@@ -14,9 +14,9 @@ import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** A commit fails when it is half written, as it may when memory runs out. */
+/** Tests a commit that fails after writing some of its rows, as can happen when memory runs out. */
 class HalfWrittenTest {
-  /** It cannot be sorted among the others. */
+  /** A row whose null time makes the insert into the sorted sales index throw. */
   private static final SalesRow WITHOUT_TIME = new SalesRow(2, "1:1", null);
 
   private static final CustomerLimitRow WRITTEN =
@@ -30,7 +30,7 @@ class HalfWrittenTest {
       RowKeys.builder().row(Table.CUSTOMER_LIMITS, WRITTEN.id()).build();
 
   @Test
-  void halfOfTheCommitIsWritten() {
+  void failureDuringWriteLeavesPartialCommit() {
     var tables = new Tables();
     assertThatThrownBy(() -> tables.commit(new Commit(tables, HALF)))
         .isInstanceOf(NullPointerException.class);
@@ -39,7 +39,7 @@ class HalfWrittenTest {
   }
 
   @Test
-  void theStoreRefusesAllFurtherUse() {
+  void storeRejectsAllCallsAfterPartialCommit() {
     InMemoryStore store = InMemoryStore.create();
     assertThat(store.read(LIMIT).find(Table.CUSTOMER_LIMITS, WRITTEN.id())).isNull();
     assertThatThrownBy(() -> store.commit(HALF)).isInstanceOf(NullPointerException.class);

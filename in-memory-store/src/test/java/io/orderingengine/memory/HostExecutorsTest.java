@@ -34,9 +34,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * No async result is lost, whatever executor the application provides, and callbacks can call the
- * engine and wait. Some executors never run what they are given, so those runs take as long as the
- * engine waits for them.
+ * Checks that async calls complete with any executor that the application provides, and that a
+ * callback can call the engine and block. Some executors never run their tasks, so those cases last
+ * until the engine's timeout for the executor.
  */
 @Tag("everything")
 @Execution(ExecutionMode.CONCURRENT)
@@ -44,7 +44,7 @@ class HostExecutorsTest {
   private static final int CALLS = 40;
   private static final Duration PATIENCE = Duration.ofSeconds(4);
 
-  /** What blocks until the test ends. */
+  /** Blocks the executors until the test ends. */
   private final Semaphore blocked = new Semaphore(0);
 
   private final List<ExecutorService> pools = new ArrayList<>();
@@ -122,7 +122,7 @@ class HostExecutorsTest {
 
   @ParameterizedTest
   @MethodSource("hosts")
-  void noAnswerIsLost(Host host, Grouping grouping) throws Exception {
+  void asyncCallsCompleteWithAnyExecutor(Host host, Grouping grouping) throws Exception {
     Executor executor = host.executor(pools, blocked);
     try (OrderingEngine engine =
         OrderingEngine.builder()

@@ -5,7 +5,7 @@ import io.orderingengine.contract.StoreFixture;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The store contract, bound to the in-memory store. */
+/** Runs the store contract on the in-memory store. */
 @Execution(ExecutionMode.CONCURRENT)
 // tag::contract[]
 class InMemoryStoreTest extends StoreContractSuite {

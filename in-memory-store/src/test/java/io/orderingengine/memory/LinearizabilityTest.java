@@ -26,35 +26,39 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Lincheck makes random calls of the store from several threads. The results must be those of the
- * same calls one after the other, in some order. {@code -Dlincheck.scenarios=N} makes more.
+ * Uses Lincheck to check that the store is linearizable: random concurrent calls must return the
+ * same results as some sequential order of those calls. {@code -Dlincheck.scenarios=N} sets the
+ * number of scenarios.
  *
- * <p>It runs in a JVM of its own, because Lincheck changes all classes that are loaded.
+ * <p>The test runs in its own JVM, because Lincheck instruments all loaded classes.
  */
 @Tag("everything")
 @Tag("alone")
 class LinearizabilityTest {
   /**
-   * Random scenarios, each of which runs a hundred times. Their threads wait for each other without
-   * sleeping, which takes long on a busy machine. More scenarios find more than more runs.
+   * Returns options that run each random scenario 100 times. The count is low because Lincheck's
+   * threads busy-wait, which is slow on a loaded machine, and because extra scenarios find more
+   * bugs than extra repetitions.
    */
   private static StressOptions scenarios(int count) {
     return new StressOptions().iterations(count).invocationsPerIteration(100);
   }
 
   @Test
-  void theStoreMakesOneCallAfterTheOther() {
+  void concurrentCallsAreLinearizable() {
     scenarios(Integer.getInteger("lincheck.scenarios", 30)).check(Calls.class);
   }
 
   @Test
-  void aReadInTwoPartsIsFound() {
+  void nonAtomicReadIsDetected() {
     StressOptions scenarios = scenarios(100).minimizeFailedScenario(false);
     assertThatThrownBy(() -> scenarios.check(CallsWithSplitReads.class))
         .hasMessageContaining("Invalid execution results");
   }
 
-  /** Calls that touch all that threads share: rows, unique keys, ids and timelines. */
+  /**
+   * The operations for Lincheck. They cover all shared state: rows, unique keys, ids and timelines.
+   */
   @Param(name = "few", gen = IntGen.class, conf = "1:3")
   public static class Calls {
     private static final ProductOptionRow RED = option(101, "red");
@@ -63,7 +67,7 @@ class LinearizabilityTest {
 
     private final OrderingStore store;
 
-    /** Creates a store with two options. */
+    /** Creates a store with two product options. */
     public Calls() {
       this(store -> store);
     }
@@ -90,7 +94,7 @@ class LinearizabilityTest {
       }
     }
 
-    /** Two counters. */
+    /** Updates two counter columns in one commit. */
     @Operation
     public boolean moveFromRedToBlue(@Param(name = "few") int units) {
       return isAccepted(
@@ -99,7 +103,7 @@ class LinearizabilityTest {
               .update(Table.PRODUCT_OPTIONS, BLUE, BLUE.plus(units, Instant.EPOCH)));
     }
 
-    /** A state. */
+    /** Updates a guarded state column. */
     @Operation
     public boolean raisePrice(@Param(name = "few") int seen) {
       ProductOptionRow before = RED.withPrice(seen, Instant.EPOCH);
@@ -119,7 +123,7 @@ class LinearizabilityTest {
       return List.of(red.stock(), red.price(), rows.find(Table.PRODUCT_OPTIONS, BLUE.id()).stock());
     }
 
-    /** A unique key, and a row at the end of a timeline. */
+    /** Inserts a unique key and appends a row to a timeline. */
     @Operation
     public boolean topUp(@Param(name = "few") int request) {
       var key = new CommandKeyRow(USER, "top-up", "" + request, "", request, Instant.EPOCH);
@@ -142,9 +146,11 @@ class LinearizabilityTest {
     }
   }
 
-  /** With a planted bug: others can commit in the middle of a read. */
+  /**
+   * The operations on a store with a seeded bug: other threads can commit in the middle of a read.
+   */
   public static final class CallsWithSplitReads extends Calls {
-    /** Creates a store that reads one row after the other. */
+    /** Creates a store that reads each row separately. */
     public CallsWithSplitReads() {
       super(SplitReads::new);
     }

@@ -4,7 +4,7 @@ import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.contract.model.ModelContract;
 import org.junit.jupiter.api.Tag;
 
-/** More random sequences of calls than the contract runs: forty times as many as on a database. */
+/** Runs the model-based test with 40 times as many random sequences as on a database. */
 @Tag("everything")
 class LongModelTest extends ModelContract {
   @Override

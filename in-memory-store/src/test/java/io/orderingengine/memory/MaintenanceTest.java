@@ -46,7 +46,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The maintenance of an engine, run once and in the background. */
+/** Tests the engine's maintenance, both as a single run and in the background. */
 @Timeout(30)
 final class MaintenanceTest {
   private static final Duration DAY = Duration.ofDays(1);
@@ -68,7 +68,7 @@ final class MaintenanceTest {
     return engine.orders().place(cart).orElseThrow().id();
   }
 
-  private void oweRefund() {
+  private void createPendingRefund() {
     OrderId order = placed();
     PaymentEvent received = PaymentEvent.received("pi_" + order, Money.of(1_000));
     engine.payments().record(order, received).orElseThrow();
@@ -80,9 +80,9 @@ final class MaintenanceTest {
   }
 
   @Test
-  void oneRunDoesEveryTaskAndDeliversTheEventsThatItCaused() {
+  void singleRunExecutesAllTasksAndDeliversResultingEvents() {
     settings.refundHandler(PROVIDER).forgetKeysAfter(DAY).eventDelivery(Delivery.to(event -> {}));
-    oweRefund();
+    createPendingRefund();
     engine.orders().place(cart, "cart-1").orElseThrow();
     long waiting = engine.events().waiting().count();
     shop.clock().advance(DAY.multipliedBy(2));
@@ -99,7 +99,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void keysAreKeptByDefault() {
+  void idempotencyKeysAreKeptByDefault() {
     OrderId first = engine.orders().checkout(cart, "cart-1").orElseThrow().id();
     shop.clock().advance(DAY.multipliedBy(1_000));
     assertThat(shop.runMaintenance().purgedKeys()).isZero();
@@ -107,9 +107,9 @@ final class MaintenanceTest {
   }
 
   @Test
-  void onlyNamedTasksRunAndTheyMustBeEnabled() {
+  void onlyRequestedTasksRunAndDisabledTaskThrows() {
     settings.refundHandler(PROVIDER);
-    oweRefund();
+    createPendingRefund();
     placed();
     shop.clock().advance(DAY);
     assertThat(maintenance.runOnce(EXPIRY).expiredOrders()).isOne();
@@ -120,7 +120,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void aRunIsBoundedAndReportsThatWorkIsLeft() {
+  void runStopsAtLimitAndReportsRemainingWork() {
     for (int i = 0; i < 10_001; i++) {
       placed();
     }
@@ -132,7 +132,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void anErrorInTheRefundHandlerIsStoredAndDelaysNoOtherRefund() {
+  void refundHandlerErrorIsStoredAndDoesNotDelayOtherRefunds() {
     var missing = new NoClassDefFoundError("com/example/Gateway");
     var calls = new AtomicInteger();
     settings.refundHandler(
@@ -142,8 +142,8 @@ final class MaintenanceTest {
           }
           return PROVIDER.refund(request);
         });
-    oweRefund();
-    oweRefund();
+    createPendingRefund();
+    createPendingRefund();
 
     MaintenanceReport report = maintenance.runOnce();
 
@@ -154,14 +154,14 @@ final class MaintenanceTest {
         .containsExactly(missing.getMessage());
   }
 
-  /** Throws what only other JVM languages can declare. */
+  /** Throws any throwable without declaring it, as Kotlin code can. */
   @SuppressWarnings("unchecked")
   private static <T extends Throwable> void throwUnchecked(Throwable thrown) throws T {
     throw (T) thrown;
   }
 
   @Test
-  void anyThrowableOfTheEventHandlerIsStoredAndFailsTheTestShop() {
+  void throwableFromEventHandlerIsStoredAndRethrownByTestShop() {
     var thrown = new Throwable("neither an exception nor an error");
     Delivery delivery =
         Delivery.to(event -> MaintenanceTest.<RuntimeException>throwUnchecked(thrown));
@@ -173,7 +173,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void anEventHandlerThatIgnoresItsTimeoutIsReported() {
+  void eventHandlerExceedingTimeoutIsReported() {
     var end = new CompletableFuture<Boolean>();
     settings.eventDelivery(Delivery.to(event -> end.join()).timeout(Duration.ofMillis(1)));
     List<Failure> failures = maintenance.runOnce(EVENTS).failures();
@@ -182,9 +182,9 @@ final class MaintenanceTest {
   }
 
   @Test
-  void aFailedTaskDoesNotStopTheLaterTasks() {
+  void failedTaskDoesNotStopLaterTasks() {
     settings.refundHandler(PROVIDER);
-    oweRefund();
+    createPendingRefund();
     var calls = new AtomicInteger();
     shop.store()
         .failAll(
@@ -200,7 +200,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void salesOfEarlierDaysAreCompactedWithoutAQuery() {
+  void maintenanceCompactsOldSalesRows() {
     for (int i = 0; i < 200; i++) {
       engine.orders().checkout(cart).orElseThrow();
     }
@@ -218,7 +218,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void noMoreKeysAreReadThanDeleted() {
+  void keyPurgeReadsNoMoreKeysThanItDeletes() {
     OrderingStore real = InMemoryStore.create();
     List<Object> read = new ArrayList<>();
     StoreQueries queries =
@@ -248,11 +248,11 @@ final class MaintenanceTest {
   }
 
   @Test
-  void aStuckRefundHandlerDelaysNeitherExpiryNorEvents() throws InterruptedException {
+  void stuckRefundHandlerDoesNotDelayExpiryOrEvents() throws InterruptedException {
     var stuck = new CountDownLatch(1);
     var end = new CountDownLatch(1);
     var cancelled = new CountDownLatch(1);
-    oweRefund();
+    createPendingRefund();
     OrderId unpaid = placed();
     shop.clock().advance(DAY);
     settings
@@ -277,14 +277,14 @@ final class MaintenanceTest {
   }
 
   @Test
-  void aSecondStartAddsNoThreadAndClosingTheEngineEndsTheFirst() throws InterruptedException {
+  void closingEngineStopsMaintenanceEvenIfStartedTwice() throws InterruptedException {
     BlockingQueue<Thread> senders = new LinkedBlockingQueue<>();
     settings.refundHandler(
         request -> {
           senders.add(Thread.currentThread());
           return PROVIDER.refund(request);
         });
-    oweRefund();
+    createPendingRefund();
     maintenance.start();
     Thread sender = senders.take();
     maintenance.start();
@@ -295,25 +295,25 @@ final class MaintenanceTest {
   }
 
   @Test
-  void aRetryWakesTheRefundTask() throws InterruptedException {
+  void retryRefundWakesRefundTask() throws InterruptedException {
     BlockingQueue<String> sent = new LinkedBlockingQueue<>();
     settings.refundHandler(
         request -> {
           sent.add(request.paymentId());
           return PROVIDER.refund(request);
         });
-    oweRefund();
+    createPendingRefund();
     maintenance.start();
     String first = sent.take();
-    oweRefund();
+    createPendingRefund();
     for (PendingRefund refund : pending()) {
-      var unused = engine.payments().retryRefund(refund.id()); // rejected if it is being sent
+      var unused = engine.payments().retryRefund(refund.id()); // rejected if already being sent
     }
     assertThat(sent.poll(20, SECONDS)).isNotNull().isNotEqualTo(first);
   }
 
   @Test
-  void aStopEndsAfterTheCurrentRefundAndAStartContinues() throws Exception {
+  void maintenanceStopsAfterCurrentRefundAndCanRestart() throws Exception {
     var running = new CompletableFuture<RunningMaintenance>();
     BlockingQueue<Thread> senders = new LinkedBlockingQueue<>();
     settings.refundHandler(
@@ -322,8 +322,8 @@ final class MaintenanceTest {
           senders.add(Thread.currentThread());
           return PROVIDER.refund(request);
         });
-    oweRefund();
-    oweRefund();
+    createPendingRefund();
+    createPendingRefund();
     running.complete(maintenance.start(REFUNDS));
     senders.take().join();
     assertThat(pending()).hasSize(1);
@@ -333,7 +333,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void closingTheEngineInterruptsAStuckHandler() throws InterruptedException {
+  void closingEngineInterruptsStuckHandler() throws InterruptedException {
     BlockingQueue<Thread> senders = new LinkedBlockingQueue<>();
     RefundHandler stuck =
         request -> {

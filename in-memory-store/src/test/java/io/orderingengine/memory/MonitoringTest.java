@@ -31,9 +31,9 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the engine reports to listeners and to the Flight Recorder. */
+/** Tests what the engine reports to listeners and to Java Flight Recorder. */
 final class MonitoringTest {
-  /** Remembers what it is told. */
+  /** A listener that records all finished commands and group sizes. */
   private static final class Log implements EngineListener {
     private final Queue<EndedCommand> commands = new ConcurrentLinkedQueue<>();
     private final Queue<Integer> groups = new ConcurrentLinkedQueue<>();
@@ -66,7 +66,7 @@ final class MonitoringTest {
   }
 
   @Test
-  void aListenerIsToldOfEachCommandAndItsResult() {
+  void listenerReceivesEachCommandAndResult() {
     try (OrderingEngine engine =
         OrderingEngine.builder().store(InMemoryStore.create()).listener(log).build()) {
       Checkout cart = Checkout.by(user(engine, 100)).item(mug(engine), 2);
@@ -94,7 +94,7 @@ final class MonitoringTest {
   }
 
   @Test
-  void aListenerIsToldOfGroupsAndFailures() {
+  void listenerReceivesGroupSizesAndFailures() {
     try (GroupedEngine groups =
         GroupedEngine.over(
             InMemoryStore.create(),
@@ -126,7 +126,7 @@ final class MonitoringTest {
   }
 
   @Test
-  void aFailingListenerDoesNotAffectCommands() {
+  void failingListenerDoesNotAffectCommands() {
     EngineListener broken =
         new EngineListener() {
           @Override
@@ -146,7 +146,7 @@ final class MonitoringTest {
   }
 
   @Test
-  void theFlightRecorderGetsTheSame(@TempDir Path folder) throws IOException {
+  void flightRecorderRecordsCommandsAndGroups(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("shop.jfr");
     try (var recording = new Recording();
         OrderingEngine engine =

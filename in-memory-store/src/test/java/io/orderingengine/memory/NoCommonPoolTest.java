@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** With a parallelism of 0, the JVM's common pool never runs a task. */
+/** Tests the engine in a JVM whose common pool has a parallelism of 0 and so never runs a task. */
 class NoCommonPoolTest {
   private static final String ANSWERED = "answered";
 
@@ -35,7 +35,7 @@ class NoCommonPoolTest {
     }
   }
 
-  /** Makes one call, and has less time than the engine gives an executor. */
+  /** Makes one async call, and times out before the engine would give up on a stuck executor. */
   static final class CallerMain {
     private CallerMain() {}
 

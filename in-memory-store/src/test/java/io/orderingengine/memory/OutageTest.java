@@ -36,16 +36,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The database is away for longer than a query waits for it. */
+/** Tests a database outage that lasts longer than the query timeout. */
 @Tag("everything")
 class OutageTest {
   private static final Duration OUTAGE = Duration.ofMillis(2_100);
   private static final Duration UNPAID_FOR = Duration.ofMinutes(30);
 
-  /** A command may query several times, and any of them can fail. */
+  /** The most queries that one command makes. The test fails each query in turn. */
   private static final int MAX_QUERIES = 3;
 
-  /** Calls that look something up before a command of theirs runs, and whether they succeed. */
+  /**
+   * The calls that run a lookup before their command. Each predicate returns whether its call
+   * succeeded.
+   */
   private static final Map<String, Predicate<Shop>> CALLS =
       Map.ofEntries(
           Map.entry("pay", shop -> shop.engine.orders().pay(shop.placed).isAccepted()),
@@ -80,7 +83,10 @@ class OutageTest {
     callers.shutdownNow();
   }
 
-  /** Fails one query, after the time that a pool waits for a connection. */
+  /**
+   * A store that fails one query after a delay, like a pool that times out waiting for a
+   * connection.
+   */
   private static final class AwayStore extends ForwardingStore {
     private final AtomicInteger left = new AtomicInteger();
 
@@ -105,7 +111,7 @@ class OutageTest {
     }
   }
 
-  /** A shop with a paid order, an unpaid one, and delayed events. */
+  /** A shop with a paid order, an unpaid order and failed event deliveries. */
   private static final class Shop implements AutoCloseable {
     final AwayStore store = new AwayStore(InMemoryStore.create());
     final SettableClock clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
@@ -161,9 +167,9 @@ class OutageTest {
     }
   }
 
-  /** All at once, because each takes seconds. */
+  /** Runs all cases concurrently, because each case takes seconds. */
   @Test
-  void commandsWaitForIt() {
+  void commandsRetryLookupsAfterOutage() {
     Map<String, CompletableFuture<Boolean>> calls = new LinkedHashMap<>();
     for (Grouping grouping : List.of(Grouping.none(), Grouping.of(1, 100))) {
       for (int query = 1; query <= MAX_QUERIES; query++) {
@@ -187,7 +193,7 @@ class OutageTest {
   }
 
   @Test
-  void pagesDoNot() {
+  void queriesFailDuringOutage() {
     try (var shop = new Shop(Grouping.none())) {
       shop.store.failQuery(1);
       assertThatThrownBy(() -> shop.engine.orders().find(shop.paid))

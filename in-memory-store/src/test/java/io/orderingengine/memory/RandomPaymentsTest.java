@@ -18,8 +18,9 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * One order gets payments of both kinds, points, refunds and disputes in any sequence. Once it is
- * cancelled and the disputes are won, each payment and the balance have all their money back.
+ * Applies a random sequence of provider payments, balance payments, refunds and disputes to one
+ * order. After the order is cancelled and all disputes are won, every provider payment and the
+ * balance must be refunded in full.
  */
 class RandomPaymentsTest {
   private static final int SEEDS = 500;
@@ -27,14 +28,14 @@ class RandomPaymentsTest {
   private static final long BALANCE = 5_000;
 
   @Test
-  void allMoneyGoesBackToWhereItCameFrom() {
+  void cancellationRefundsEveryPaymentToItsSource() {
     for (int seed = 0; seed < SEEDS; seed++) {
       boolean isShared = seed % 2 == 0;
       try (TestShop shop =
           TestShop.open(engine -> engine.repayments(true).sharedRefunds(isShared))) {
         var history = new History(shop, seed);
         history.run();
-        history.assertAllGoesBack();
+        history.cancelAndAssertFullRefund();
       }
     }
   }
@@ -92,12 +93,12 @@ class RandomPaymentsTest {
       return soFar;
     }
 
-    /** A payment has one dispute, whose amount stays. */
+    /** Returns the amount of the payment's only dispute, which is fixed by the first call. */
     private Money dispute(String card, Money amount) {
       return disputed.computeIfAbsent(card, first -> amount);
     }
 
-    void assertAllGoesBack() {
+    void cancelAndAssertFullRefund() {
       orders.cancel(order).orElseThrow();
       disputed.keySet().retainAll(received.keySet());
       disputed.forEach((card, amount) -> repayments.failed(card, "dispute", amount).orElseThrow());

@@ -26,9 +26,9 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** No refund counts as sent unless somebody has sent it. */
-@Isolated // it listens to the engine's logger
-@SuppressWarnings("deprecation") // only deprecated calls leave a shop untracked
+/** Tests when refunds are tracked, so that an unsent refund never counts as sent. */
+@Isolated // installs a filter on the engine's logger
+@SuppressWarnings("deprecation") // only deprecated calls leave refunds untracked
 class RefundTrackingTest {
   private static final Money PRICE = Money.of(1_000);
   private static final RefundHandler HANDLER = request -> "re_" + request.key();
@@ -66,7 +66,7 @@ class RefundTrackingTest {
   }
 
   @Test
-  void handlerTracksFromTheFirstCommandForAllEngines() {
+  void refundHandlerEnablesTrackingForAllEngines() {
     OrderId first = paidWithoutTracking();
     OrderId second = paidWithoutTracking();
 
@@ -78,7 +78,7 @@ class RefundTrackingTest {
   }
 
   @Test
-  void handlerInTheMaintenanceSettingsTracksInEarlierViewsToo() {
+  void settingHandlerLaterEnablesTrackingInExistingViews() {
     OrderId order = paidWithoutTracking();
     Orders view = plain.orders().withReason("ticket");
 
@@ -89,7 +89,7 @@ class RefundTrackingTest {
   }
 
   @Test
-  void explicitFalseWinsOverAHandler() {
+  void explicitlyDisabledTrackingOverridesHandler() {
     OrderId order = paidWithoutTracking();
 
     OrderingEngine engine = builder().repayments(false).refundHandler(HANDLER).build();
@@ -100,7 +100,7 @@ class RefundTrackingTest {
   }
 
   @Test
-  void callersCanAskWhetherRefundsAreTracked() {
+  void tracksRefundsReflectsCurrentMode() {
     assertThat(plain.payments().tracksRefunds()).isTrue();
     paidWithoutTracking();
     assertThat(plain.payments().tracksRefunds()).isFalse();
@@ -111,7 +111,7 @@ class RefundTrackingTest {
   }
 
   @Test
-  void refundThatNoHandlerSendsIsLoggedOncePerHour() {
+  void pendingRefundWithoutHandlerIsLoggedHourly() {
     OrderId order = place();
     plain.payments().record(order, PaymentEvent.received("pi", PRICE)).orElseThrow();
     plain.orders().cancel(order).orElseThrow();

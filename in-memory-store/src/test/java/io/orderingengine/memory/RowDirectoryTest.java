@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A directory finds what a sorted map finds, wherever the application's own ids are. */
+/** Compares {@link RowDirectory} with a {@link TreeMap}, using ids from widely separated ranges. */
 class RowDirectoryTest {
   private static final long[] PLACES = {
     1, 5_000, 3_000_000, 1L << 31, 1L << 40, Long.MAX_VALUE - 99
@@ -17,7 +17,7 @@ class RowDirectoryTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-  void isLikeASortedMap(long seed) {
+  void behavesLikeSortedMap(long seed) {
     var random = new SplittableRandom(seed);
     var directory = new RowDirectory<Long>();
     NavigableMap<Long, Long> model = new TreeMap<>();

@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Concurrent commands on existing orders share their lookups, and do not depend on the caller that
- * runs one.
+ * Checks that concurrent commands on existing orders share their lookups, and that a stuck or
+ * failed lookup does not affect the other callers.
  */
 @Timeout(60)
 class SharedLookupsTest {
@@ -46,7 +46,7 @@ class SharedLookupsTest {
   private volatile CountDownLatch firstMayContinue = new CountDownLatch(1);
   private volatile boolean sharedQueriesFail;
 
-  /** Holds up the first lookup. */
+  /** A store that blocks the first lookup, and can fail the shared lookups. */
   private final class SlowStore extends ForwardingStore {
     SlowStore() {
       super(InMemoryStore.create());
@@ -107,9 +107,7 @@ class SharedLookupsTest {
     return call;
   }
 
-  /**
-   * Starts payments while the first one's lookup is running, and returns the calls by their orders.
-   */
+  /** Blocks one payment's lookup, starts more payments, and returns their futures by order id. */
   private Map<OrderId, Future<Order>> payBehindAStuckLookup() throws InterruptedException {
     List<OrderId> orders =
         Stream.generate(() -> engine.orders().place(cart).orElseThrow().id())
@@ -133,9 +131,9 @@ class SharedLookupsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void waitingCallersShareAQueryAndSurviveItsFailure(boolean fails) throws InterruptedException {
-    // On a busy machine, callers may stop waiting before the first lookup continues, so this
-    // repeats.
+  void waitingCallersShareOneQueryAndRecoverIfItFails(boolean fails) throws InterruptedException {
+    // Repeats until a query is shared, because on a busy machine the callers may stop waiting
+    // before the first lookup continues.
     while (batches.stream().noneMatch(size -> size > 1)) {
       batches.clear();
       firstIsReading = new CountDownLatch(1);

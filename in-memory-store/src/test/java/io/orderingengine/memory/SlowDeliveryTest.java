@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Handlers that take longer than a round of deliveries waits for them, half a second. */
+/** Tests event handlers that take longer than the 500 ms that a delivery round waits for them. */
 class SlowDeliveryTest {
   private static final Duration SLOW = Duration.ofMillis(600);
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -49,15 +49,17 @@ class SlowDeliveryTest {
   }
 
   @Test
-  void aDeliveryEndsWhenNothingIsLeft() {
+  void deliverWaitsUntilSlowHandlerHasProcessedAllEvents() {
     Delivery slow = Delivery.to(event -> Thread.sleep(SLOW.toMillis())).threads(2);
     assertThat(engine.events().deliver(slow)).isEqualTo(3);
     assertThat(left()).isZero();
   }
 
-  /** What was taken until then is deleted, and the rest is free for the next. */
+  /**
+   * Events handled before the interrupt are deleted, and the rest are left for a later delivery.
+   */
   @Test
-  void anInterruptEndsADelivery() {
+  void interruptStopsDelivery() {
     var taken = new AtomicInteger();
     Thread caller = Thread.currentThread();
     Delivery interrupting =
@@ -77,7 +79,7 @@ class SlowDeliveryTest {
   }
 
   @Test
-  void anEventIsNotDeliveredAgainWhileAHandlerHasIt() throws Exception {
+  void eventIsNotRedeliveredWhileHandlerIsRunning() throws Exception {
     var begun = new CountDownLatch(1);
     var end = new CountDownLatch(1);
     var taken = new AtomicInteger();
@@ -101,7 +103,7 @@ class SlowDeliveryTest {
   }
 
   @Test
-  void aHandlerMayCloseItsRelay() {
+  void handlerCanCloseItsOwnRelay() {
     var closed = new CompletableFuture<EventRelay>();
     var relay = new CompletableFuture<EventRelay>();
     relay.complete(

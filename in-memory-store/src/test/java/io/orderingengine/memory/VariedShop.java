@@ -76,7 +76,7 @@ final class VariedShop {
     return engine.coupons().issue(coupon.id(), ada).orElseThrow().id();
   }
 
-  /** Returns a cart for 1,000. */
+  /** Returns a cart with a total of 1,000. */
   private Checkout cart() {
     return Checkout.by(ada).item(mug, 2);
   }

@@ -29,13 +29,16 @@ import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Virtual threads do not pin their carriers while they wait in the engine. */
+/** Checks that virtual threads do not pin their carrier threads while they wait in the engine. */
 @EnabledForJreRange(min = JRE.JAVA_21)
 class VirtualThreadsTest {
   private static final int CALLERS = 200;
   private static final String PINNED = "jdk.VirtualThreadPinned";
 
-  /** The release of the sources has no virtual threads. */
+  /**
+   * Creates the executor by reflection, because the sources target a Java release without virtual
+   * threads.
+   */
   private static ExecutorService virtualThreads() throws ReflectiveOperationException {
     return (ExecutorService)
         Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
@@ -55,14 +58,15 @@ class VirtualThreadsTest {
   }
 
   @Test
-  void twoHundredVirtualThreadsCheckOutWithoutPinning(@TempDir Path folder) throws Exception {
+  void concurrentCheckoutsDoNotPinCarrierThreads(@TempDir Path folder) throws Exception {
     var store = new GroupedStore(InMemoryStore.create(), Grouping.of(1, 1_000));
     try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
       NewUser rich = NewUser.named("Ada").openingBalance(Money.of(1_000));
       UserId ada = engine.users().register(rich).orElseThrow().id();
       NewProduct mug = NewProduct.of("Acme", "Mug").option("red", Money.of(1), CALLERS / 2);
       ProductOptionId red = engine.catalog().add(mug).orElseThrow().options().get(0).id();
-      // Loading a class pins other threads, and the engine uses some only during a recording.
+      // Warms up under a recording, because class loading pins threads, and the engine loads some
+      // classes only while JFR is recording.
       Checkout tooMany = Checkout.by(ada).item(red, CALLERS);
       pinnedDuring(
           folder.resolve("warm-up.jfr"),
@@ -101,11 +105,11 @@ class VirtualThreadsTest {
   }
 
   /**
-   * Java 21 to 23 keep a virtual thread on its carrier while it is inside {@code synchronized}, and
-   * Java 25 does if told to. Here the only carrier is taken by callers who wait.
+   * Java 21 to 23 pin a virtual thread inside {@code synchronized}, and Java 25 does so with {@code
+   * -XX:LockingMode=1}. In this test, the waiting callers pin the only carrier thread.
    */
   @Test
-  void callersThatPinTheOnlyCarrierGetTheirResults() throws Exception {
+  void checkoutsCompleteWhenSoleCarrierThreadIsPinned() throws Exception {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -126,7 +130,9 @@ class VirtualThreadsTest {
     }
   }
 
-  /** Sells to virtual threads that hold monitors while they wait, and to a plain one. */
+  /**
+   * Checks out from virtual threads that hold monitors while they wait, and from a platform thread.
+   */
   static final class PinnedMain {
     static final String DONE = "all are answered";
 
@@ -164,9 +170,9 @@ class VirtualThreadsTest {
     }
   }
 
-  /** The check of the pins itself: a thread that parks in a class initializer is seen. */
+  /** Verifies that the pinning check works, using a thread that parks in a class initializer. */
   @Test
-  void aPinnedThreadWouldBeSeen(@TempDir Path folder) throws Exception {
+  void recordingDetectsPinnedThread(@TempDir Path folder) throws Exception {
     List<RecordedEvent> pinned =
         pinnedDuring(
             folder.resolve("pinned.jfr"),
@@ -186,7 +192,10 @@ class VirtualThreadsTest {
     return Parks.DONE;
   }
 
-  /** Its initializer is called from a native frame, which cannot leave its carrier. */
+  /**
+   * Parks in its class initializer, which pins a virtual thread because a native frame is on the
+   * stack.
+   */
   private static final class Parks {
     static final int DONE = park();
 

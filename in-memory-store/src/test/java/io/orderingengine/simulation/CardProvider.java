@@ -16,22 +16,25 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * A payment provider with its own books. It refunds once per idempotency key until the key expires,
- * and never more than a payment holds. Used by one simulated thread at a time.
+ * A simulated payment provider with its own records. It makes one refund per idempotency key until
+ * the key expires, and never refunds more than remains of a payment. Used by one simulated thread
+ * at a time.
  */
 final class CardProvider {
-  /** The providers that are simulated. */
+  /** The kinds of provider that can be simulated. */
   enum Kind {
-    /** Lists the events of a payment, but may forget a key at any time. */
+    /** Can list a payment's events, but may discard an idempotency key at any time. */
     FORGETS_KEYS,
-    /** Keeps keys for exactly their lifetime, but shows events only in its dashboard. */
+    /**
+     * Keeps idempotency keys for exactly their lifetime, but shows events only in its dashboard.
+     */
     CANNOT_LIST
   }
 
-  /** A refund and the time at which its key expires. */
+  /** A refund and the time at which its idempotency key expires. */
   private record KeyedRefund(PaymentEvent refund, long expiresAt) {}
 
-  /** The books of one payment. */
+  /** The provider's records for one payment. */
   private static final class Payment {
     final OrderId order;
     final List<PaymentEvent> events = new ArrayList<>();
@@ -46,7 +49,7 @@ final class CardProvider {
 
   final Kind kind;
 
-  /** How long keys are kept at least. */
+  /** The minimum time for which idempotency keys are kept. */
   final Duration keyLifetime;
 
   private final Random random;
@@ -77,7 +80,7 @@ final class CardProvider {
     return payments(order).stream().flatMap(payment -> payment.events.stream()).toList();
   }
 
-  /** Returns the money that the shop has for an order. */
+  /** Returns the net amount of an order's payments after refunds and chargebacks. */
   long held(OrderId order) {
     return payments(order).stream().mapToLong(payment -> payment.held).sum();
   }
@@ -93,9 +96,10 @@ final class CardProvider {
   }
 
   /**
-   * Returns the refund with this key, or empty if the payment does not hold the amount.
+   * Makes or replays the refund for an idempotency key. Returns empty if too little remains of the
+   * payment.
    *
-   * @param onNewRefund called with the id of a refund before its money moves
+   * @param onNewRefund called with a new refund's id before the refund is booked
    */
   Optional<PaymentEvent> refund(RefundRequest request, String key, Consumer<String> onNewRefund) {
     KeyedRefund known = keys.get(key);
@@ -116,14 +120,14 @@ final class CardProvider {
     return Optional.of(refund);
   }
 
-  /** Lets a clerk refund a part or all of some payment. */
+  /** Simulates a dashboard refund of part or all of a random payment. */
   void refundInDashboard() {
     anyPayment(payment -> payment.held > 0)
         .ifPresent(
             id -> bookRefund(PaymentEvent.refunded(id, nextId("re"), upTo(payments.get(id).held))));
   }
 
-  /** Lets some earlier refund fail. */
+  /** Fails a random earlier refund. */
   void failRefund() {
     if (!refundsThatMayFail.isEmpty()) {
       PaymentEvent refund = refundsThatMayFail.remove(random.nextInt(refundsThatMayFail.size()));
@@ -134,7 +138,7 @@ final class CardProvider {
     }
   }
 
-  /** Charges back a part or all of some payment, even if it was refunded. */
+  /** Charges back part or all of a random payment, even if the payment was refunded. */
   void chargeBack() {
     anyPayment(payment -> payment.disputed < payment.received)
         .ifPresent(
@@ -146,12 +150,14 @@ final class CardProvider {
             });
   }
 
-  /** Lets the shop win a part or all of some dispute. */
+  /** Reinstates part or all of a random chargeback, as if the shop had won the dispute. */
   void reinstate() {
     anyPayment(payment -> payment.disputed > 0).ifPresent(id -> reinstate(id, payments.get(id)));
   }
 
-  /** The first reinstatement has the id of the first chargeback. */
+  /**
+   * Books a reinstatement. A payment's first reinstatement reuses the id of its first chargeback.
+   */
   private void reinstate(String paymentId, Payment payment) {
     boolean isFirst =
         payment.events.stream().noneMatch(event -> event.type() == PaymentEvent.Type.REINSTATED);
@@ -172,7 +178,9 @@ final class CardProvider {
     return ids.isEmpty() ? Optional.empty() : Optional.of(ids.get(random.nextInt(ids.size())));
   }
 
-  /** Prefers a few amounts, so that unrelated events often have the same. */
+  /**
+   * Returns {@code max}, or 5 or 10 if smaller, so that unrelated events often have equal amounts.
+   */
   private Money upTo(long max) {
     return Money.of(random.nextBoolean() ? max : Math.min(max, 5L + 5L * random.nextInt(2)));
   }

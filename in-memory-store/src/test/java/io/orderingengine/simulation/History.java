@@ -7,12 +7,12 @@ import io.orderingengine.spi.Table;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What happened in a store, in its order. */
+/** A chronological log of everything that happened during one simulation run. */
 final class History {
-  /** The keys of all commands that were committed. */
+  /** The idempotency keys of all committed commands, in commit order. */
   final List<CommandKeyRow> commits = new ArrayList<>();
 
-  /** The events that they wrote. */
+  /** The events that the committed commands wrote. */
   final List<EventRow> events = new ArrayList<>();
 
   private final StringBuilder text = new StringBuilder();

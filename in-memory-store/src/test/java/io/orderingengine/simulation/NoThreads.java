@@ -13,14 +13,19 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** The JVM cannot start a thread, and another command comes while the engine tries to. */
+/**
+ * A scenario in which the JVM cannot start a thread, and a second command arrives while the engine
+ * is trying to start one.
+ */
 public final class NoThreads implements Supplier<List<String>> {
   private static final Checkout CART = Checkout.by(UserId.of(1)).item(ProductOptionId.of(2), 1);
 
   private final Scheduler scheduler = new Scheduler(1);
   private final List<String> failures = new ArrayList<>();
 
-  /** Returns the exceptions of both commands. */
+  /**
+   * Runs the scenario and returns the names of the exceptions that the two commands failed with.
+   */
   @Override
   public List<String> get() {
     scheduler.run(this::live);

@@ -12,7 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A provider whose payments begin, complete and can be cancelled, and the closer that asks it. */
+/**
+ * A simulated provider of hosted payment pages, which is also the engine's {@link PaymentCloser}.
+ */
 final class PaymentPages implements PaymentCloser {
   private static final Duration CHECK_AGAIN = Duration.ofSeconds(2);
   private static final long SLOWEST_RESPONSE = Duration.ofMillis(500).toNanos();
@@ -27,7 +29,7 @@ final class PaymentPages implements PaymentCloser {
     CANCELLED
   }
 
-  /** One payment. */
+  /** The payment page for one payment. */
   static final class Page {
     final OrderId order;
     final PaymentEvent receipt;
@@ -67,7 +69,7 @@ final class PaymentPages implements PaymentCloser {
     return result;
   }
 
-  /** Delays a request or a response. Sometimes it is lost, or the caller crashes. */
+  /** Delays a request or a response. Occasionally loses the message or crashes the caller. */
   private void travel() throws IOException {
     Scheduler.sleep(1 + Scheduler.random().nextLong(SLOWEST_RESPONSE));
     int fate = isReliable ? -1 : Scheduler.random().nextInt(16);

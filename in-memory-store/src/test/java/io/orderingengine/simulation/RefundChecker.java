@@ -16,12 +16,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares the engine's refunds with the provider's books, without using the engine's ledger.
+ * Compares the engine's refunds with the provider's records, without using the engine's ledger.
  *
- * <p>A refund races with webhooks, so it is checked against the most that the engine could consider
- * owed. An event that raises this amount counts once its delivery has begun. An event that lowers
- * it counts if it was acknowledged before the sender began, or was listed for the sender. The
- * engine's own refunds always count, even if their responses were lost.
+ * <p>Refunds race with webhooks, so each refund is checked against the largest amount that the
+ * engine could consider owed. An event that raises this amount counts as soon as its delivery
+ * begins. An event that lowers the amount counts only if the engine acknowledged it before the
+ * sender started, or if the provider listed it for the sender. The engine's own refunds always
+ * count, even if their responses were lost.
  */
 final class RefundChecker {
   private final CardProvider provider;
@@ -51,7 +52,7 @@ final class RefundChecker {
     return new HashSet<>(acknowledged);
   }
 
-  /** Checks that a key always stands for the same request. */
+  /** Checks that an idempotency key is never reused for a different request. */
   void checkRequest(RefundRequest request) {
     RefundRequest first = requests.putIfAbsent(request.key(), request);
     if (first != null && !first.equals(request)) {
@@ -59,7 +60,7 @@ final class RefundChecker {
     }
   }
 
-  /** Checks a refund that the provider is about to make. */
+  /** Checks that a refund that the provider is about to make does not exceed the amount owed. */
   void checkRefund(RefundRequest request, String refundId, Set<PaymentEvent> known) {
     Map<String, List<PaymentEvent>> payments =
         provider.events(request.orderId()).stream()
@@ -80,7 +81,10 @@ final class RefundChecker {
     ownRefunds.add(refundId);
   }
 
-  /** A payment's refunds and reversals need not count until its receipt is known. */
+  /**
+   * Returns the largest net amount that the engine could assume for a payment. The engine may
+   * ignore the payment's refunds and chargebacks until it has recorded the receipt.
+   */
   private static long mostHeld(List<PaymentEvent> events, Set<PaymentEvent> known) {
     boolean isReceived = ofType(events, PaymentEvent.Type.RECEIVED).anyMatch(known::contains);
     return isReceived ? held(events) : Math.max(0, held(events));
@@ -112,7 +116,10 @@ final class RefundChecker {
             - sum(ofType(ofOnePayment, PaymentEvent.Type.REINSTATED)));
   }
 
-  /** Once an order is paid, only reversals are a debt. */
+  /**
+   * Returns the expected amount due. Once an order is paid, only chargebacks make an amount due
+   * again.
+   */
   private static long due(Order order, long shortfall, List<PaymentEvent> events) {
     long reversed =
         events.stream().collect(Collectors.groupingBy(PaymentEvent::paymentId)).values().stream()
@@ -133,7 +140,7 @@ final class RefundChecker {
     return reader.orders().find(id).orElseThrow();
   }
 
-  /** Returns the card money that the shop may keep. */
+  /** Returns the part of the card payments that the shop is entitled to keep. */
   private static long entitled(Order order) {
     long cardPart = order.paymentAmount().minus(order.balanceAmount()).amount();
     return order.status() == OrderStatus.CANCELLED
@@ -142,8 +149,8 @@ final class RefundChecker {
   }
 
   /**
-   * Checks an order after all webhooks and refunds. The shop must hold what it may keep. Only a
-   * clerk or a chargeback can leave it less.
+   * Checks an order after all webhooks and refunds are complete. The shop must hold exactly the
+   * amount that it is entitled to, unless a dashboard refund or a chargeback left it with less.
    */
   void checkAtEnd(OrderId id) {
     Order order = order(id);
@@ -167,7 +174,10 @@ final class RefundChecker {
     }
   }
 
-  /** Drops keys, and the totals, of which a history has only the largest. */
+  /**
+   * Normalizes events for comparison. Drops the idempotency keys, and drops the receipts because
+   * the engine's history keeps only the largest total.
+   */
   private static Set<PaymentEvent> comparable(Stream<PaymentEvent> events) {
     return events
         .filter(event -> event.type() != PaymentEvent.Type.RECEIVED)

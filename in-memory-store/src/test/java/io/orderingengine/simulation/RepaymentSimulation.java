@@ -24,10 +24,11 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Customers who pay by card: in time, too late, in parts, twice, or too much. Their orders are
- * refunded and cancelled while several engines with different clocks send the refunds. Webhooks
- * arrive late, twice and in any order; clerks refund in the dashboard, refunds fail, and
- * chargebacks are partly won. {@link RefundChecker} checks each refund and the final amounts.
+ * Simulates refunds of card payments. Customers pay on time, too late, in parts, twice or too much.
+ * Their orders are refunded and cancelled while several engines with skewed clocks send the
+ * refunds. Webhooks arrive late, twice and out of order. Staff refund in the provider's dashboard,
+ * refunds fail, and chargebacks are partly reinstated. {@link RefundChecker} checks each refund and
+ * the final amounts.
  */
 public final class RepaymentSimulation implements Function<Map<String, String>, List<String>> {
   private static final int CUSTOMERS = 3;
@@ -46,14 +47,14 @@ public final class RepaymentSimulation implements Function<Map<String, String>, 
           Duration.ofSeconds(30),
           Duration.ofMinutes(3));
 
-  /** Errors of the application that the simulation must find. */
+  /** The application mistakes that the simulation must detect. */
   enum Mistake {
     NONE,
-    /** The handler lists no events, and claims that keys are kept for long. */
+    /** The handler does not list events, and overstates the lifetime of idempotency keys. */
     HIDES_LISTING,
-    /** The handler claims that a payment has no events. */
+    /** The handler returns an empty list of events for every payment. */
     LISTS_NOTHING,
-    /** The handler sends each attempt under a new key. */
+    /** The handler uses a new idempotency key for each attempt. */
     SENDS_NEW_KEYS,
     /** The operator retries a refund without looking it up at the provider. */
     RETRIES_WITHOUT_LOOKING,
@@ -62,11 +63,11 @@ public final class RepaymentSimulation implements Function<Map<String, String>, 
   }
 
   /**
-   * Runs a history.
+   * Runs the simulation once.
    *
    * @param settings the "seed" and the {@link Kind} of "provider"; optionally a {@link PlantedBug}
    *     as "bug" and a {@link Mistake} as "mistake"
-   * @return what is wrong, or an empty text; and the history
+   * @return two strings: the violations (empty if there are none) and the log of the run
    */
   @Override
   public List<String> apply(Map<String, String> settings) {
@@ -75,7 +76,7 @@ public final class RepaymentSimulation implements Function<Map<String, String>, 
     return List.of(run.servers.wrong.toString(), run.servers.history.toString());
   }
 
-  /** One history. */
+  /** The state of one simulation run. */
   private static final class Run {
     private final Servers servers;
     private final Random random;
@@ -83,17 +84,17 @@ public final class RepaymentSimulation implements Function<Map<String, String>, 
     private final Mistake mistake;
     private final List<OrderId> orders = new ArrayList<>();
 
-    /** An engine without faults, only for queries. */
+    /** An engine without injected faults, used only for queries. */
     private OrderingEngine reader;
 
     private RefundChecker checker;
     private UserId customer;
     private ProductOptionId mug;
 
-    /** The running customers, incidents and webhooks. */
+    /** The number of running threads for customers, incidents and webhooks. */
     private int activities;
 
-    /** The running senders and operators. */
+    /** The number of running threads for refund senders and operators. */
     private int jobs;
 
     private boolean isReliable;
@@ -155,7 +156,10 @@ public final class RepaymentSimulation implements Function<Map<String, String>, 
           });
     }
 
-    /** Pauses for milliseconds or for minutes, so that steps meet both calls and leases. */
+    /**
+     * Sleeps for a random time from milliseconds to minutes, so that the next step can overlap with
+     * a short call or with a long lease.
+     */
     private void pause() {
       Scheduler.sleep(1 + random.nextLong(PAUSES.get(random.nextInt(PAUSES.size())).toNanos()));
     }
@@ -182,7 +186,7 @@ public final class RepaymentSimulation implements Function<Map<String, String>, 
       }
     }
 
-    /** Charges the card at once or in two parts, and sometimes too much. */
+    /** Charges the card in one or two parts, and sometimes overcharges it. */
     private void pay(Order order, String paymentId) {
       long amount = order.toPay().amount() + (random.nextInt(6) == 0 ? 5 : 0);
       long first = random.nextInt(3) == 0 ? 1 + random.nextLong(amount) : amount;
@@ -193,7 +197,7 @@ public final class RepaymentSimulation implements Function<Map<String, String>, 
       }
     }
 
-    /** Refunds, cancels or expires the order, if that is possible. */
+    /** Tries a random refund, cancellation or expiry. */
     private void giveBack(OrderId order, String key) {
       int kind = random.nextInt(8);
       Money amount = Money.of(random.nextBoolean() ? 5 : 1 + random.nextInt(10));
@@ -210,7 +214,10 @@ public final class RepaymentSimulation implements Function<Map<String, String>, 
                   }));
     }
 
-    /** Moves money without the engine. In some histories, only refunds fail. */
+    /**
+     * Causes failed refunds, dashboard refunds, chargebacks and reinstatements at the provider. A
+     * third of the runs have only failed refunds.
+     */
     private void causeIncidents() {
       int kinds = random.nextInt(3) == 0 ? 1 : 4;
       for (int i = 0; i < INCIDENTS; i++) {
@@ -266,14 +273,17 @@ public final class RepaymentSimulation implements Function<Map<String, String>, 
       return reader.payments().pendingRefunds(PageRequest.oldestFirst(100)).items();
     }
 
-    /** Works through the refunds that need an operator, while the senders keep running. */
+    /** Resolves the refunds that need an operator, while the senders keep running. */
     private void operate() {
       pendingRefunds().stream()
           .filter(refund -> refund.status() == PendingRefund.Status.NEEDS_OPERATOR)
           .forEach(this::resolve);
     }
 
-    /** Records what the dashboard shows for the order, and retries the refund seconds later. */
+    /**
+     * Records the order's events from the provider's dashboard, and retries the refund a few
+     * seconds later.
+     */
     private void resolve(PendingRefund refund) {
       servers.history.tell("operator looks up " + refund);
       if (mistake != Mistake.RETRIES_WITHOUT_LOOKING) {
@@ -303,7 +313,7 @@ public final class RepaymentSimulation implements Function<Map<String, String>, 
       last.audit().drifts().forEach(drift -> servers.wrong.append(drift).append('\n'));
     }
 
-    /** Waits for all activities and jobs, and for requests that are still on their way. */
+    /** Waits until all activities and jobs have finished and all delayed requests have arrived. */
     private void awaitQuiet() {
       for (int quiet = 0; quiet < 2; quiet = activities + jobs == 0 ? quiet + 1 : 0) {
         Scheduler.sleep(SimulatedHandler.LEASE.toNanos());

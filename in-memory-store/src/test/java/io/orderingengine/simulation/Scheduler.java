@@ -23,11 +23,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Lets one thread run at a time, chosen by a seed, on a clock that only moves when it is told to.
- * {@link SimulatedClasses} makes the engine call these methods instead of those of the JDK.
+ * A deterministic scheduler with virtual time. It runs one thread at a time, and picks the next
+ * thread with a seeded random generator. {@link SimulatedClasses} redirects the engine's JDK calls
+ * for time, threads and randomness to this class.
  */
 public final class Scheduler {
-  /** Runs simulated threads; they are many, and live shortly. */
+  /**
+   * The real threads that run the simulated threads. Pooled, because simulated threads are numerous
+   * and short-lived.
+   */
   private static final ExecutorService THREADS =
       Executors.newCachedThreadPool(
           work -> {
@@ -48,7 +52,7 @@ public final class Scheduler {
   private Throwable failure;
   private Runnable refusal;
 
-  /** What a thread gets whose process was killed. */
+  /** Thrown in a simulated thread whose process was killed. */
   static final class Killed extends Error {
     private static final long serialVersionUID = 1;
 
@@ -57,7 +61,7 @@ public final class Scheduler {
     }
   }
 
-  /** A process, which can be killed with all its threads. */
+  /** A simulated process, which can be killed with all its threads. */
   static final class ServerProcess {
     private boolean isKilled;
 
@@ -78,7 +82,7 @@ public final class Scheduler {
     final Semaphore turn = new Semaphore(0);
     boolean hasPermit;
 
-    /** When it can go on at the latest, or 0 if it can go on now. */
+    /** The virtual time at which the thread wakes up, or 0 if the thread is runnable. */
     long wakes;
 
     Task(Scheduler scheduler, Thread thread, ServerProcess process) {
@@ -92,7 +96,9 @@ public final class Scheduler {
     random = new Random(seed);
   }
 
-  /** Runs work, and whatever it starts, until all threads have ended or only wait for work. */
+  /**
+   * Runs {@code work} and every thread that it starts, until all threads have ended or are idle.
+   */
   void run(Runnable work) {
     start(new Thread(work), new ServerProcess());
     Task first = tasks.get(0);
@@ -103,12 +109,15 @@ public final class Scheduler {
     }
   }
 
-  /** Lets the JVM be out of threads from now on. At the first attempt, something happens first. */
+  /**
+   * Makes every later thread start fail with an {@link OutOfMemoryError}. Runs {@code first} just
+   * before the first failure.
+   */
   void refuseThreads(Runnable first) {
     refusal = first;
   }
 
-  /** Starts a thread of a process. */
+  /** Starts a simulated thread in the given process. */
   void start(Thread thread, ServerProcess process) {
     if (refusal != null) {
       Runnable first = refusal;
@@ -122,7 +131,10 @@ public final class Scheduler {
     THREADS.execute(() -> live(task));
   }
 
-  /** The engine's thread lends its work and its name: it is never started itself. */
+  /**
+   * Runs a task on a pooled thread. The engine's {@link Thread} object is never started, and only
+   * supplies the work and the thread's identity.
+   */
   @SuppressWarnings("DoNotCall")
   private void live(Task task) {
     task.turn.acquireUninterruptibly();
@@ -130,7 +142,7 @@ public final class Scheduler {
     try {
       task.thread.run();
     } catch (Killed expected) {
-      // the process is gone
+      // the thread ends with its process
     } catch (RuntimeException | Error e) {
       failure = failure == null ? e : failure;
     }
@@ -140,7 +152,7 @@ public final class Scheduler {
     pass(null);
   }
 
-  /** Gives the turn to a thread that can go on, which may be the same. */
+  /** Switches to a random runnable thread, which may be the current thread. */
   private void pass(Task from) {
     Task next = next();
     if (next == null) {
@@ -185,7 +197,7 @@ public final class Scheduler {
     return own().scheduler.random;
   }
 
-  /** Lets others run. */
+  /** Yields to a random runnable thread. */
   static void letOthersRun() {
     Task task = own();
     task.scheduler.pass(task);
@@ -206,13 +218,13 @@ public final class Scheduler {
     own();
   }
 
-  /** A clock that shows the virtual time since an instant. */
+  /** Returns a clock that shows {@code start} plus the elapsed virtual time. */
   Clock clock(Instant start) {
     InstantSource time = () -> start.plusNanos(now);
     return time.withZone(ZoneOffset.UTC);
   }
 
-  // What the engine calls instead of the JDK.
+  // Replacements for the JDK methods that the engine calls.
 
   public static long nanoTime() {
     return own().scheduler.now;
@@ -278,12 +290,14 @@ public final class Scheduler {
     return latch.getCount() == 0;
   }
 
-  /** Ignores the limit, because no history has that many tasks. */
+  /** Ignores the limit, because no simulation has enough tasks to reach it. */
   public static ExecutorService newFixedThreadPool(int limit, ThreadFactory threads) {
     return newCachedThreadPool(threads);
   }
 
-  /** Threads of the process that asks for them, which end with their work. */
+  /**
+   * Returns an executor that runs each task on a new simulated thread in the submitter's process.
+   */
   public static ExecutorService newCachedThreadPool(ThreadFactory threads) {
     return new AbstractExecutorService() {
       @Override

@@ -23,11 +23,13 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Some engines on one store, each in a process of its own. A call is repeated until one of them
- * answers, and a process that is killed starts again.
+ * Several engines that share one store, each in its own simulated process. A call is retried until
+ * an engine responds, and a killed process is restarted.
  */
 final class Servers {
-  /** Some orders expire while others are still asked for. */
+  /**
+   * The payment deadline, which is so short that some orders expire while clients are still active.
+   */
   static final Duration UNPAID_FOR = Duration.ofSeconds(1);
 
   static final long LOOK_AGAIN = Duration.ofMillis(1).toNanos();
@@ -35,10 +37,13 @@ final class Servers {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   static {
-    Logger.getLogger("io.orderingengine").setLevel(Level.OFF); // of handlers that fail on purpose
+    Logger.getLogger("io.orderingengine").setLevel(Level.OFF); // handlers fail on purpose
   }
 
-  /** The timeout, and a slow call that began just before. */
+  /**
+   * The longest that a command may take: its timeout plus a slow call that starts just before the
+   * timeout.
+   */
   private static final long LONGEST = TIMEOUT.plusSeconds(20).toNanos();
 
   final History history = new History();
@@ -46,7 +51,7 @@ final class Servers {
   final Clock clock;
   final OrderingStore store = InMemoryStore.create();
 
-  /** What has gone wrong. */
+  /** The violations found so far, one per line. */
   final StringBuilder wrong = new StringBuilder();
 
   private final Scheduler scheduler;
@@ -56,7 +61,7 @@ final class Servers {
   private final List<Server> servers = new ArrayList<>();
   private Faults faults = Faults.NONE;
 
-  /** An engine in a process of its own. */
+  /** An engine and its simulated process. */
   private record Server(ServerProcess process, OrderingEngine engine) {}
 
   Servers(long seed, PlantedBug bug) {
@@ -77,7 +82,7 @@ final class Servers {
     clock = scheduler.clock(Instant.parse("2026-03-01T10:00:00Z"));
   }
 
-  /** Runs work, and whatever it starts, with one engine that never fails at first. */
+  /** Starts one fault-free engine, and runs {@code work} and every thread that it starts. */
   void run(Runnable work) {
     scheduler.run(
         () -> {
@@ -86,13 +91,14 @@ final class Servers {
         });
   }
 
-  /** Starts a client, which no process takes along when it is killed. */
+  /** Starts a client thread in its own process, so that the client survives server crashes. */
   void start(Runnable client) {
     scheduler.start(new Thread(client), new ServerProcess());
   }
 
   /**
-   * Replaces all engines by one to three whose calls fail in every way, or in some histories not.
+   * Replaces all engines with one to three new engines whose stores inject faults at random rates.
+   * In some runs, the rates are zero.
    */
   void beginFaults() {
     int often = random.nextInt(3) == 0 ? 0 : 1 + random.nextInt(100);
@@ -104,7 +110,7 @@ final class Servers {
     }
   }
 
-  /** Replaces all engines by one that never fails. */
+  /** Replaces all engines with one fault-free engine, and returns that engine. */
   OrderingEngine endFaults() {
     faults = Faults.NONE;
     Server last = server();
@@ -130,12 +136,12 @@ final class Servers {
     return new Server(process, engine);
   }
 
-  /** Makes a call on some engine, and again if it fails. */
+  /** Makes a call on a random engine, and retries until the call succeeds. */
   void ask(Object call, Consumer<OrderingEngine> made) {
     ask(call, 1, made);
   }
 
-  /** Makes a call that may take as long as this number of commands. */
+  /** Makes and retries a call whose time limit is that of {@code commands} commands. */
   void ask(Object call, int commands, Consumer<OrderingEngine> made) {
     boolean[] isDone = {false};
     while (!isDone[0]) {

@@ -10,8 +10,8 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Loads the engine's classes once more, unchanged but for one thing: what they ask the JDK about
- * time, threads and chance, they ask the {@link Scheduler}.
+ * A class loader that reloads the engine's classes and redirects their JDK calls for time, threads
+ * and randomness to the {@link Scheduler}. The bytecode is otherwise unchanged.
  */
 final class SimulatedClasses extends ClassLoader {
   private static final String ENGINE = "io.orderingengine.";
@@ -81,7 +81,7 @@ final class SimulatedClasses extends ClassLoader {
     return writer.toByteArray();
   }
 
-  /** Replaces the calls of a method. */
+  /** Redirects the JDK calls in one method to the {@link Scheduler}. */
   private static final class Calls extends MethodVisitor {
     Calls(MethodVisitor next) {
       super(Opcodes.ASM9, next);

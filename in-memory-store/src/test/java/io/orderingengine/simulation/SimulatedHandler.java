@@ -14,11 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The handler of one call of {@code sendRefunds}, and the network behind it. Requests and responses
- * are lost, requests arrive after the sender has given up, and the sender crashes.
+ * The refund handler for one call of {@code sendRefunds}, with a simulated unreliable network.
+ * Requests and responses can be lost, requests can arrive after the sender has timed out, and the
+ * sender can crash.
  */
 final class SimulatedHandler implements RefundHandler {
-  /** Longer than a commit, a request and the clock skew together. */
+  /** The refund lease, which exceeds a commit, a request and the clock skew combined. */
   static final Duration LEASE = Duration.ofMinutes(1);
 
   private static final long SLOWEST_RESPONSE = Duration.ofMillis(500).toNanos();
@@ -30,10 +31,13 @@ final class SimulatedHandler implements RefundHandler {
   private final Mistake mistake;
   private final boolean isReliable;
 
-  /** The events that this sender must take into account. */
+  /**
+   * The payment events that were visible to this sender, and that it must therefore take into
+   * account.
+   */
   private final Set<PaymentEvent> known;
 
-  /** What happens to a request. */
+  /** The ways in which a refund request can succeed or fail. */
   private enum Fate {
     ANSWERED,
     REQUEST_LOST,

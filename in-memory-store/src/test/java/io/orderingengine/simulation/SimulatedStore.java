@@ -17,8 +17,8 @@ import io.orderingengine.spi.Table;
 import java.time.Duration;
 
 /**
- * The store as one process sees it. Others run between its calls, what it reads may be old when it
- * arrives, and everything can go wrong that a database may do.
+ * One process's view of the shared store, with injected faults. Other threads run between its
+ * calls, reads can be stale when they return, and calls can fail, stall or crash the process.
  */
 final class SimulatedStore extends ForwardingStore {
   private static final long SLOWEST = Duration.ofSeconds(2).toNanos();
@@ -28,25 +28,28 @@ final class SimulatedStore extends ForwardingStore {
   private final PlantedBug bug;
   private final History history;
 
-  /** How many of a thousand calls fail in each way. */
+  /** The rate of each kind of fault, per 1,000 calls. */
   record Faults(int ofReads, int ofCommits, int crashes, int slow) {
     static final Faults NONE = new Faults(0, 0, 0, 0);
   }
 
-  /** What the simulation must find. */
+  /** The seeded bugs that the simulation must detect. */
   enum PlantedBug {
     NONE,
     /** Some commits are acknowledged, but not written. */
     LOSES_COMMITS,
-    /** A command can run twice. */
+    /** Idempotency keys are not stored, so a command can run twice. */
     FORGETS_KEYS,
-    /** An update writes what was computed from an old row. */
+    /** Guards are not checked, so an update can write values computed from a stale row. */
     FORGETS_GUARDS,
-    /** A repayment is written after the commit of its cause. */
+    /** A pending refund is written in a separate commit, after the change that caused it. */
     REPAYS_LATER,
-    /** An update of an issued coupon is written whatever its row holds now. */
+    /** Guards are not checked for updates of issued coupons. */
     UNGUARDED_COUPONS,
-    /** An order's row does not count its open payments, so the expiry does not wait for them. */
+    /**
+     * An order row's count of open payments is not stored, so expiry does not wait for those
+     * payments.
+     */
     HIDES_OPEN_PAYMENTS
   }
 
@@ -63,7 +66,7 @@ final class SimulatedStore extends ForwardingStore {
     return ofAThousand > 0 && Scheduler.random().nextInt(1_000) < ofAThousand;
   }
 
-  /** Lets others run, for a while or for long. */
+  /** Yields to other threads, or occasionally sleeps to simulate a slow call. */
   private void pass() {
     if (isOne(faults.slow())) {
       Scheduler.sleep((long) (Scheduler.random().nextDouble() * SLOWEST));
@@ -117,7 +120,10 @@ final class SimulatedStore extends ForwardingStore {
     pass();
   }
 
-  /** Crashes often, because any later command on the order would add the missing refund. */
+  /**
+   * Writes the pending refunds in a second commit. Crashes before that commit at a high rate,
+   * because any later command on the order would add the missing refund and hide the bug.
+   */
   private void repay(Changes changes) {
     if (faults.crashes() > 0 && !changes.inserts(Table.REPAYMENTS).isEmpty() && isOne(300)) {
       process.kill();

@@ -16,16 +16,16 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Some clients of some engines on one store, and relays that deliver its events. A client repeats a
- * call under its key until it gets an answer, on whatever engine runs.
+ * Simulates several clients and engines on one store, with a relay that delivers the events. A
+ * client retries each call with the same idempotency key, on any engine, until it gets a response.
  */
 public final class Simulation implements Function<Map<String, String>, List<String>> {
   /**
-   * Runs a history.
+   * Runs the simulation once.
    *
-   * @param settings its seed; the number of clients and of calls of each, if they are given; the
-   *     name of a {@link PlantedBug}
-   * @return what is wrong, or an empty text; and the history
+   * @param settings the "seed"; optionally the number of "clients", the number of "calls" per
+   *     client, and a {@link PlantedBug} as "bug"
+   * @return two strings: the violations (empty if there are none) and the log of the run
    */
   @Override
   public List<String> apply(Map<String, String> settings) {
@@ -33,7 +33,7 @@ public final class Simulation implements Function<Map<String, String>, List<Stri
     return List.of(run.result(), run.servers.history.toString());
   }
 
-  /** One history. */
+  /** The state of one simulation run. */
   private static final class Run {
     final Servers servers;
     private final ConcurrentCalls calls;
@@ -89,14 +89,16 @@ public final class Simulation implements Function<Map<String, String>, List<Stri
       left--;
     }
 
-    /** Makes a call until somebody answers. */
+    /** Retries a call until an engine responds. Returns the number of the resulting order, or 0. */
     private long make(Planned call) {
       long[] order = {0};
       servers.ask(call, engine -> order[0] = calls.make(call, engine, servers.history.commits));
       return order[0];
     }
 
-    /** Delivers events, until no client is left; in the end without faults. */
+    /**
+     * Delivers events until all clients have finished, and then delivers the rest without faults.
+     */
     private void relay() {
       while (left > 0) {
         deliver();

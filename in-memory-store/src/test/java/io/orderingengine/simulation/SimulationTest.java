@@ -18,9 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Looks for faults that nobody has thought of: several engines, clients and relays on one store,
- * where everything goes wrong that can. {@code -Dsimulation.seeds=N} runs more histories, {@code
- * -Dsimulation.from=N} others, {@code -Dsimulation.seed=N} one, and prints it.
+ * Runs deterministic simulations of several engines, clients and event relays on one store, with
+ * random faults. {@code -Dsimulation.seeds=N} sets the number of seeds, and {@code
+ * -Dsimulation.from=N} sets the first seed. {@code -Dsimulation.seed=N} runs a single seed and
+ * prints its log.
  */
 class SimulationTest {
   private static final int SEEDS = 200;
@@ -32,7 +33,7 @@ class SimulationTest {
   private final Function<Map<String, String>, List<String>> simulation =
       simulated(Simulation.class);
 
-  @SuppressWarnings("unchecked") // of the same name, by another class loader
+  @SuppressWarnings("unchecked") // the same class from another class loader
   private static <T> T simulated(Class<? extends T> simulation) {
     try {
       return (T)
@@ -50,7 +51,7 @@ class SimulationTest {
   }
 
   @Test
-  void theEngineMatchesTheModelWhateverHappens() {
+  void engineMatchesModelUnderRandomFaults() {
     if (System.getProperty("simulation.seed") != null) {
       Map<String, String> settings = new HashMap<>();
       for (String name : List.of("seed", "clients", "calls")) {
@@ -70,7 +71,7 @@ class SimulationTest {
         .ifPresent(this::fail);
   }
 
-  /** Looks for a shorter history that goes wrong too. */
+  /** Fails the test, reporting the fewest calls and clients that reproduce the violation. */
   private void fail(long seed) {
     for (long calls = 1; calls <= MAX_CALLS; calls++) {
       for (long clients = 1; clients <= MAX_CLIENTS; clients++) {
@@ -93,7 +94,7 @@ class SimulationTest {
   private final Function<Map<String, String>, List<String>> repayments =
       simulated(RepaymentSimulation.class);
 
-  /** Each provider gets half of the seeds. A single seed prints its history. */
+  /** Runs half of the seeds with each kind of provider. Prints the log if only one seed is run. */
   @Test
   void everyRefundIsSentOnce() {
     long from = Long.getLong("repayments.from", 1);
@@ -124,7 +125,7 @@ class SimulationTest {
     "CANNOT_LIST, mistake, IGNORES_FAILED_REFUNDS, forgotten",
     "CANNOT_LIST, bug, REPAYS_LATER, forgotten"
   })
-  void aWrongRefundIsFound(Kind provider, String setting, String value, String fault) {
+  void seededRefundBugIsDetected(Kind provider, String setting, String value, String fault) {
     assertThat(
             LongStream.rangeClosed(1, 200)
                 .mapToObj(
@@ -137,7 +138,7 @@ class SimulationTest {
   private final Function<Map<String, String>, List<String>> unpaid =
       simulated(UnpaidSimulation.class);
 
-  /** A single seed prints its history. */
+  /** Prints the log if only one seed is run. */
   @Test
   void noPaidOrderExpiresAndNoCouponIsUsedTwice() {
     long from = Long.getLong("unpaid.from", 1);
@@ -157,7 +158,7 @@ class SimulationTest {
   @Tag("everything")
   @ParameterizedTest
   @CsvSource({"UNGUARDED_COUPONS, a coupon is", "HIDES_OPEN_PAYMENTS, 'paid, but expired'"})
-  void aPlantedBugOfUnpaidOrdersIsFound(PlantedBug bug, String fault) {
+  void seededCouponOrExpiryBugIsDetected(PlantedBug bug, String fault) {
     assertThat(
             LongStream.rangeClosed(1, 200)
                 .mapToObj(seed -> Map.of("seed", "" + seed, "bug", bug.name()))
@@ -166,22 +167,21 @@ class SimulationTest {
         .isTrue();
   }
 
-  /** A few do not wait for the slow commit of many others. */
   @Test
-  void aSlowCommitDelaysNobodyElse() {
+  void slowCommitDoesNotDelayLaterCheckouts() {
     Supplier<Duration> slowCommit = simulated(SlowCommit.class);
     assertThat(slowCommit.get()).isBetween(Duration.ofNanos(1), Duration.ofMillis(500));
   }
 
   @Test
-  void withoutThreadsNobodyWaitsForever() {
+  void commandsFailInsteadOfHangingIfThreadsCannotStart() {
     Supplier<List<String>> noThreads = simulated(NoThreads.class);
     assertThat(noThreads.get())
         .containsExactly("StoreUnavailableException", "StoreUnavailableException");
   }
 
   @Test
-  void aSeedGivesTheSameHistory() {
+  void sameSeedProducesSameRun() {
     for (long seed = 1; seed <= 20; seed++) {
       List<String> first = simulation.apply(Map.of("seed", "" + seed));
       assertThat(simulation.apply(Map.of("seed", "" + seed))).isEqualTo(first);
@@ -196,7 +196,7 @@ class SimulationTest {
     "FORGETS_KEYS, a key was used twice",
     "FORGETS_GUARDS, only the store has"
   })
-  void aPlantedBugIsFound(PlantedBug bug, String fault) {
+  void seededStoreBugIsDetected(PlantedBug bug, String fault) {
     assertThat(
             LongStream.rangeClosed(1, 50)
                 .mapToObj(seed -> fault(Map.of("seed", "" + seed, "bug", bug.name()))))

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Many order at the same moment, and their commit is slow. A few more come meanwhile, while all
- * other lanes have nothing to do.
+ * A scenario in which a large group of checkouts has a slow commit. A few more checkouts arrive
+ * during that commit, while the other commit threads are idle.
  */
 public final class SlowCommit implements Supplier<Duration> {
   private static final int MANY = 40;
@@ -30,7 +30,7 @@ public final class SlowCommit implements Supplier<Duration> {
   private boolean isSlow;
   private long longest;
 
-  /** Returns how long those who came later have waited at most. */
+  /** Runs the scenario and returns the longest latency of the later checkouts. */
   @Override
   public Duration get() {
     scheduler.run(this::live);

@@ -11,7 +11,7 @@ import io.orderingengine.simulation.PaymentPages.State;
 import java.util.List;
 import java.util.Map;
 
-/** Checks the end of an {@link UnpaidSimulation} against the provider's records. */
+/** Checks the final state of an {@link UnpaidSimulation} against the provider's records. */
 record UnpaidChecker(
     OrderingEngine engine,
     PaymentPages provider,

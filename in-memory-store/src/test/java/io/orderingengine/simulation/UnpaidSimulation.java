@@ -27,9 +27,10 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Orders that compete for three coupons, change their deadlines and have several open payments,
- * while several engines expire them. Half of the webhooks never arrive. No history reaches the
- * grace period, so no order may expire that its customer has paid; see {@link UnpaidChecker}.
+ * Simulates unpaid orders that compete for three coupons, change their deadlines and have several
+ * open payments, while several engines run expiry. Half of the webhooks never arrive. No run lasts
+ * as long as the grace period, so an order that the customer has paid must never expire; see {@link
+ * UnpaidChecker}.
  */
 public final class UnpaidSimulation implements Function<Map<String, String>, List<String>> {
   static final long POINTS = 20;
@@ -41,10 +42,10 @@ public final class UnpaidSimulation implements Function<Map<String, String>, Lis
   private static final Duration CLOCK_SKEW = Duration.ofMillis(300);
 
   /**
-   * Runs a history.
+   * Runs the simulation once.
    *
    * @param settings the "seed", and optionally a {@link PlantedBug} as "bug"
-   * @return what is wrong, or an empty text; and the history
+   * @return two strings: the violations (empty if there are none) and the log of the run
    */
   @Override
   public List<String> apply(Map<String, String> settings) {
@@ -53,7 +54,7 @@ public final class UnpaidSimulation implements Function<Map<String, String>, Lis
     return List.of(run.servers.wrong.toString(), run.servers.history.toString());
   }
 
-  /** One history. */
+  /** The state of one simulation run. */
   private static final class Run {
     private final PaymentPages provider = new PaymentPages();
     private final Map<IssuedCouponId, Long> discounts = new LinkedHashMap<>();
@@ -114,9 +115,7 @@ public final class UnpaidSimulation implements Function<Map<String, String>, Lis
           });
     }
 
-    /**
-     * Pauses so briefly that commands overlap, or for about the time that an order stays unpaid.
-     */
+    /** Sleeps either very briefly, so that commands overlap, or for up to the payment deadline. */
     private void pause() {
       Scheduler.sleep(
           1 + random.nextLong(random.nextBoolean() ? 100_000 : Servers.UNPAID_FOR.toNanos()));
@@ -158,7 +157,7 @@ public final class UnpaidSimulation implements Function<Map<String, String>, Lis
                   }));
     }
 
-    /** The customer sees the payment page only if the order still awaits payment. */
+    /** Opens a payment, and usually lets the customer pay if the order still awaits payment. */
     private void pay(OrderId order, String id) {
       pause();
       Money due = ask(id, engine -> engine.orders().find(order).orElseThrow()).toPay();
@@ -192,7 +191,7 @@ public final class UnpaidSimulation implements Function<Map<String, String>, Lis
           COMMANDS_PER_RUN,
           engine -> {
             engine.maintenance().runOnce(MaintenanceTask.EXPIRY);
-            Scheduler.letOthersRun(); // a run reports the end of its process as a failure
+            Scheduler.letOthersRun(); // rethrows a kill, which runOnce only reports
           });
     }
 

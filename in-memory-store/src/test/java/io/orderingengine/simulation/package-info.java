@@ -1,4 +1,2 @@
-/**
- * Runs the engine on a virtual clock and a seeded scheduler: the same seed gives the same history.
- */
+/** Deterministic simulations that run the engine with virtual time and a seeded scheduler. */
 package io.orderingengine.simulation;

@@ -10,8 +10,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Planted bug: a buyer overwrites the stock with a value computed from an old read, and so loses
- * the updates of others. The first two buyers meet between reading and writing.
+ * A store with a seeded lost-update bug: a checkout overwrites the stock with a value computed from
+ * a stale read. The first two buyers wait for each other between read and write, to force the bug.
  */
 final class LostUpdateStore extends ForwardingStore {
   private final CountDownLatch twoHaveRead = new CountDownLatch(2);
@@ -32,7 +32,7 @@ final class LostUpdateStore extends ForwardingStore {
     }
   }
 
-  /** Puts back what others have taken since the row was read. */
+  /** Adds back the units that other buyers have taken since the row was read. */
   private void putBack(Update<ProductOptionRow> update, Changes.Builder planted) {
     ProductOptionRow after = update.after();
     long taken =

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Which tests share a shop, and when it is closed. */
+/** Checks which tests share a shop, and when the shop is closed. */
 final class OrderingEngineExtensionTest {
   private static void assertClosed(TestShop shop) {
     assertThatIllegalStateException().isThrownBy(() -> shop.user("Ada", 0));
@@ -39,7 +39,7 @@ final class OrderingEngineExtensionTest {
     }
 
     @RepeatedTest(2)
-    void aTestSharesItWithItsConstructor(TestShop shop) {
+    void testAndConstructorGetSameShop(TestShop shop) {
       assertThat(shop).isSameAs(constructed);
       assertThat(SEEN).doesNotContain(shop);
       shop.user("Ada", 0);
@@ -58,7 +58,7 @@ final class OrderingEngineExtensionTest {
     private static final List<TestShop> SEEN = new ArrayList<>();
 
     @RepeatedTest(2)
-    void aTestGetsItsOwn(TestShop shop) {
+    void eachTestGetsNewShop(TestShop shop) {
       SEEN.forEach(OrderingEngineExtensionTest::assertClosed);
       assertThat(SEEN).doesNotContain(shop);
       SEEN.add(shop);
@@ -81,7 +81,7 @@ final class OrderingEngineExtensionTest {
     }
 
     @RepeatedTest(2)
-    void allShareIt(TestShop shop) {
+    void allTestsShareOneShop(TestShop shop) {
       assertThat(shop).isSameAs(constructed);
       shop.user("Ada", 0);
     }
@@ -104,7 +104,7 @@ final class OrderingEngineExtensionTest {
     }
 
     @RepeatedTest(2)
-    void allShareIt(TestShop shop) {
+    void allTestsShareOneShop(TestShop shop) {
       assertThat(List.of(constructed, shop)).containsOnly(prepared);
       shop.user("Ada", 0);
     }
@@ -128,7 +128,7 @@ final class OrderingEngineExtensionTest {
       }
 
       @Test
-      void nestedInstancesOfATestShareIt(TestShop shop) {
+      void outerAndInnerInstancesShareOneShop(TestShop shop) {
         assertThat(List.of(ofOuter, ofInner)).containsOnly(shop);
       }
     }

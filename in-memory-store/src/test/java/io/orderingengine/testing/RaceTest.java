@@ -26,7 +26,9 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Each error that a race can find, with its message. */
+/**
+ * Checks that the race fixtures detect each kind of error, and report it with the right message.
+ */
 @ExtendWith(OrderingEngineExtension.class)
 final class RaceTest {
   private final TestShop shop;
@@ -45,7 +47,7 @@ final class RaceTest {
     return shop.engine().orders().checkout(Checkout.by(buyer.id()).item(mug.id(), 1));
   }
 
-  private void assertFound(String message, Function<User, Outcome<Order>> purchase) {
+  private void assertRaceFails(String message, Function<User, Outcome<Order>> purchase) {
     assertThatExceptionOfType(AssertionError.class)
         .isThrownBy(() -> shop.race(2, purchase))
         .withMessageContaining(message);
@@ -68,7 +70,7 @@ final class RaceTest {
   }
 
   @Test
-  void aShopThatOversellsIsFound() {
+  void oversellingIsDetected() {
     assertThatExceptionOfType(AssertionError.class)
         .isThrownBy(() -> raceForMugs(new LostUpdateStore(InMemoryStore.create())))
         .withMessageMatching(
@@ -77,8 +79,8 @@ final class RaceTest {
   }
 
   @Test
-  void anOrderThatWasNotReturnedIsFound() {
-    assertFound(
+  void storedOrderMissingFromResultsIsDetected() {
+    assertRaceFails(
         "is stored, but no purchase returned it",
         buyer -> {
           buy(buyer).orElseThrow();
@@ -87,17 +89,17 @@ final class RaceTest {
   }
 
   @Test
-  void anOrderThatIsNotStoredIsFound() {
+  void returnedOrderMissingFromStoreIsDetected() {
     try (TestShop other = TestShop.open()) {
       ProductOption hat = other.product("Hat", 1_000, 5);
       User bob = other.user("Bob", 10_000);
-      assertFound("was returned, but is not stored", buyer -> buy(other, bob, hat));
+      assertRaceFails("was returned, but is not stored", buyer -> buy(other, bob, hat));
     }
   }
 
   @Test
-  void anOrderThatIsStoredDifferentlyIsFound() {
-    assertFound(", but is stored as Order[", buyer -> buy(buyer).map(RaceTest::cheaper));
+  void mismatchBetweenReturnedAndStoredOrderIsDetected() {
+    assertRaceFails(", but is stored as Order[", buyer -> buy(buyer).map(RaceTest::cheaper));
   }
 
   private static Order cheaper(Order order) {
@@ -119,7 +121,7 @@ final class RaceTest {
   }
 
   @Test
-  void anOrderMayChangeAfterItWasReturned() {
+  void orderUpdatedAfterCheckoutPassesVerification() {
     RaceResult race =
         shop.race(
             2,
@@ -132,18 +134,18 @@ final class RaceTest {
   }
 
   @Test
-  void aPurchaseThatThrowsIsFound() {
-    assertFound(
+  void exceptionInPurchaseFailsRace() {
+    assertRaceFails(
         "2 of 2 purchases threw an exception, the first: java.lang.UnsupportedOperationException",
         buyer -> {
           throw new UnsupportedOperationException();
         });
-    assertFound("the purchase returned null", buyer -> null);
+    assertRaceFails("the purchase returned null", buyer -> null);
     assertThatIllegalArgumentException().isThrownBy(() -> shop.race(0, this::buy));
   }
 
   @Test
-  void aPurchaseThatDoesNotEndIsFound() {
+  void hangingPurchaseFailsRace() {
     var never = new CountDownLatch(1);
     var race =
         new Race<>(
@@ -167,7 +169,7 @@ final class RaceTest {
   }
 
   @Test
-  void aServiceMayThrowItsRejections() {
+  void expectedExceptionsCountAsRejections() {
     RaceResult plain = shop.raceOrders(8, buyer -> buy(buyer).orElseThrow());
     assertThat(plain.orders()).hasSize(5);
     assertThat(plain.rejected()).isEqualTo(Map.of("OUT_OF_STOCK", 3));
@@ -186,7 +188,7 @@ final class RaceTest {
   }
 
   @Test
-  void aServiceThatThrowsAfterItsOrderIsFound() {
+  void orderStoredDespiteRejectionIsDetected() {
     ServiceCall<Order> service =
         buyer -> {
           buy(buyer).orElseThrow();
@@ -204,14 +206,14 @@ final class RaceTest {
   }
 
   @Test
-  void noCouponIsIssuedTooOften() {
+  void couponQuantityIsNeverExceeded() {
     RaceResult race = shop.raceCoupons(20, claim(3));
     assertThat(race.coupons()).hasSize(3);
     assertThat(race).hasToString("3 accepted, rejected: {COUPON_SOLD_OUT=17}");
   }
 
   @Test
-  void wrongCouponsAreFound() {
+  void mismatchBetweenReturnedAndStoredCouponsIsDetected() {
     ServiceCall<IssuedCoupon> claim = claim(2);
     try (TestShop other = TestShop.open()) {
       IssuedCoupon foreign = other.coupon(other.user("Bob", 0), 5);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 final class TestShopTest {
   @Test
-  void fixturesCanBeOrderedAtOnce() {
+  void fixturesAreReadyForCheckout() {
     try (TestShop shop = TestShop.open()) {
       User ada = shop.user("Ada", 10_000);
       ProductOption mug = shop.product("Mug", 4_000, 5);
@@ -39,7 +39,7 @@ final class TestShopTest {
   }
 
   @Test
-  void timePassesOnlyWhenTheTestMovesTheClock() {
+  void timeAdvancesOnlyWhenClockIsMoved() {
     try (TestShop shop = TestShop.open()) {
       User ada = shop.user("Ada", 0);
       Checkout cart = Checkout.by(ada.id()).item(shop.product("Mug", 4_000, 5).id(), 1);
@@ -54,7 +54,7 @@ final class TestShopTest {
   }
 
   @Test
-  void aClockInAnotherZoneMovesWithTheFirst() {
+  void zonedClockViewFollowsOriginalClock() {
     SettableClock clock = SettableClock.at(TestShop.START);
     SettableClock inSeoul = clock.withZone(ZoneId.of("Asia/Seoul"));
     clock.set(TestShop.START.plusSeconds(60));
@@ -62,7 +62,7 @@ final class TestShopTest {
   }
 
   @Test
-  void eventsAndBestSellersAreOn() throws InterruptedException {
+  void eventsAndBestSellersAreEnabledByDefault() throws InterruptedException {
     try (TestShop shop = TestShop.open()) {
       ProductOption mug = shop.product("Mug", 4_000, 5);
       Checkout cart = Checkout.by(shop.user("Ada", 10_000).id()).item(mug.id(), 2);
@@ -77,7 +77,7 @@ final class TestShopTest {
   }
 
   @Test
-  void theEngineTakesMoreSettings() {
+  void customSettingsApplyExceptForClock() {
     try (TestShop shop =
         TestShop.open(engine -> engine.repayments(true).clock(Clock.systemUTC()))) {
       Checkout cart = Checkout.by(shop.user("Ada", 0).id()).item(shop.product("Mug", 5, 5).id(), 1);
@@ -92,14 +92,14 @@ final class TestShopTest {
   }
 
   @Test
-  void aClosedShopIsClosed() {
+  void closedShopRejectsCalls() {
     TestShop shop = TestShop.open();
     shop.close();
     assertThatIllegalStateException().isThrownBy(() -> shop.user("Ada", 0));
   }
 
   @Test
-  void fixturesWorkOnAnEngineOfTheHost() {
+  void fixturesWorkWithApplicationEngine() {
     try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
       ShopFixtures shop = ShopFixtures.over(engine);
       ProductOption mug = shop.product("Mug", 4_000, 5);

@@ -23,7 +23,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Each fault as the caller of an engine sees it. */
+/** Checks how each injected fault appears to a caller of the engine. */
 @ExtendWith(OrderingEngineExtension.class)
 final class TestStoreTest {
   private final TestShop shop;
@@ -69,7 +69,7 @@ final class TestStoreTest {
   }
 
   @Test
-  void anAsyncCallFailsItsStage() {
+  void failedCommitCompletesAsyncCallExceptionally() {
     store.failCommit(1);
     CompletionStage<Outcome<Order>> buying = orders.checkoutAsync(cart);
     assertThatExceptionOfType(CompletionException.class)
@@ -78,7 +78,7 @@ final class TestStoreTest {
   }
 
   @Test
-  void aLostAnswerIsFoundUnderItsKey() {
+  void retryAfterLostResponseReturnsCommittedOrder() {
     store.loseAnswer(1);
     assertFails(OutcomeUnknownException.class, () -> orders.checkout(cart, "cart-17"));
     assertThat(shop.stock(mug)).isEqualTo(4);
@@ -88,7 +88,7 @@ final class TestStoreTest {
   }
 
   @Test
-  void aStoreThatIsDownFailsEveryCallUntilItRecovers() {
+  void outageFailsEveryCallUntilRecovery() {
     store.goDown();
     for (int i = 0; i < 3; i++) {
       assertFails(StoreUnavailableException.class, () -> orders.checkout(cart));
@@ -100,9 +100,9 @@ final class TestStoreTest {
     assertThat(shop.stock(mug)).isEqualTo(4);
   }
 
-  /** With the pauses between its hundred attempts, each call would take three seconds. */
+  /** With backoff between its 100 attempts, each call would take three seconds. */
   @Test
-  void theEngineGivesUpWithoutPauses() {
+  void retriesSkipBackoffDuringOutage() {
     store.goDown();
     long start = System.nanoTime();
     for (int i = 0; i < 10; i++) {
@@ -112,7 +112,7 @@ final class TestStoreTest {
   }
 
   @Test
-  void everyCallFailsWithTheExceptionOfTheTest() {
+  void failAllThrowsSuppliedException() {
     store.failAll(StoreTimeoutException::new);
     assertFails(StoreTimeoutException.class, () -> orders.checkout(cart));
     store.failAll(message -> new OutcomeUnknownException(message, null));
@@ -122,7 +122,7 @@ final class TestStoreTest {
   }
 
   @Test
-  void somethingCanHappenWhileACommitStalls() {
+  void otherCommandsRunWhileCommitIsStalled() {
     Stall stall = store.stallCommit(1);
     CompletionStage<Outcome<Order>> buying = orders.checkoutAsync(cart);
     stall.awaitCall();
@@ -142,7 +142,7 @@ final class TestStoreTest {
   }
 
   @Test
-  void recoveryForgetsWhatWasPlanned() {
+  void recoverClearsScheduledFaults() {
     store.failCommit(1);
     store.failRead(1);
     store.recover();
@@ -150,7 +150,7 @@ final class TestStoreTest {
   }
 
   @Test
-  void theNextCallIsNumberOne() {
+  void callNumberZeroIsRejected() {
     assertFails(InvalidArgumentException.class, () -> store.failCommit(0));
     assertThat(List.of(shop.stock(mug), shop.balance(ada))).isEqualTo(List.of(5L, 10_000L));
   }
