@@ -2,15 +2,17 @@ package io.orderingengine.contract.books;
 
 import io.orderingengine.contract.books.Shop.Verb;
 
-/** The version of a shop's engine, and the payment calls that the shop uses. */
+/** The engine's schema version, combined with the payment API that the application uses. */
 public enum Api {
-  /** This version. */
+  /** The current version. */
   CURRENT,
-  /** Version 6 with the payment ledger. */
+  /** Schema version 6 with the payment ledger. */
   LEDGER,
-  /** Version 6 with the deprecated repayments, whose refunds have no type or no id. */
+  /**
+   * Schema version 6 with the deprecated repayments API, whose refunds lack either a type or an id.
+   */
   REPAYMENTS,
-  /** Version 6 without refund tracking. */
+  /** Schema version 6 without refund tracking. */
   UNTRACKED;
 
   boolean has(Verb verb) {

@@ -9,12 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The books of a shop: its orders, and the changes of each user's balance. */
+/** The expected orders and balance changes of a shop, computed independently of the engine. */
 final class Books {
   final List<OrderBook> orders = new ArrayList<>();
   private final Map<Long, List<Change>> topUps = new LinkedHashMap<>();
 
-  /** A change of a balance; {@code order} is 0 for a top-up or a withdrawal. */
+  /** A change to a balance. {@code order} is 0 for a top-up or a withdrawal. */
   record Change(Instant time, long amount, long order) {}
 
   List<Long> users() {
@@ -29,7 +29,7 @@ final class Books {
     topUps.computeIfAbsent(user, none -> new ArrayList<>()).add(new Change(now, amount, 0));
   }
 
-  /** Returns the changes of a balance that are not zero. */
+  /** Returns the nonzero changes to a user's balance. */
   List<Change> changes(long user) {
     List<Change> changes = new ArrayList<>(topUps.get(user));
     for (OrderBook order : orders) {

@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 
-/** Compares what an engine reports with the books of a {@link ShopLife}. */
+/**
+ * Compares an engine's histories, totals and statements with the expected values from a {@link
+ * ShopLife}.
+ */
 public final class BooksCheck {
   private final OrderingEngine engine;
   private final ShopLife life;
@@ -43,7 +46,7 @@ public final class BooksCheck {
     isExact = life.timing == Timing.TICKING;
   }
 
-  /** Compares everything. */
+  /** Runs all comparisons. */
   public void run() {
     books.orders.forEach(this::checkOrder);
     checkTotals();
@@ -72,7 +75,10 @@ public final class BooksCheck {
     }
   }
 
-  /** Describes the entries without what depends on their order, which a failed refund hides. */
+  /**
+   * Returns the entries as sorted strings, without the fields that depend on the order of entries.
+   * If a refund has failed, the balance changes are among those fields.
+   */
   private static List<String> inAnyOrder(List<OrderHistoryEntry> entries) {
     boolean hasFailure =
         entries.stream().anyMatch(entry -> entry.type() == OrderHistoryType.REFUND_FAILED);

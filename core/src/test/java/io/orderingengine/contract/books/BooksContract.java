@@ -9,31 +9,32 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares histories, totals and statements with independent books, over random days of a shop.
- * {@code -Dbooks.seeds=N} runs more of them, and {@code -Dbooks.from=SEED} sets the first seed.
+ * Runs a few days of random shop activity, and compares the engine's histories, totals and
+ * statements with independently kept books. {@code -Dbooks.seeds=N} sets the number of seeds, and
+ * {@code -Dbooks.from=SEED} sets the first seed.
  */
 public abstract class BooksContract {
   private static final int STEPS = 150;
   private static final int STEPS_PER_CHECK = 75;
 
-  /** A fresh set of rows. */
+  /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();
 
   /** Returns the default number of seeds. */
   protected abstract int lives();
 
   @Test
-  void reportsMatchTheBooksToTheCent() {
+  void reportsMatchExpectedBooksExactly() {
     run(Timing.TICKING, lives());
   }
 
   @Test
-  void reportsAddUpIfTheClockStandsStill() {
+  void reportsStayConsistentWithFrozenClock() {
     run(Timing.STANDING, lives() / 2);
   }
 
   @Test
-  void reportsAddUpIfClocksDiffer() {
+  void reportsStayConsistentWithClockSkew() {
     run(Timing.SKEWED, lives() / 2);
   }
 

@@ -28,7 +28,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** Passes the calls of a {@link Shop} to an engine. Also runs with the classes of version 6. */
+/**
+ * A {@link Shop} backed by a real engine. Also works with the engine classes of schema version 6.
+ */
 public class EngineShop implements Shop {
   protected final OrderingEngine engine;
 
@@ -181,7 +183,10 @@ public class EngineShop implements Shop {
     }
   }
 
-  /** Keeps the exception out of the verified code, because version 6 does not have its class. */
+  /**
+   * Creates the exception in a separate class, so that the bytecode verifier does not load it. The
+   * release with schema version 6 lacks the exception's class.
+   */
   private static final class Refusal {
     static RuntimeException create() {
       return new RefundRefusedException("the card is closed");

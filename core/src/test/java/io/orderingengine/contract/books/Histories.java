@@ -21,11 +21,17 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Checks what holds for every order's history, whatever clocks or versions wrote its rows. */
+/**
+ * Checks the invariants of an order's history, which hold regardless of clock skew and engine
+ * version.
+ */
 public final class Histories {
   private Histories() {}
 
-  /** Asserts that the entries are in a possible order, and add up to what the order holds. */
+  /**
+   * Asserts that the entries are in a valid sequence, and that they add up to the order's held
+   * amounts.
+   */
   public static void assertPlausible(Order order, List<OrderHistoryEntry> history) {
     Supplier<String> what = () -> "history of order=%s,%s".formatted(order.id(), text(history));
     Set<OrderHistoryType> seen = EnumSet.noneOf(OrderHistoryType.class);
@@ -70,7 +76,7 @@ public final class Histories {
         };
   }
 
-  /** Returns one line per entry, without the empty components. */
+  /** Formats the entries one per line, omitting null and zero fields. */
   static String text(List<OrderHistoryEntry> entries) {
     return entries.stream()
         .map(entry -> "\n" + entry.toString().replaceAll("^\\w+|, \\w+=(null|0)\\b", ""))

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** The prices of one order, and its refunds. */
+/** The expected prices, discounts and refunds of one order. */
 final class Invoice {
   final Cart cart;
   final List<Item> items;
@@ -15,7 +15,7 @@ final class Invoice {
   private long goodwill;
   private long withheld;
 
-  /** The units of one line. */
+  /** One order item, with its discount and its counts of refunded and unshipped units. */
   static final class Item {
     final Line line;
     long discount;
@@ -48,7 +48,10 @@ final class Invoice {
     apply(cart.coupon());
   }
 
-  /** Sets the coupon, and allocates the order's discounts by the largest remainder. */
+  /**
+   * Sets the coupon, and splits the order's discounts among the items by the largest remainder
+   * method.
+   */
   void apply(Voucher newCoupon) {
     coupon = newCoupon;
     long goods = sum(Item::goods);

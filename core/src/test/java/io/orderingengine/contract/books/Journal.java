@@ -12,15 +12,21 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The expected history of one order, and what each step adds to the totals. */
+/** The expected history of one order, and each entry's contribution to the shop's totals. */
 final class Journal {
   final List<OrderHistoryEntry> entries = new ArrayList<>();
   final List<Posting> postings = new ArrayList<>();
 
-  /** Whether the rows of version 6 lack the time or the units of an entry. */
+  /**
+   * Whether the expected history is approximate, because schema version 6 did not store the time or
+   * the units of some entry.
+   */
   boolean isApproximate;
 
-  /** Whether they lack the times of a payment's totals, so that money can move to another day. */
+  /**
+   * Whether schema version 6 did not store when each part of a payment was received, so that the
+   * engine may attribute an amount to a different day.
+   */
   boolean hasLostReceipts;
 
   private Amounts held = Amounts.ZERO;
@@ -29,19 +35,22 @@ final class Journal {
   private Instant now;
   private String reason;
 
-  /** A change of the totals. */
+  /** A change to the shop's totals at a given time. */
   record Posting(Instant time, Totals totals) {}
 
-  /** What a step says besides its changes. */
+  /** The fields of a history entry, other than its time, reason and changes to the held amounts. */
   record Step(OrderHistoryType type, long amount, long units, String payment, String reference) {}
 
-  /** Begins a call. Its first entry gets the reason. */
+  /** Sets the time and reason for the next call. Only the call's first entry gets the reason. */
   void begin(Instant time, String callReason) {
     now = time;
     reason = callReason;
   }
 
-  /** Removes the entry of an event that had a reason, and could not take effect until now. */
+  /**
+   * Removes the placeholder entry of an event that arrived before its payment, and moves the
+   * event's reason to the next entry.
+   */
   void reveal(String eventReason) {
     entries.removeIf(entry -> eventReason != null && eventReason.equals(entry.reason()));
     reason = eventReason;
@@ -90,7 +99,7 @@ final class Journal {
     return held;
   }
 
-  /** Adds a step, given what the order holds afterwards. */
+  /** Adds a history entry. {@code newHeld} is the order's held amounts after the entry. */
   void add(Step step, Amounts newHeld) {
     Amounts change = newHeld.minus(held);
     entries.add(
@@ -112,7 +121,7 @@ final class Journal {
     counted = counts;
   }
 
-  /** Counts the order as a sale. */
+  /** Adds the order to the sales totals. */
   void sell(Amounts sales, long discounts, long fees) {
     isSale = true;
     counted = counted.plus(sales);

@@ -36,7 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** The books of one order: turns each accepted call into the entries of its {@link Journal}. */
+/** The expected state of one order. Converts each accepted call into {@link Journal} entries. */
 final class OrderBook {
   final long id;
   final Instant placedAt;
@@ -47,7 +47,7 @@ final class OrderBook {
   private Instant deadline;
   private boolean isAccepted;
 
-  /** A shipment. Voiding it empties its units. */
+  /** A shipment. Its units are cleared when it is voided. */
   record Parcel(Map<Item, Long> units, String reference) {}
 
   OrderBook(long id, Cart cart, boolean sharesRefunds, Api api, Instant now) {
@@ -75,7 +75,7 @@ final class OrderBook {
     return parcels.stream().filter(each -> Objects.equals(each.reference(), reference)).toList();
   }
 
-  /** Books a call that the engine has accepted. */
+  /** Records a call that the engine has accepted. */
   void book(Call call, Voucher coupon, Instant now) {
     journal.begin(now, call.reason());
     switch (call.verb()) {
@@ -98,7 +98,7 @@ final class OrderBook {
     payIfCovered();
   }
 
-  /** Books a refund that the shop has asked the provider for. */
+  /** Records a refund that the engine has sent to the provider. */
   void bookSent(Call refund, Instant now) {
     journal.begin(now, null);
     PaymentBook payment = money.payment(refund.payment());
@@ -172,7 +172,10 @@ final class OrderBook {
     }
   }
 
-  /** The events that came before the receipt follow it, and the balance changes only once. */
+  /**
+   * Records a payment's receipt, followed by any events that arrived before the receipt. Their
+   * combined effect on the balance is recorded once, in the receipt's entry.
+   */
   private void receive(PaymentBook payment, long total) {
     long more = total - payment.received;
     if (more <= 0) {

@@ -7,7 +7,10 @@ import io.orderingengine.value.Money;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Who has paid how much of one order, by the formulas of the payment ledger. */
+/**
+ * The expected balance payments and provider payments of one order, computed with the ledger's
+ * formulas.
+ */
 final class OrderMoney {
   final Invoice invoice;
   final Map<String, PaymentBook> payments = new LinkedHashMap<>();
@@ -16,10 +19,10 @@ final class OrderMoney {
   boolean wasPaid;
   boolean isCancelled;
 
-  /** The part of the price that the balance pays. */
+  /** The part of the price that is paid from the balance. */
   long points;
 
-  /** What the balance has paid after chargebacks. */
+  /** The amount paid from the balance to cover chargebacks. */
   long settled;
 
   /** The refunds that lowered the amount due before the order was paid. */
@@ -36,8 +39,9 @@ final class OrderMoney {
   }
 
   /**
-   * Excludes the events whose rules the books lack: early events in version 6, reports that the
-   * deprecated calls match by amount, and a typed report of an untyped refund.
+   * Returns whether the books can predict a call's effect. They cannot for three kinds of event: an
+   * event before its payment in schema version 6, an event that the deprecated API matches by
+   * amount, and a refund event for a refund that was first recorded without a type.
    */
   boolean canBook(Call call) {
     if (call.payment() == null || call.verb() == Verb.RECEIVED) {
@@ -49,7 +53,10 @@ final class OrderMoney {
     return !isRetyped && !isMatched && (api == Api.CURRENT || payment.received > 0);
   }
 
-  /** Without refund tracking, the application sends each refund at once. */
+  /**
+   * Marks all owed refunds as sent, because an application without refund tracking sends them
+   * immediately.
+   */
   void assumeRefundsSent() {
     payments.values().forEach(payment -> payment.unnamed += owed());
   }
@@ -74,7 +81,7 @@ final class OrderMoney {
         : Math.min(refunded, part);
   }
 
-  /** Returns the provider money that the shop may keep. */
+  /** Returns the amount of provider payments that the shop is entitled to keep. */
   long expected() {
     return (isCancelled ? 0 : invoice.amount() - points - providersShareOfRefunds()) - settled;
   }
@@ -83,7 +90,10 @@ final class OrderMoney {
     return Math.max(0, netPayments() - expected());
   }
 
-  /** In version 6, a refund in the provider's dashboard was a debt. */
+  /**
+   * Returns the amount due. In schema version 6, a refund in the provider's dashboard also made an
+   * amount due.
+   */
   long due() {
     long shortfall = Math.max(0, expected() - netPayments());
     return wasPaid && api == Api.CURRENT
@@ -91,7 +101,7 @@ final class OrderMoney {
         : shortfall;
   }
 
-  /** Gives back what the balance has paid for a chargeback, once it is no longer needed. */
+  /** Returns money to the balance if it was paid to cover a chargeback and is no longer needed. */
   void release() {
     long beyondChargebacks = api == Api.CURRENT ? settled - takenBack() : 0;
     settled -= Math.min(settled, Math.max(owed(), beyondChargebacks));

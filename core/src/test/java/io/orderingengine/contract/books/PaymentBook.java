@@ -13,13 +13,13 @@ final class PaymentBook {
   final String id;
   long received;
 
-  /** The events that have taken effect, except receipts. */
+  /** The events that have taken effect, except for receipts. */
   final List<Call> events = new ArrayList<>();
 
-  /** The events that wait for the receipt. */
+  /** The events that arrived before the payment's receipt, and take effect when it arrives. */
   final List<Call> early = new ArrayList<>();
 
-  /** The refunds that were sent without an id, and that no report has used up. */
+  /** The amount of refunds that were sent without an id and that no webhook has matched yet. */
   long unnamed;
 
   /** The ids of the refunds that were reported without a type, and so may be chargebacks. */
@@ -46,7 +46,10 @@ final class PaymentBook {
     }
   }
 
-  /** Returns what the customer may have taken back. */
+  /**
+   * Returns the total of the chargebacks, including untyped refunds because they may be
+   * chargebacks.
+   */
   long takenBack() {
     return reversed()
         + sum(

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Chooses calls on an order, most of which suit its state. */
+/** Generates random calls on an order, most of which are valid in the order's current state. */
 final class RandomCalls {
   private static final List<Verb> BEFORE_PAYMENT =
       List.of(
@@ -79,12 +79,12 @@ final class RandomCalls {
     return random.nextInt(cases) == 0;
   }
 
-  /** Returns a number from 1 to {@code max}, or 1. */
+  /** Returns a random number from 1 to {@code max}, or 1 if {@code max} is less than 1. */
   long upTo(long max) {
     return 1 + random.nextLong(Math.max(1, max));
   }
 
-  /** Returns zero in two of three cases. */
+  /** Returns a random number from 1 to {@code max} one time in three, and zero otherwise. */
   long sometimes(long max) {
     return oneIn(3) ? upTo(max) : 0;
   }
@@ -106,7 +106,10 @@ final class RandomCalls {
     return oneOf(order.money.due() > 0 && oneIn(3) ? WHILE_DUE : AFTER_PAYMENT);
   }
 
-  /** Returns a call that needs nothing from the shop, or null if the verb has no subject. */
+  /**
+   * Returns a call with random arguments, or null if the order has nothing that the operation can
+   * apply to. Does not handle operations that need an id from the engine.
+   */
   Call call(Verb verb, OrderBook order, Instant now) {
     long price = order.invoice.amount();
     Item item = oneOf(order.invoice.items);
@@ -144,7 +147,9 @@ final class RandomCalls {
     return Math.max(1, oneOf(List.of(left, order.money.due(), upTo(left), upTo(left / 4), 100L)));
   }
 
-  /** A shipment is found by its reference, which may be null. */
+  /**
+   * Returns a call that voids a random shipment, or null if the shipment's reference is ambiguous.
+   */
   private Call voiding(OrderBook order) {
     String reference = oneOf(order.parcels).reference();
     return order.parcels(reference).size() > 1
@@ -166,7 +171,7 @@ final class RandomCalls {
         sometimes(item.line.price()));
   }
 
-  /** Returns a payment of the order, or sometimes a new one. */
+  /** Returns a random payment of the order, or sometimes a new payment. */
   private PaymentBook payment(OrderBook order, int newOneIn) {
     List<PaymentBook> known = List.copyOf(order.money.payments.values());
     return known.isEmpty() || oneIn(newOneIn) ? new PaymentBook(name("pi_")) : oneOf(known);

@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The calls to an engine, without the engine's types, so that the engine may be of another version.
+ * A facade for an engine that uses none of the engine's types, so that tests can drive an older
+ * release in another class loader.
  */
 public interface Shop {
-  /** What a {@link Call} does. The first five are the types of payment events. */
+  /** The operation of a {@link Call}. The first five constants are the types of payment event. */
   enum Verb {
     RECEIVED,
     REFUNDED,
@@ -35,7 +36,7 @@ public interface Shop {
   }
 
   /**
-   * A command on an order. Each verb uses only some of the arguments.
+   * A command on an order. Each operation uses only some of the arguments.
    *
    * @param subject the id of an option, an issued coupon or a pending refund, or a deadline in
    *     epoch seconds
@@ -57,7 +58,7 @@ public interface Shop {
   /** An issued coupon, which deducts either an amount or a percentage. */
   record Voucher(long id, long amount, int percent) {}
 
-  /** A cart. Without {@code payWithin}, the order is paid at checkout. */
+  /** A cart. If {@code payWithin} is null, the order is paid at checkout. */
   record Cart(
       long user,
       List<Line> lines,
@@ -71,22 +72,22 @@ public interface Shop {
   /** A pending refund. */
   record Owed(long id, long order, String payment, long amount) {}
 
-  /** Returns the id of a new user. */
+  /** Registers a user and returns the user's id. */
   long register(long balance);
 
-  /** Returns the id of a new product option. */
+  /** Adds a product option and returns its id. */
   long addOption(long price);
 
-  /** Issues a new coupon. */
+  /** Creates a coupon and issues it to the user. */
   Voucher issue(long user, long amount, int percent);
 
-  /** Tops up or withdraws, and returns whether that was accepted. */
+  /** Tops up or withdraws from a balance, and returns whether the call was accepted. */
   boolean changeBalance(long user, long change);
 
-  /** Returns the id of the new order, or 0 if it was rejected. */
+  /** Places an order and returns its id, or 0 if the order was rejected. */
   long order(Cart cart);
 
-  /** Returns whether the call was accepted. */
+  /** Executes a call and returns whether it was accepted. */
   boolean run(Call call);
 
   /** Cancels the overdue orders. */
@@ -95,6 +96,8 @@ public interface Shop {
   /** Returns an order's pending refunds. */
   List<Owed> pendingRefunds(long order);
 
-  /** Sends refunds to a provider, which returns the id of a refund, or null to refuse it. */
+  /**
+   * Sends the pending refunds to {@code provider}, which returns a refund id, or null to refuse.
+   */
   void sendRefunds(Function<Owed, String> provider);
 }

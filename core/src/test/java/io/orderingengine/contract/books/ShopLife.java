@@ -22,14 +22,20 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 
-/** A few random days of a shop, around a change of daylight saving time, with their books. */
+/**
+ * Generates a few days of random shop activity around a daylight saving transition, and keeps the
+ * expected books for that activity.
+ */
 public final class ShopLife {
-  /** How far the clock of a second engine is behind. */
+  /** How far the second engine's clock lags behind the first engine's clock. */
   static final Duration SKEW = Duration.ofSeconds(20);
 
   private static final int ACTIVE_ORDERS = 3;
 
-  /** Days of 23 hours, of 25 hours, of 24.5 hours, and without a midnight. */
+  /**
+   * Start dates shortly before a day of 23 hours, of 25 hours, of 24.5 hours, and a day that skips
+   * midnight.
+   */
   private static final List<Start> STARTS =
       List.of(
           new Start("America/New_York", "2026-03-06"),
@@ -63,22 +69,25 @@ public final class ShopLife {
     log.add("%s, sharedRefunds(%s)".formatted(zone, sharesRefunds));
   }
 
-  /** Returns the clock for the engine. */
+  /** Returns the clock that the engine must use. */
   public Clock clock() {
     return clock;
   }
 
-  /** Returns the setting for the engine. */
+  /** Returns the {@code sharedRefunds} setting that the engine must use. */
   public boolean sharesRefunds() {
     return sharesRefunds;
   }
 
-  /** Returns the calls so far, one per line. */
+  /** Returns a log of the calls so far, one per line. */
   public String calls() {
     return String.join("\n", log).replaceAll(", \\w+=(null|0)\\b", "");
   }
 
-  /** Makes one random call. The clock of the second shop, if any, is behind by {@link #SKEW}. */
+  /**
+   * Makes one random call on one of the shops. The second shop's clock, if any, lags by {@link
+   * #SKEW}.
+   */
   public void step(List<Shop> shops, Api shopsApi) {
     api = shopsApi;
     tick();
@@ -104,7 +113,7 @@ public final class ShopLife {
     }
   }
 
-  /** Reduces the books to what the rows of version 6 can tell. */
+  /** Simulates an upgrade by dropping the expected details that schema version 6 did not store. */
   public void upgrade() {
     log("upgrade");
     for (OrderBook order : books.orders) {
@@ -219,7 +228,10 @@ public final class ShopLife {
     }
   }
 
-  /** The engine chooses the payment and the id of a pending refund; the books check the sum. */
+  /**
+   * Checks the total of an order's pending refunds, and records a random one as paid manually. The
+   * books predict only the total, because the engine chooses each refund's payment and id.
+   */
   private void refundManually(OrderBook order) {
     List<Owed> pending = shop.pendingRefunds(order.id);
     assertThat(pending.stream().mapToLong(Owed::amount).sum())
@@ -242,7 +254,7 @@ public final class ShopLife {
     }
   }
 
-  /** Acts as the provider, which refuses some refunds. */
+  /** Acts as the provider: returns a new refund id, or sometimes null to refuse the refund. */
   private String refund(Owed request) {
     if (timing != Timing.STANDING) {
       clock.advance(Duration.ofMillis(1));

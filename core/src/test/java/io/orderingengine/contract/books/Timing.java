@@ -1,11 +1,11 @@
 package io.orderingengine.contract.books;
 
-/** How the clocks of a {@link ShopLife} move. */
+/** How time advances between the calls of a {@link ShopLife}. */
 public enum Timing {
-  /** Each call has its own time. */
+  /** The clock advances before every call. */
   TICKING,
-  /** Most calls have the time of the call before, as in an application's unit tests. */
+  /** The clock rarely advances, as in an application's unit tests. */
   STANDING,
-  /** The calls go to two engines, whose clocks differ by more than the time between most calls. */
+  /** The calls go to two engines whose clock skew exceeds the time between most calls. */
   SKEWED
 }

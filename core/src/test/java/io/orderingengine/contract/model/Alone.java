@@ -2,7 +2,7 @@ package io.orderingengine.contract.model;
 
 import java.util.List;
 
-/** Each call when the one before it has returned. */
+/** Executes calls one at a time, without group commit. */
 record Alone(EngineSide side) implements Asking {
   @Override
   public List<Call> first(List<Call> calls) {

@@ -2,11 +2,13 @@ package io.orderingengine.contract.model;
 
 import java.util.List;
 
-/** How calls are made: alone, or some of them in one group. */
+/** A strategy for executing calls on the engine, either one at a time or in groups. */
 interface Asking {
-  /** The first of the calls, at least one: those that can be made next. */
+  /**
+   * Returns the longest prefix of {@code calls} that can run as one batch, with at least one call.
+   */
   List<Call> first(List<Call> calls);
 
-  /** Makes the calls; the answers are in the order of the calls. */
+  /** Executes a batch of calls, and returns the results in the same order. */
   List<String> answers(List<Call> calls);
 }

@@ -7,10 +7,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A copy of the rules with one bug in what an order costs or brings back.
+ * A mutant of the model, with one seeded bug.
  *
- * @param name what it does wrongly
- * @param sign what the difference must name, so that the bug is found for its own sake
+ * @param name a description of the bug
+ * @param sign text that the reported difference must contain, to show that this bug caused it
  */
 record BentMoney(String name, String sign, BentRules.Bent bent) {
   static final List<BentMoney> ALL =

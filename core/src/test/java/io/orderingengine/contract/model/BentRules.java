@@ -11,9 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Copies of the rules with one bug each, to prove that the comparison finds it. */
+/**
+ * Mutants of the model, each with one seeded bug in a basic rule. They verify that the comparison
+ * with the engine detects such bugs.
+ */
 final class BentRules {
-  /** Makes a model with a bug. */
+  /** Creates a mutant of the model. */
   interface Bent {
     Model model(Instant start, Duration unpaidFor);
   }

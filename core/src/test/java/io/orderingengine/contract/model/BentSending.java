@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Copies of the rules, each with one bug in how refunds are sent. */
+/** Mutants of the model, each with one seeded bug in how refunds are sent. */
 final class BentSending {
   static final List<BentMoney> ALL =
       List.of(

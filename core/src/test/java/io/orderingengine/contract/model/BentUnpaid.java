@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Copies of the rules, each with one bug in the coupon change or in open payments. */
+/** Mutants of the model, each with one seeded bug in coupon changes or open payments. */
 final class BentUnpaid {
   static final List<BentMoney> ALL =
       List.of(

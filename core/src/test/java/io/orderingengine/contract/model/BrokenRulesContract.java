@@ -9,40 +9,47 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Breaks the rules of the model on purpose, which {@link ModelContract} has to find. */
+/**
+ * Mutation tests for {@link ModelContract}: its random sequences must detect each bug that is
+ * seeded into the model.
+ */
 public abstract class BrokenRulesContract {
   private static final int PLANTED_SEQUENCES = 3_000;
 
-  /** A fresh set of rows. */
+  /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();
 
   @Test
-  void aBrokenRuleIsFoundAndShrunk() {
-    BentRules.ALL.forEach((name, bent) -> assertFound(name, bent, ""));
+  void basicRuleMutantsAreDetectedAndShrunk() {
+    BentRules.ALL.forEach((name, bent) -> assertDetected(name, bent, ""));
   }
 
   @Test
-  void aBrokenRuleOfMoneyIsFoundForItsOwnSake() {
-    BentMoney.ALL.forEach(bug -> assertFound(bug.name(), bug.bent(), bug.sign()));
+  void paymentAndRefundMutantsAreDetected() {
+    BentMoney.ALL.forEach(bug -> assertDetected(bug.name(), bug.bent(), bug.sign()));
   }
 
-  /** Ten attempts take twenty calls, so these sequences cannot become as short as the others. */
+  /** These sequences shrink less than the others, because ten refund attempts take twenty calls. */
   @Test
-  void aBrokenRuleOfSendingIsFoundForItsOwnSake() {
-    BentSending.ALL.forEach(bug -> assertFound(bug.name(), bug.bent(), bug.sign(), Topic.SENDING));
+  void refundSendingMutantsAreDetected() {
+    BentSending.ALL.forEach(
+        bug -> assertDetected(bug.name(), bug.bent(), bug.sign(), Topic.SENDING));
   }
 
   @Test
-  void aBrokenRuleOfUnpaidOrdersIsFoundForItsOwnSake() {
-    BentUnpaid.ALL.forEach(bug -> assertFound(bug.name(), bug.bent(), bug.sign(), Topic.UNPAID));
+  void unpaidOrderMutantsAreDetected() {
+    BentUnpaid.ALL.forEach(bug -> assertDetected(bug.name(), bug.bent(), bug.sign(), Topic.UNPAID));
   }
 
-  private void assertFound(String name, BentRules.Bent bent, String sign) {
-    assertFound(name, bent, sign, Topic.ANYTHING);
+  private void assertDetected(String name, BentRules.Bent bent, String sign) {
+    assertDetected(name, bent, sign, Topic.ANYTHING);
   }
 
-  /** Hunts and shrinks between models, where that is quick; then the store must tell as well. */
-  private void assertFound(String name, BentRules.Bent bent, String sign, Topic topic) {
+  /**
+   * Asserts that some sequence detects a mutant. Searches and shrinks against the correct model,
+   * which is fast, and then confirms the difference against the engine.
+   */
+  private void assertDetected(String name, BentRules.Bent bent, String sign, Topic topic) {
     var right = new Comparison(this::newFixture, Model::new, answer -> {});
     var comparison = new Comparison(this::newFixture, bent::model, answer -> {});
     Optional<List<Call>> found =

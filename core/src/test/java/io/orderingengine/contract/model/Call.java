@@ -4,12 +4,15 @@ import io.orderingengine.payment.PaymentEvent;
 import java.util.List;
 
 /**
- * One call of the engine as data. What it refers to is named by the order of creation: user 1 is
- * the first that was registered, option 3 the third that was added, whatever ids a store gives
- * them. A key, an external id, a coupon or a user that is not given is null.
+ * A call to the engine, represented as data. Entities are identified by their creation order rather
+ * than by store ids: user 1 is the first user registered, and option 3 is the third option added.
+ * An omitted key, external id, coupon or user is null.
  */
 sealed interface Call {
-  /** Returns whether the engine for these calls has no setting for refund tracking. */
+  /**
+   * Returns whether the engine for these calls is built without an explicit refund tracking
+   * setting.
+   */
   static boolean followShop(List<Call> calls) {
     return calls.stream().anyMatch(c -> c instanceof FollowShop || c instanceof HandleRefunds);
   }
@@ -19,7 +22,7 @@ sealed interface Call {
     long order();
   }
 
-  /** A command that reports a provider's money. */
+  /** A command that records a provider's payment event for an order. */
   sealed interface OnLedger extends OnOrder {}
 
   record Register(String name, String externalId, long opening, String key) implements Call {}
@@ -38,24 +41,33 @@ sealed interface Call {
 
   record AdjustStock(long option, long units, String key) implements Call {}
 
-  /** Sets a stock to what was counted. */
+  /** Sets an option's stock to an absolute number of units. */
   record SetStock(long option, long units, String key) implements Call {}
 
   record SetOnSale(long option, boolean onSale, String key) implements Call {}
 
   record Rename(long product, String name) implements Call {}
 
-  /** One limit for all of the options, or none if it is null. */
+  /**
+   * Sets one shared purchase limit on the options, or removes their limit if {@code perCustomer} is
+   * null.
+   */
   record Limit(List<Long> options, Long perCustomer) implements Call {}
 
   record ChangeUser(long user, String name, String email) implements Call {}
 
   record Erase(long user) implements Call {}
 
-  /** The discount is in percent or fixed. */
+  /**
+   * A coupon's terms. {@code discount} is a percentage or a fixed amount, depending on {@code
+   * isPercent}.
+   */
   record Terms(long discount, boolean isPercent, Long atMost, long minimum) {}
 
-  /** Times are in seconds from the start of a test. A validity of 0 means that none is set. */
+  /**
+   * Creates a coupon. Times are in seconds since the start of the test, and a {@code validSeconds}
+   * of 0 selects the default validity.
+   */
   record CreateCoupon(
       Terms terms,
       long quantity,
@@ -77,7 +89,7 @@ sealed interface Call {
 
   record Issue(long coupon, long user, String key) implements Call {}
 
-  /** The charge and the discount are those of the item. */
+  /** A cart line, with the item's own charge and discount. */
   record Line(long option, long quantity, long charge, long discount) {
     Line(long option, long quantity) {
       this(option, quantity, 0, 0);
@@ -128,18 +140,18 @@ sealed interface Call {
 
   record Pay(Long user, long order, String key) implements OnOrder {}
 
-  /** Sets which part of an order the balance pays. */
+  /** Sets the part of an order's price that is paid from the balance. */
   record PayFromBalance(Long user, long order, long amount) implements OnOrder {}
 
   record AcceptUnpaid(long order) implements OnOrder {}
 
-  /** A call that changes an unpaid order, or concerns its open payments. */
+  /** A call that changes an unpaid order or its open payments. */
   sealed interface OnUnpaid extends Call {}
 
   /** Applies a coupon, or removes the order's coupon if {@code issuedCoupon} is null. */
   record ChangeCoupon(Long user, long order, Long issuedCoupon) implements OnUnpaid {}
 
-  /** The deadline is in seconds from the time of the call. */
+  /** Sets an order's payment deadline to {@code seconds} after the time of the call. */
   record ChangeDeadline(long order, long seconds) implements OnUnpaid {}
 
   record OpenPayment(long order, String reference) implements OnUnpaid {}
@@ -154,23 +166,28 @@ sealed interface Call {
     FAILS
   }
 
-  /** From now on, the engine has a payment closer. A paid payment has this total. */
+  /**
+   * Installs a payment closer that returns {@code response}. {@code total} is the amount received
+   * if the response is {@code PAID}.
+   */
   record UseCloser(Closing response, long total) implements OnUnpaid {}
 
-  /** The amount is null if the provider does not report it. */
+  /**
+   * Calls {@code confirmPayment}. {@code amount} is null if the provider does not report an amount.
+   */
   record Confirm(long order, String reference, Long amount) implements OnLedger {}
 
-  /** Reports a payment through the deprecated call. */
+  /** Calls the deprecated {@code reportPayment}. */
   record Report(long order, String reference, long amount) implements OnLedger {}
 
-  /** Records a provider's event in the ledger. */
+  /** Records a provider's payment event in the ledger. */
   record RecordEvent(long order, PaymentEvent.Type type, String reference, String id, long amount)
       implements OnLedger {}
 
-  /** A call about the refunds that maintenance sends. */
+  /** A call that configures, runs or intervenes in the sending of refunds. */
   sealed interface OnSending extends Call {}
 
-  /** How the provider responds during a run of maintenance. */
+  /** How the provider responds to refund requests during one maintenance run. */
   enum Response {
     /** Makes each refund and returns its id. */
     ACCEPTS,
@@ -178,15 +195,18 @@ sealed interface Call {
     FAILS,
     /** Makes the refund and then throws. */
     TIMES_OUT,
-    /** Like {@code FAILS}, but also throws when it lists events. */
+    /** Throws like {@code FAILS}, and also throws when asked to list events. */
     IS_DOWN,
-    /** Refuses each request definitely. */
+    /** Refuses each refund with a definite error. */
     REFUSES,
-    /** Does not know the payment, also when it lists events. */
+    /** Reports the payment as unknown, both for refunds and when asked to list events. */
     DOES_NOT_KNOW
   }
 
-  /** The engine has a refund handler and no setting for refund tracking, from the first call on. */
+  /**
+   * Configures the engine, for the whole sequence, with a refund handler and no explicit refund
+   * tracking setting.
+   */
   record HandleRefunds(boolean listsEvents) implements OnSending {}
 
   /** Runs the maintenance task that sends refunds. */
@@ -195,10 +215,10 @@ sealed interface Call {
   /** Retries an order's oldest or newest pending refund. */
   record RetryRefund(long order, boolean isOldest) implements OnSending {}
 
-  /** Records an order's oldest or newest pending refund as paid by an operator. */
+  /** Records that an operator has manually paid an order's oldest or newest pending refund. */
   record ManualRefund(long order, boolean isOldest) implements OnSending {}
 
-  /** Records the webhook that reports the provider's latest refund of an order, or its failure. */
+  /** Records the success or failure webhook for the provider's latest refund of an order. */
   record RefundWebhook(long order, boolean hasFailed) implements OnSending {}
 
   record Returned(long option, long quantity, boolean restocked, long kept) {
@@ -218,30 +238,31 @@ sealed interface Call {
   record ReturnCoupon(long order) implements OnOrder {}
 
   /**
-   * Expires orders through maintenance if {@code max} is null, and otherwise the deprecated way.
+   * Expires overdue orders through maintenance if {@code max} is null, and through the deprecated
+   * {@code expireUnpaid} otherwise.
    */
   record Expire(Integer max) implements Call {}
 
-  /** The engine has {@code sharedRefunds(true)}, from the first call on. */
+  /** Configures the engine with {@code sharedRefunds(true)} for the whole sequence. */
   record ShareRefunds() implements Call {}
 
-  /** The engine remembers what must go back outside of it. It does so from the first call on. */
+  /** Configures the engine with {@code repayments(true)} for the whole sequence. */
   record RememberRepayments() implements Call {}
 
-  /** The engine has no setting for refund tracking, from the first call on. */
+  /** Configures the engine without an explicit refund tracking setting for the whole sequence. */
   record FollowShop() implements Call {}
 
-  /** Asks what must go back outside. */
+  /** Queries the pending refunds of all orders. */
   record FindDue() implements Call {}
 
-  /** Reports all due repayments of an order as done. */
+  /** Marks all pending refunds of an order as sent, through the deprecated repayments API. */
   record Repaid(long order) implements Call {}
 
-  /** Asks what is to be paid for an order, and what went back or must go back. */
+  /** Queries an order's amount due, refunded amount and pending refunds. */
   record FindMoney(long order) implements Call {}
 
   record FindByKey(long user, String key) implements Call {}
 
-  /** Moves the clock, which may go back. */
+  /** Moves the clock forward, or backward if {@code seconds} is negative. */
   record PassTime(long seconds) implements Call {}
 }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The model's rules of placing an order, and of what it costs. */
+/** The model's rules for placing and pricing an order. */
 final class CartRules {
   private static final BigInteger MOST = BigInteger.valueOf(Long.MAX_VALUE);
 
@@ -29,13 +29,13 @@ final class CartRules {
     this.model = model;
   }
 
-  /** What is wanted of one option. */
+  /** The merged cart lines for one product option. */
   private record Wanted(long units, long charge, long discount) {
     Wanted plus(Wanted other) {
       return new Wanted(units + other.units, charge + other.charge, discount + other.discount);
     }
 
-    /** A sum beyond 64 bits is negative. */
+    /** Returns whether a value is out of range. A sum that has overflowed is negative. */
     boolean isBad() {
       return units < 1 || units > MAX_UNITS || charge < 0 || discount < 0;
     }
@@ -111,7 +111,10 @@ final class CartRules {
     return null;
   }
 
-  /** Of several options with one counter, that with the lowest limit is named. */
+  /**
+   * Checks the purchase limits. If several options share a counter, the rejection names the option
+   * with the lowest limit.
+   */
   private String checkLimits(Map<Long, Wanted> cart, User user) {
     for (Long number : cart.keySet()) {
       Option first = model.rows.options.get(number);
@@ -151,7 +154,7 @@ final class CartRules {
     return model.rows.options.get(line.getKey()).price * line.getValue().units();
   }
 
-  /** What a line takes off by itself: its goods are free at most. */
+  /** Returns a line's own discount, capped at the price of its units. */
   private long ownDiscount(Map.Entry<Long, Wanted> line) {
     return Math.min(line.getValue().discount(), price(line));
   }
@@ -160,7 +163,7 @@ final class CartRules {
     return cart.entrySet().stream().mapToLong(line -> price(line) + line.getValue().charge()).sum();
   }
 
-  /** What the order's discounts are for: the goods after their own. */
+  /** Returns the price of all units after item discounts, which is the base for order discounts. */
   private long goods(Map<Long, Wanted> cart) {
     return cart.entrySet().stream().mapToLong(line -> price(line) - ownDiscount(line)).sum();
   }
@@ -204,7 +207,7 @@ final class CartRules {
     return order;
   }
 
-  /** Returns the price of each item's units, less the application's discount on that item. */
+  /** Returns the price of each item's units, minus the application's discount on that item. */
   static long[] goods(Order order) {
     long[] goods = new long[order.items.size()];
     Arrays.setAll(goods, i -> price(order.items.get(i)) - order.itemDiscounts.get(i));
@@ -215,7 +218,10 @@ final class CartRules {
     return item.unitPrice() * item.quantity();
   }
 
-  /** Calculates an order's discount and the items' shares from its prices and its coupon. */
+  /**
+   * Calculates an order's total discount, including its coupon, and each item's share of that
+   * discount.
+   */
   void applyDiscounts(Order order, long ownDiscount) {
     long[] byItem = goods(order);
     long goods = Arrays.stream(byItem).sum();
@@ -241,7 +247,7 @@ final class CartRules {
     return terms.atMost() == null ? part : Math.min(part, terms.atMost());
   }
 
-  /** Largest remainder: shares rounded down, then a unit each to the largest remainders. */
+  /** Splits a discount among the items by the largest remainder method. */
   private static long[] shares(long[] byItem, long discount, long goods) {
     long[] shares = new long[byItem.length];
     List<BigInteger> remainders = new ArrayList<>();
@@ -274,9 +280,9 @@ final class CartRules {
   }
 
   /**
-   * Writes the order.
+   * Stores an accepted order and applies its effects.
    *
-   * @param now what the balance pays now
+   * @param now the amount that is paid from the balance immediately
    */
   private String accept(Order order, Call.Order c, long now) {
     order.id = model.rows.orders.size() + 1L;

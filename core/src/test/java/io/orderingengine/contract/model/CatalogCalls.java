@@ -13,7 +13,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.List;
 
-/** The calls that change the catalog, made on an engine. */
+/** Executes catalog calls on the real engine. */
 final class CatalogCalls {
   private final OrderingEngine engine;
   private final Numbers numbers;

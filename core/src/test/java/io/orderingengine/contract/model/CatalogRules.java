@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The model's rules of products and their options. */
+/** The model's rules for products and their options. */
 final class CatalogRules {
   private final Model model;
 
@@ -108,7 +108,11 @@ final class CatalogRules {
     return Text.line("product", product.id);
   }
 
-  /** An id that no option has is larger the smaller its number is. */
+  /**
+   * Sets or removes a purchase limit. Looks for missing options from the highest number down,
+   * because a missing option's id is {@code Long.MAX_VALUE} minus its number, and the engine
+   * reports the lowest id.
+   */
   String limit(Limit c) {
     List<Long> numbers = c.options().stream().distinct().sorted().toList();
     for (int i = numbers.size() - 1; i >= 0; i--) {

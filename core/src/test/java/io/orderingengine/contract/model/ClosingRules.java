@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The model's rules of open payments, and of the expiry that waits for them. */
+/** The model's rules for open payments and for how they delay an order's expiry. */
 final class ClosingRules {
   private final Model model;
   private final OrderRules orders;
@@ -17,13 +17,13 @@ final class ClosingRules {
   private final Map<String, Begun> begun = new LinkedHashMap<>();
   private Call.UseCloser closer;
 
-  /** A payment that was opened. */
+  /** A provider payment that was opened, and may have been closed since. */
   private static final class Begun {
     Order order;
     String reference;
     boolean isOpen = true;
 
-    /** The next check of a payment in progress that its order no longer needs. */
+    /** When to check the payment again, if it is in progress but its order no longer needs it. */
     Instant checkAt = Instant.MIN;
   }
 
@@ -70,7 +70,10 @@ final class ClosingRules {
     return begun.values().stream().filter(each -> each.isOpen && each.order == order).toList();
   }
 
-  /** Closes the payments that have paid their order. */
+  /**
+   * Closes each open payment that was received for a fully paid order, and clears the next check
+   * time for orders that still need payment.
+   */
   void followOrders() {
     for (Begun payment : begun.values()) {
       Ledger paid = model.rows.paid.get(payment.reference);
@@ -87,7 +90,10 @@ final class ClosingRules {
     return !order.is("CANCELLED") && payments.due(order) > 0;
   }
 
-  /** Expires orders through maintenance if {@code max} is null, and otherwise without waiting. */
+  /**
+   * Expires overdue orders as maintenance does if {@code max} is null. Otherwise expires up to
+   * {@code max} orders without waiting for their open payments.
+   */
   String expire(Integer max) {
     if (max != null) {
       return max < 1 ? Text.BAD : Text.line("expired", orders.expire(max, any -> true), List.of());

@@ -20,7 +20,10 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Runs calls on a model and on an engine over a fresh store, and finds the first difference. */
+/**
+ * Runs a sequence of calls on a model and on an engine with a new store, and finds the first
+ * difference between them.
+ */
 final class Comparison {
   private static final Instant START = Instant.parse("2026-03-01T10:00:00.123456Z");
   private static final Duration UNPAID_FOR = Duration.ofMinutes(30);
@@ -30,8 +33,10 @@ final class Comparison {
   private final Consumer<String> seen;
 
   /**
-   * @param models makes a model from the first time and the time that an order may stay unpaid
-   * @param seen is told each answer on which both agree
+   * Creates a comparison.
+   *
+   * @param models creates a model from the start time and the time allowed for payment
+   * @param seen receives each result on which the model and the engine agree
    */
   Comparison(
       Supplier<StoreFixture> stores,
@@ -42,13 +47,16 @@ final class Comparison {
     this.seen = seen;
   }
 
-  /** The model's results, without a store. */
+  /** Returns the model's results for the calls, without using an engine. */
   static Stream<String> answers(List<Call> calls) {
     Model model = new Model(START, UNPAID_FOR);
     return calls.stream().map(model::answer);
   }
 
-  /** Whether the model and another of these answer calls differently, or end in other rows. */
+  /**
+   * Returns whether the model under test and the correct model differ in a result or in their final
+   * rows.
+   */
   boolean differsFromTheModel(List<Call> calls) {
     Model model = new Model(START, UNPAID_FOR);
     Model other = models.apply(START, UNPAID_FOR);
@@ -56,7 +64,10 @@ final class Comparison {
         || !model.lines().equals(other.lines());
   }
 
-  /** The first difference, in words; empty if there is none. Each call is made alone. */
+  /**
+   * Runs the calls one at a time, and describes the first difference. Returns empty if there is
+   * none.
+   */
   Optional<String> difference(List<Call> calls) {
     var clock = new ContractClock(START);
     try (StoreFixture fixture = stores.get();
@@ -67,7 +78,7 @@ final class Comparison {
     }
   }
 
-  /** What an audit reports after the calls. */
+  /** Runs the calls on an engine and returns the audit's findings. */
   List<Drift> drifts(List<Call> calls) {
     var clock = new ContractClock(START);
     try (StoreFixture fixture = stores.get();
@@ -81,7 +92,9 @@ final class Comparison {
     }
   }
 
-  /** The first difference, where calls that follow one another share a group as far as they can. */
+  /**
+   * Runs consecutive calls in one group commit where possible, and describes the first difference.
+   */
   Optional<String> differenceInGroups(List<Call> calls, UnaryOperator<Rows> lens) {
     var clock = new ContractClock(START);
     try (StoreFixture fixture = stores.get();
@@ -99,7 +112,7 @@ final class Comparison {
         fixture.open(), builder -> settings(builder, clock, calls).grouping(Grouping.of(1, 1_000)));
   }
 
-  /** The rows as they are when the engine is closed. */
+  /** Closes the engine and returns the store's rows as text lines. */
   private static List<String> rows(StoreFixture fixture, OrderingEngine engine, EngineSide side) {
     engine.close();
     return StoreLines.of(fixture.open().queries(), side.numbers());

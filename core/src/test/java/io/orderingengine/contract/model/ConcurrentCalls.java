@@ -32,12 +32,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Calls that several clients make at the same time on several engines, each under a key of its own.
- * The store tells in which order they were committed: in this order, or one that the callers cannot
- * tell from it, the model must accept them too, and end with the same rows. A call that was
- * rejected must be one that the model rejects at some moment while it ran.
+ * Generates calls for concurrent clients of several engines, and checks that the results are
+ * serializable. Each call has its own idempotency key, so the stored keys reveal the commit order.
+ * The model must accept the committed calls in that order, or in an order that callers cannot
+ * distinguish from it, and must end with the same rows. For each rejected call, the model must
+ * return the same rejection at some point during the call.
  *
- * <p>Not thread-safe: its callers take turns.
+ * <p>Not thread-safe: only one client may run at a time.
  */
 public final class ConcurrentCalls {
   private static final int USERS = 3;
@@ -48,23 +49,21 @@ public final class ConcurrentCalls {
   private final Numbers numbers = new Numbers();
   private final Map<String, Call> calls = new HashMap<>();
 
-  /** How many commits there were when a call was first made, by its key. */
+  /** The number of commits at the time of each call's first attempt, by idempotency key. */
   private final Map<String, Integer> begun = new HashMap<>();
 
   private final List<Rejected> rejected = new ArrayList<>();
   private final List<String> accepted = new ArrayList<>();
   private int keys;
 
-  /** A rejected call, with the number of commits before and after it. */
+  /** A rejected call, with the number of commits and the time at its start and at its end. */
   private record Rejected(
       String key, Call call, String reason, int from, int until, Instant begun, Instant ended) {}
 
-  /** A call to make. */
+  /** A generated call and its idempotency key. */
   public record Planned(String key, Object call) {}
 
-  /**
-   * @param clock that of all engines
-   */
+  /** Creates a checker for engines that all use the given clock. */
   public ConcurrentCalls(Clock clock, Duration unpaidFor) {
     this.clock = clock;
     this.unpaidFor = unpaidFor;
@@ -80,7 +79,10 @@ public final class ConcurrentCalls {
     return new Planned(key, call);
   }
 
-  /** What the shop has at first: few users, units and coupons, so that all meet. */
+  /**
+   * Returns the calls that set up the shop. Users, stock and coupons are scarce, so that calls
+   * conflict often.
+   */
   public List<Planned> opening() {
     List<Planned> all = new ArrayList<>();
     for (int i = 0; i < USERS; i++) {
@@ -98,9 +100,9 @@ public final class ConcurrentCalls {
   }
 
   /**
-   * A random call.
+   * Returns a random call for a client.
    *
-   * @param orders the orders that the client has made
+   * @param orders the numbers of the orders that the client has placed
    */
   public Planned next(long client, List<Long> orders, Random random) {
     String key = key();
@@ -126,9 +128,9 @@ public final class ConcurrentCalls {
   }
 
   /**
-   * Makes a call on an engine.
+   * Executes a call on an engine and records the result.
    *
-   * @return the number of an order that it made, or 0
+   * @return the number of the order that the call returned, or 0
    */
   public long make(Planned planned, OrderingEngine engine, List<CommandKeyRow> commits) {
     int from = commits.size();
@@ -151,7 +153,7 @@ public final class ConcurrentCalls {
     return answer.split(" ", 3)[1];
   }
 
-  /** What is wrong, in words; empty if nothing is. */
+  /** Describes the first difference from the model. Returns empty if there is none. */
   public Optional<String> difference(List<CommandKeyRow> commits, StoreQueries queries) {
     List<String> written = commits.stream().map(CommandKeyRow::idempotencyKey).toList();
     if (written.stream().distinct().count() < written.size()) {
@@ -181,7 +183,7 @@ public final class ConcurrentCalls {
         .map(Record::toString);
   }
 
-  /** The first commit that the model does not accept. */
+  /** Describes the first commit that the model rejects, if any. */
   private Optional<String> refusal(List<CommandKeyRow> commits) {
     var replay = new Replay(List.of());
     for (CommandKeyRow commit : commits) {
@@ -195,9 +197,10 @@ public final class ConcurrentCalls {
   }
 
   /**
-   * The commits in an order that the model accepts, if there is one. A group may take a unit and
-   * give one back. So it can be committed though all were sold since it read the stock, as if those
-   * who bought them came later. But nobody comes before a call that had ended when his own began.
+   * Reorders the commits so that the model accepts them, if possible. A group that both takes and
+   * returns a unit can commit even though the stock sold out after its read, which is equivalent to
+   * running before those sales. A group is never moved before a commit that finished before one of
+   * the group's calls began.
    */
   private List<CommandKeyRow> reordered(List<CommandKeyRow> commits) {
     List<CommandKeyRow> order = new ArrayList<>();
@@ -220,12 +223,14 @@ public final class ConcurrentCalls {
     return order;
   }
 
-  /** Events are deleted when they are delivered. */
+  /** Filters out events, because the store deletes them after delivery. */
   private static List<String> withoutEvents(List<String> lines) {
     return lines.stream().filter(line -> !line.startsWith("event ")).toList();
   }
 
-  /** Whether the model rejects the call at some moment while it ran. */
+  /**
+   * Returns whether the model rejects the call with the same code at some point during the call.
+   */
   private boolean isRight(Rejected call, List<CommandKeyRow> commits) {
     return IntStream.rangeClosed(call.from(), call.until())
             .anyMatch(read -> isRightAfter(call, commits.subList(0, read)))
@@ -234,8 +239,9 @@ public final class ConcurrentCalls {
   }
 
   /**
-   * A group decides on rows that it has read, and on what its earlier members change. Others may
-   * commit in the meantime, as if they came after it.
+   * Returns whether the rejection is explained by a snapshot plus the earlier commands of the
+   * call's group. Commits between the group's read and its commit are treated as if they came
+   * afterwards.
    */
   private boolean isRightInGroup(Rejected call, List<CommandKeyRow> commits, int read) {
     for (int first = read + 1; first < call.until(); first++) {
@@ -253,14 +259,17 @@ public final class ConcurrentCalls {
     return false;
   }
 
-  /** The engine may have looked at the clock at any moment of the call. */
+  /**
+   * Returns whether the model rejects the call after the given commits. Tries the call's start time
+   * and end time, because the engine may have read the clock at any point.
+   */
   private boolean isRightAfter(Rejected call, List<CommandKeyRow> before) {
     return Stream.of(call.begun(), call.ended())
         .map(now -> new Replay(before).reject(call.call(), now))
         .anyMatch(call.reason()::equals);
   }
 
-  /** The commits on the model, and the numbers of what they made. */
+  /** Replays commits on a new model, and numbers the entities that they create. */
   private final class Replay {
     final Model model = new Model(start, unpaidFor);
     final Numbers order = new Numbers();
@@ -269,7 +278,10 @@ public final class ConcurrentCalls {
       commits.forEach(this::answer);
     }
 
-    /** The code for which the model rejects a call now. */
+    /**
+     * Returns the model's rejection code for a call at the given time, or "" if the call is
+     * accepted.
+     */
     String reject(Call call, Instant now) {
       model.now = now;
       String answer = model.answer(renumbered(call));
@@ -301,7 +313,10 @@ public final class ConcurrentCalls {
       }
     }
 
-    /** Clients number what they are told; the model numbers what is committed. */
+    /**
+     * Translates a call's entity numbers from response order, which the clients use, to commit
+     * order, which the model uses.
+     */
     Call renumbered(Call call) {
       if (call instanceof Pay c) {
         return new Pay(c.user(), number(Kind.ORDER, c.order()), c.key());

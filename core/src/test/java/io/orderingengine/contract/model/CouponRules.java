@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 
-/** The model's rules of coupons. */
+/** The model's rules for coupons. */
 final class CouponRules {
   private final Model model;
 
@@ -69,7 +69,8 @@ final class CouponRules {
   }
 
   /**
-   * Gives a coupon the length of its campaign as validity, or all time if the length is negative.
+   * If a coupon's validity follows its end date, sets the validity to the campaign's length. Makes
+   * the validity unlimited if the end date is before the coupon's creation.
    */
   private static void followEnd(Coupon coupon) {
     if (coupon.followsEnd) {
@@ -106,7 +107,7 @@ final class CouponRules {
     return Text.line("coupon", coupon.id);
   }
 
-  /** Ends a coupon at a time, or now if there is none or it has passed. */
+  /** Sets a coupon's end date. Uses the current time if {@code time} is null or in the past. */
   String end(long id, Instant time) {
     Coupon coupon = model.rows.coupons.get(id);
     if (coupon == null) {
@@ -136,7 +137,10 @@ final class CouponRules {
     coupon.modified = model.modified(coupon.modified);
   }
 
-  /** What the old end has cut off comes back, as far as the new one allows. */
+  /**
+   * Restores an issued coupon's full validity if the old end date had shortened it, and then caps
+   * the validity at the new end date.
+   */
   private void change(Issued issued, Instant old) {
     Instant whole = issued.created.plusSeconds(issued.coupon.validSeconds);
     if (old != null && !issued.expires.isBefore(old) && whole.isAfter(issued.expires)) {

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Calls made on an engine, and its answers in the model's words. */
+/** Executes {@link Call}s on the real engine, and formats the results as the model does. */
 final class EngineSide {
   private final OrderingEngine engine;
   private final ContractClock clock;
@@ -41,16 +41,16 @@ final class EngineSide {
   private final UnpaidCalls unpaid;
 
   /**
-   * One side of a comparison.
+   * Creates a driver with its own entity numbers.
    *
-   * @param looksUp whether what is told is compared with what the engine then finds; not where
-   *     other calls may come between
+   * @param looksUp whether to compare each returned value with a fresh lookup; must be false if
+   *     other calls can run in between
    */
   EngineSide(OrderingEngine engine, ContractClock clock, boolean looksUp) {
     this(engine, clock, looksUp, new Numbers());
   }
 
-  /** One of several engines on the same store, which share their numbers. */
+  /** Creates a driver that shares entity numbers with other engines on the same store. */
   EngineSide(OrderingEngine engine, ContractClock clock, boolean looksUp, Numbers numbers) {
     this.numbers = numbers;
     reasons = new Reasons(numbers);
@@ -70,8 +70,8 @@ final class EngineSide {
   }
 
   /**
-   * Makes a call. What it returns tells the answer, and numbers what the call has made: so it is to
-   * be asked in the order of the calls.
+   * Executes a call and returns a supplier of its formatted result. The suppliers must be invoked
+   * in call order, because they assign numbers to newly created entities.
    */
   Supplier<String> make(Call call) {
     try {
@@ -185,7 +185,7 @@ final class EngineSide {
     return () -> answer;
   }
 
-  /** Makes a call that throws if refunds are not tracked. */
+  /** Executes a call, and returns {@link Text#OFF} if it throws because refunds are not tracked. */
   private static Supplier<String> unlessOff(Supplier<Supplier<String>> call) {
     try {
       return call.get();
@@ -194,7 +194,7 @@ final class EngineSide {
     }
   }
 
-  // answers; each value must be what the engine finds under its id
+  // Result formatting. Each returned value must equal a fresh lookup by its id.
 
   private <T> String found(String answer, T told, Supplier<Optional<T>> find) {
     if (!looksUp) {
@@ -266,7 +266,7 @@ final class EngineSide {
         refund.alreadyReturned());
   }
 
-  // calls
+  // Engine calls.
 
   static <T> Outcome<T> keyed(
       String key, Supplier<Outcome<T>> call, Function<String, Outcome<T>> keyed) {

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * As many calls in one group as can be made without the answer of another of them.
+ * Executes consecutive calls in one group commit, as long as no call depends on another's result.
  *
- * @param followsShop whether a recorded event may turn on refund tracking
+ * @param followsShop whether recording a payment event may turn on refund tracking
  * @param withLedger the orders that may have provider payments
  */
 record InGroups(EngineSide side, GroupedEngine groups, boolean followsShop, Set<Long> withLedger)
@@ -49,7 +49,10 @@ record InGroups(EngineSide side, GroupedEngine groups, boolean followsShop, Set<
     }
   }
 
-  /** A command leaves its group to read a ledger again if an earlier call changes the order. */
+  /**
+   * Returns whether a call would leave its group to reread an order's ledger, which happens if an
+   * earlier call in the group changes that order.
+   */
   private boolean readsAgain(Call call, List<Call> earlier) {
     note(call);
     return call instanceof Call.OnOrder c

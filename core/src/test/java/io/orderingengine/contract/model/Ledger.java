@@ -6,24 +6,29 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The events of one provider payment, from which the model derives what the payment holds. */
+/** The model's record of one provider payment and its events. */
 final class Ledger {
   final Order order;
   final String reference;
 
-  /** Whether {@code confirmPayment} has rejected the payment, so that all of it is owed. */
+  /**
+   * Whether {@code confirmPayment} rejected the payment, in which case it must be refunded in full.
+   */
   final boolean isRefused;
 
   final Instant created;
   Instant modified;
 
-  /** The largest total that was reported. */
+  /** The largest received total that the provider has reported. */
   long received;
 
-  /** The refunds that were marked as sent without an id, and that no report has used up. */
+  /**
+   * The amount of refunds that were marked as sent without an id and that no webhook has matched
+   * yet.
+   */
   long unnamed;
 
-  /** The amounts of all events but {@code RECEIVED}. */
+  /** The amount of each event, except for {@code RECEIVED} events. */
   final Map<Identity, Long> events = new HashMap<>();
 
   record Identity(PaymentEvent.Type type, String id) {}
@@ -44,7 +49,7 @@ final class Ledger {
     return events.containsKey(new Identity(type, id));
   }
 
-  /** Returns the recorded amount, or null. A refund and its failure have the same one. */
+  /** Returns an event's recorded amount, or null. A refund and its failure share one amount. */
   Long amountOf(Identity event) {
     return isRefund(event.type())
         ? events.getOrDefault(
@@ -60,7 +65,7 @@ final class Ledger {
         .sum();
   }
 
-  /** Returns the sum of the reported refunds that have not failed. */
+  /** Returns the sum of the recorded refunds that have not failed. */
   long refunded() {
     return events.entrySet().stream()
         .filter(event -> event.getKey().type() == PaymentEvent.Type.REFUNDED)

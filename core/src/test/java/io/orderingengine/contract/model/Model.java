@@ -17,8 +17,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * A second, simple implementation of the rules, on one thread and plain maps. It is written from
- * the design, not from the engine. Rules that a test replaces with a bug are separate methods.
+ * A simple reference implementation of the engine's rules, single-threaded and backed by plain
+ * maps. It was written from the design, independently of the engine's code. Each rule that a mutant
+ * overrides is a separate method.
  */
 class Model {
   final ModelRows rows = new ModelRows();
@@ -43,13 +44,13 @@ class Model {
   /** Whether the engine was built without a setting for refund tracking. */
   boolean followsShop;
 
-  /** Whether refunds through a provider stay owed until they are reported as sent. */
+  /** Whether provider refunds stay pending until they are recorded as sent. */
   boolean tracks;
 
   /** Whether the engine was built with {@code sharedRefunds(true)}. */
   boolean sharesRefunds;
 
-  /** A key that was used: for what, and what came of it. */
+  /** The arguments and result of the first call with an idempotency key. */
   private record Used(Object content, String result) {}
 
   Model(Instant start, Duration unpaidFor) {
@@ -58,7 +59,7 @@ class Model {
     now = start;
   }
 
-  /** The expected result of a call. */
+  /** Applies a call to the model and returns the result that the engine should return. */
   final String answer(Call call) {
     String answer = call instanceof Call.OnSending c ? sendingRules.answer(c) : decide(call);
     sendingRules.updatePending();
@@ -167,7 +168,10 @@ class Model {
     return Text.NOTHING;
   }
 
-  /** Same key, same content: the first result. Rejections are not remembered. */
+  /**
+   * Runs a command at most once per idempotency key. A repeat with the same arguments returns the
+   * first result. Rejections are not stored.
+   */
   final String keyed(
       String kind, long scope, String key, Object content, Supplier<String> command) {
     if (key == null) {
@@ -189,7 +193,10 @@ class Model {
     return content.equals(other);
   }
 
-  /** What the caller cannot see does not exist, whatever key it comes with. */
+  /**
+   * Runs a command on an order. Another user's order is reported as not found, before the
+   * idempotency key is checked.
+   */
   private String onOrder(
       String kind, Long caller, long id, String key, Function<Order, String> command) {
     return onOrder(kind, caller, id, key, id, command);
@@ -213,7 +220,7 @@ class Model {
     return caller == null || order.user.id == caller;
   }
 
-  /** Everything is written at the clock's time; only a row's last change stays the latest. */
+  /** Returns a row's new modification time, which never decreases even if the clock moves back. */
   Instant modified(Instant last) {
     return now.isAfter(last) ? now : last;
   }
@@ -235,17 +242,17 @@ class Model {
         Text.line("event", event, order.id, order.user.id, amount, rows.version(order), now));
   }
 
-  /** Returns everything as lines, to be compared with the rows of a store. */
+  /** Returns the model's state as sorted text lines, for comparison with a store's rows. */
   final List<String> lines() {
     return Stream.concat(rows.lines().stream(), paymentRules.owed().stream()).sorted().toList();
   }
 
-  /** Returns what the deprecated {@code toReturn()} methods show of an amount. */
+  /** Returns the value that the deprecated {@code toReturn()} methods report for an amount. */
   final long toReturn(long amount) {
     return followsShop && tracks ? 0 : amount;
   }
 
-  /** Returns the status of the payment of an order that has refunds. */
+  /** Returns the payment status of an order that has refunds. */
   final String refundStatus(Order order) {
     boolean isWhole = order.isReturned() || order.goodwill != null;
     return isWhole && returned(order) == order.amount() ? "REFUNDED" : "PARTLY_REFUNDED";
@@ -265,7 +272,7 @@ class Model {
     return isTaken(kind, externalId) ? Text.no("EXTERNAL_ID_TAKEN", externalId) : null;
   }
 
-  /** A balance is the sum of its history. */
+  /** Changes a user's balance and writes the matching history entry. */
   final void move(User user, long amount, String type, Long issued, Long order) {
     user.balance += amount;
     user.modified = modified(user.modified);
@@ -277,7 +284,7 @@ class Model {
     option.modified = modified(option.modified);
   }
 
-  /** Puts units of an order back into stock. */
+  /** Restocks units of an order. */
   final void putBack(Order order, Option option, long units) {
     if (units > 0) {
       move(option, units);
@@ -291,7 +298,7 @@ class Model {
     move(order.user, -amount, "USE", issued, order.id);
   }
 
-  // what a test bends
+  // Rules that mutants override.
 
   boolean hasLeft(Coupon coupon) {
     return coupon.quantity > 0;
@@ -306,12 +313,12 @@ class Model {
     return option.stock >= quantity;
   }
 
-  /** How many units of a limited option the user can still buy. */
+  /** Returns how many more units of a limited option the user can buy. */
   long left(User user, Option option) {
     return Math.max(0, option.perCustomer - rows.bought(user, option.counter));
   }
 
-  /** The option that counts what customers buy of several. */
+  /** Returns the option that holds the purchase counter for options that share a limit. */
   Option counter(List<Option> options) {
     return options.get(0);
   }
@@ -324,7 +331,7 @@ class Model {
     return order.shippedAt != null;
   }
 
-  /** When an issued coupon expires after its coupon was stopped. */
+  /** Returns an issued coupon's expiry time, capped at the end date of its campaign. */
   Instant end(Issued issued) {
     return CouponRules.earlier(issued.expires, issued.coupon.usableUntil);
   }
@@ -346,12 +353,17 @@ class Model {
     move(order.user, amount, "REFUND", null, order.id);
   }
 
-  /** What a coupon's percentage looks at: the goods after their discounts, and nothing else. */
+  /**
+   * Returns the amount that a percentage coupon applies to: the discounted goods, without fees or
+   * charges.
+   */
   long reduced(long goods, Order order) {
     return goods;
   }
 
-  /** What went back with refunds: of units and without, but never more than was paid. */
+  /**
+   * Returns an order's total refunds, for items and for plain amounts, capped at the order's price.
+   */
   long returned(Order order) {
     BigInteger all =
         order
@@ -361,8 +373,9 @@ class Model {
   }
 
   /**
-   * Returns the part of a sum of refunds that does not go to the balance. Shared refunds are split
-   * only after they have lowered the amount due, and the provider's share is rounded down.
+   * Returns the provider's share of an order's total refunds; the rest goes to the balance. With
+   * shared refunds, only the part that did not lower the amount due is split, and the provider's
+   * share is rounded down.
    */
   long outside(Order order, long returned) {
     if (!sharesRefunds || returned <= order.deducted) {
@@ -375,17 +388,17 @@ class Model {
     return order.deducted + share.longValueExact();
   }
 
-  /** How much of a payment was reported before. */
+  /** Returns the total that was already reported as received for a payment. */
   long known(Ledger payment) {
     return payment.received;
   }
 
-  /** Returns whether a payment's refunds and reversals count. */
+  /** Returns whether a payment's refunds and reversals take effect, which requires its receipt. */
   boolean hasEffect(Ledger payment) {
     return payment.received > 0;
   }
 
-  /** Returns the amount due of an order that was paid. */
+  /** Returns the amount due for an order that was already paid once. */
   long dueAgain(long shortfall, long unsettledReversals) {
     return Math.min(shortfall, unsettledReversals);
   }
@@ -399,7 +412,7 @@ class Model {
         0, payment.sum(PaymentEvent.Type.REVERSED) - payment.sum(PaymentEvent.Type.REINSTATED));
   }
 
-  /** Returns the part of a reported refund that was already marked as sent without an id. */
+  /** Returns the part of a reported refund that matches refunds marked as sent without an id. */
   long usedUp(Ledger payment, long amount) {
     return Math.min(payment.unnamed, amount);
   }
@@ -408,12 +421,15 @@ class Model {
     return surplus;
   }
 
-  /** Returns the part of a surplus that repays the balance for covering a chargeback. */
+  /**
+   * Returns the part of a surplus that goes back to the balance, because the balance covered a
+   * chargeback.
+   */
   long released(Order order, long surplus) {
     return Math.min(order.settled, surplus);
   }
 
-  /** Returns what the shop keeps of one line of a return. */
+  /** Returns the amount that the shop withholds from the refund of one returned line. */
   long kept(long wanted, long worth) {
     return Math.min(wanted, worth);
   }
@@ -422,22 +438,22 @@ class Model {
     return order.accepted != null;
   }
 
-  /** Returns the application's discount that stays when an order's coupon changes. */
+  /** Returns the application's discount, which is kept when the order's coupon changes. */
   long ownDiscount(Order order) {
     return order.ownDiscount;
   }
 
-  /** Refunds the points above an order's new amount. */
+  /** Refunds the part of a balance payment that exceeds the order's new price. */
   void refundExcess(Order order, long excess) {
     refund(order, excess);
   }
 
-  /** Returns how long open payments keep an overdue order. */
+  /** Returns how long open payments can delay the expiry of an overdue order. */
   Duration gracePeriod() {
     return ScriptedCloser.GRACE_PERIOD;
   }
 
-  /** Returns the deadline of an order whose payment is in progress. */
+  /** Returns the new deadline for an order whose payment is still in progress. */
   Instant postponed(Order order) {
     return now.plus(ScriptedCloser.CHECK_AGAIN);
   }
@@ -451,18 +467,21 @@ class Model {
     return Duration.ofMinutes(1L << (attempts - 1));
   }
 
-  /** Returns whether an attempt that starts now ends while the provider still has its key. */
+  /**
+   * Returns whether an attempt that starts now would end before the provider's idempotency key
+   * expires.
+   */
   boolean isKeyKept(Instant firstAttempt) {
     return now.plus(ScriptedProvider.LEASE)
         .isBefore(firstAttempt.plus(ScriptedProvider.KEY_LIFETIME));
   }
 
-  /** Returns whether a definite refusal ends its key. */
+  /** Returns whether the attempt after a definite refusal needs a new idempotency key. */
   boolean endsKey(boolean hasUnknownOutcome) {
     return !hasUnknownOutcome;
   }
 
-  /** Returns whether the key of an earlier attempt is used again. */
+  /** Returns whether a retry reuses the previous attempt's idempotency key. */
   boolean keepsKey() {
     return true;
   }

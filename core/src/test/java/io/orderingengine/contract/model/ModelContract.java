@@ -19,22 +19,24 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs random sequences of calls on the model and on the engine, which must return the same results
- * and end with the same rows. A sequence is known by its seed; {@code -Dmodel.seed=N} runs that one
- * again, {@code -Dmodel.from=N} others than usual.
+ * and end with the same rows. Each sequence is generated from a seed. {@code -Dmodel.seed=N} runs a
+ * single seed, and {@code -Dmodel.from=N} sets the first seed.
  */
 public abstract class ModelContract {
   private static final int RARE_SEQUENCES = 20_000;
 
-  /** A fresh set of rows. */
+  /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();
 
-  /** How many sequences to run; fewer where a fresh store takes long. */
+  /**
+   * Returns the number of sequences to run. Override it to run fewer if stores are slow to create.
+   */
   protected int sequences() {
     return 2_000;
   }
 
   @Test
-  void theEngineMatchesTheModel() {
+  void engineMatchesModel() {
     Set<String> answers = new TreeSet<>();
     var comparison =
         new Comparison(this::newFixture, Model::new, answer -> answers.add(kind(answer)));
@@ -47,20 +49,23 @@ public abstract class ModelContract {
     long end = from + sequences();
     LongStream.range(from, end).forEach(seed -> assertEqual(seed, comparison));
     LongStream.range(end, end + RARE_SEQUENCES)
-        .filter(seed -> meetsMore(seed, answers))
+        .filter(seed -> coversNewResult(seed, answers))
         .forEach(seed -> assertEqual(seed, comparison));
     assertThat(answers).as("answers that were met").containsAll(ANSWERS);
   }
 
-  /** Whether a sequence brings what few sequences do not; the model alone tells, and quickly. */
-  private static boolean meetsMore(long seed, Set<String> met) {
+  /**
+   * Returns whether a seed's sequence produces a kind of result that is not covered yet. Runs only
+   * the model, which is fast.
+   */
+  private static boolean coversNewResult(long seed, Set<String> met) {
     return !met.containsAll(ANSWERS)
         && Comparison.answers(RandomCalls.of(seed))
             .map(ModelContract::kind)
             .anyMatch(kind -> !met.contains(kind));
   }
 
-  /** The first word of an answer, or of a refusal its code. */
+  /** Returns the kind of a result: its first word, plus the code for a rejection. */
   private static String kind(String answer) {
     String[] words = answer.split(" ", 3);
     return words[0].equals("no") || words[0].equals("bad") ? words[0] + " " + words[1] : words[0];
@@ -140,9 +145,9 @@ public abstract class ModelContract {
     }
   }
 
-  /** Fewer sequences: each call has a thread of its own. */
+  /** Runs fewer sequences, because each grouped call needs its own thread. */
   @Test
-  void groupedCommandsMatchTheModel() {
+  void groupedCommandsMatchModel() {
     var comparison = new Comparison(this::newFixture, Model::new, answer -> {});
     Function<List<Call>, Optional<String>> difference =
         calls -> comparison.differenceInGroups(calls, rows -> rows);
@@ -153,7 +158,7 @@ public abstract class ModelContract {
   }
 
   @Test
-  void theAuditReportsNothing() {
+  void auditIsCleanAfterRandomCalls() {
     var comparison = new Comparison(this::newFixture, Model::new, answer -> {});
     long from = Long.getLong("model.from", 1);
     LongStream.range(from, from + Math.max(20, sequences() / 20))
@@ -162,7 +167,10 @@ public abstract class ModelContract {
                 assertThat(comparison.drifts(RandomCalls.of(seed))).as("seed %d", seed).isEmpty());
   }
 
-  /** An option is sold out when its row is looked at once more: no guard tells of a refusal. */
+  /**
+   * Seeds a bug: an option appears sold out the second time that its row is read. Guards cannot
+   * catch this bug, because a rejected command commits nothing.
+   */
   private static Rows soldOutWhenSeenAgain(Rows rows) {
     Set<Object> seen = new HashSet<>();
     return new BentRows(rows) {
@@ -175,9 +183,9 @@ public abstract class ModelContract {
     };
   }
 
-  /** A row that the first of a group has looked at looks wrong to the next. */
+  /** Verifies that the comparison detects a bug that affects only the later commands of a group. */
   @Test
-  void aRowThatTheNextCommandOfAGroupSeesWronglyIsFound() {
+  void corruptRowWithinGroupCommitIsDetected() {
     var comparison = new Comparison(this::newFixture, Model::new, answer -> {});
     Optional<List<Call>> found =
         LongStream.rangeClosed(1, 20)

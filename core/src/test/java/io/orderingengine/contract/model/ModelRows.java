@@ -11,26 +11,29 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** What the model knows: its entities by their numbers, and what was ever written down. */
+/** The model's state: its entities by number, and its history entries and events. */
 final class ModelRows {
   final Map<Long, User> users = new LinkedHashMap<>();
   final Map<Long, Product> products = new LinkedHashMap<>();
   final Map<Long, Option> options = new LinkedHashMap<>();
 
-  /** The limit of each customer's last order of limited options. */
+  /** The purchase limit that applied to each user's latest order, per purchase counter. */
   final Map<Counted, Long> limits = new HashMap<>();
 
   final Map<Long, Coupon> coupons = new LinkedHashMap<>();
   final Map<Long, Issued> issued = new LinkedHashMap<>();
   final Map<Long, Order> orders = new LinkedHashMap<>();
 
-  /** Who has an external id, by kind and id. */
+  /**
+   * The entity number for each external id. The map key is the entity kind followed by the external
+   * id.
+   */
   final Map<String, Long> externalIds = new HashMap<>();
 
-  /** What was paid outside, by reference. */
+  /** The provider payments, by payment reference. */
   final Map<String, Ledger> paid = new LinkedHashMap<>();
 
-  /** History, stock adjustments and events, as they happened. */
+  /** The balance history entries, stock adjustments and events, in the order they were written. */
   final List<String> entries = new ArrayList<>();
 
   /** Whether the engine has a refund handler. */
@@ -64,7 +67,9 @@ final class ModelRows {
     boolean onSale = true;
     Long perCustomer;
 
-    /** The option that counts what customers buy of this one, if it has a limit. */
+    /**
+     * The option that holds this option's purchase counter, or null if there is no purchase limit.
+     */
     Option counter;
 
     boolean sharesLimit;
@@ -101,7 +106,7 @@ final class ModelRows {
     Instant created;
   }
 
-  /** The counter is that of the option when it was ordered. */
+  /** An order item. {@code counter} is the option's purchase counter at the time of the order. */
   record Item(
       Option option,
       Option counter,
@@ -111,8 +116,8 @@ final class ModelRows {
       long share,
       long charge) {
     /**
-     * What the first units return: their price, less their part of the discounts, and with their
-     * part of the charge, each part rounded down.
+     * Returns the refund for the first {@code units} units: their price, minus their share of the
+     * discounts, plus their share of the charge. Both shares are rounded down.
      */
     BigInteger returned(long units) {
       return BigInteger.valueOf(unitPrice)
@@ -132,7 +137,7 @@ final class ModelRows {
     }
   }
 
-  /** Units of one item that came back. */
+  /** The number of units of one item that were refunded and that were restocked. */
   record Back(long refunded, long restocked) {
     static final Back NONE = new Back(0, 0);
 
@@ -160,14 +165,14 @@ final class ModelRows {
     Instant shippedAt;
     Instant couponReturnedAt;
 
-    /** When it last changed without its payment row. */
+    /** The time of the last change to the order row, which can be later than the payment row's. */
     Instant restated;
 
     long version = 1;
     Instant created;
     Instant modified;
 
-    /** A part of the total. */
+    /** The order's fee, which is included in {@link #total}. */
     long fee;
 
     /** The application's discount on the whole order. */
@@ -178,33 +183,35 @@ final class ModelRows {
 
     boolean isExpired;
 
-    /** What the balance paid when the order was placed, if the rest is paid later. */
+    /** The part of the price paid from the balance while the rest was still due, or null. */
     Long prepaid;
 
-    /** What was refunded without units. */
+    /** The amount refunded without returned items, or null. */
     Long goodwill;
 
-    /** What the shop kept of returned units. */
+    /** The amount that the shop withheld from item refunds. */
     long kept;
 
-    /** When it was accepted unpaid. */
+    /** When the order was accepted unpaid, or null. */
     Instant accepted;
 
-    /** What came back, by option. */
+    /** The refunded and restocked units, by option number. */
     final Map<Long, Back> back = new HashMap<>();
 
-    /** Under which it was paid outside. */
+    /** The reference of the provider payment that paid the order, or null. */
     String reference;
 
     final List<Ledger> payments = new ArrayList<>();
 
-    /** What the balance has paid of the rest, when the order became paid. */
+    /** The amount of the final balance payment that completed the order's payment. */
     long rest;
 
-    /** What the balance has paid in place of provider money that was taken back. */
+    /** The amount paid from the balance to cover chargebacks. */
     long settled;
 
-    /** The part of the refunds that lowered the amount due before it was paid. */
+    /**
+     * The part of the refunds that only lowered the amount due, because the order was still unpaid.
+     */
     long deducted;
 
     boolean hasRefunds;
@@ -223,7 +230,7 @@ final class ModelRows {
       return is("PLACED") && accepted == null;
     }
 
-    /** Whether it can still be paid from the balance. */
+    /** Returns whether the order is unpaid and can still be paid from the balance. */
     boolean isOpen(Model model) {
       return status.equals("PLACED") && (accepted != null || !model.isOver(expires));
     }
@@ -246,7 +253,7 @@ final class ModelRows {
       return prepaid == null ? 0 : prepaid;
     }
 
-    /** The part of the price that the balance does not pay. */
+    /** Returns the part of the price that is not paid from the balance. */
     long outside() {
       return expires == null ? 0 : amount() - prepaid() - rest;
     }
@@ -256,7 +263,10 @@ final class ModelRows {
       version++;
     }
 
-    /** The payment row changes only with its status. */
+    /**
+     * Records a change to the order. Updates the payment row's time only if the payment status
+     * changes.
+     */
     void change(Model model, String paymentStatus) {
       if (!paymentStatus.equals(payment)) {
         payment = paymentStatus;
@@ -265,7 +275,10 @@ final class ModelRows {
       restate(model);
     }
 
-    /** Not everything that changes the order changes its payment. */
+    /**
+     * Returns the order's modification time, including changes that leave the payment row
+     * untouched.
+     */
     Instant lastChange() {
       return Stream.of(shippedAt, couponReturnedAt, restated)
           .filter(Objects::nonNull)
@@ -273,15 +286,18 @@ final class ModelRows {
     }
   }
 
-  /** What a user buys of the options that one of them counts. */
+  /** Identifies one user's purchases of the options that share a purchase counter. */
   record Counted(User user, Option counter) {}
 
-  /** Returns zero with a refund handler: how many versions an attempt takes is not specified. */
+  /**
+   * Returns an order's version, or zero if there is a refund handler, because the number of
+   * versions per refund attempt is unspecified.
+   */
   long version(Order order) {
     return hasHandler ? 0 : order.version;
   }
 
-  /** Everything as lines, to be compared with the rows of a store. */
+  /** Returns the state as sorted text lines, for comparison with a store's rows. */
   List<String> lines() {
     List<String> lines = new ArrayList<>(entries);
     for (User u : users.values()) {
@@ -345,7 +361,10 @@ final class ModelRows {
     return lines.stream().sorted().toList();
   }
 
-  /** How many of the units that an option counts a user has now. */
+  /**
+   * Returns the units that count against a user's purchase limit, excluding cancelled and refunded
+   * units.
+   */
   long bought(User user, Option counter) {
     return orders.values().stream()
         .filter(order -> order.user == user && !order.status.equals("CANCELLED"))
@@ -358,7 +377,7 @@ final class ModelRows {
         .sum();
   }
 
-  /** What is left to those who have ever ordered a limited option, of the limit at that time. */
+  /** Adds a line with the remaining allowance of each user who has ordered a limited option. */
   private void addLimits(List<String> lines) {
     limits.forEach(
         (counted, most) -> {
@@ -367,7 +386,9 @@ final class ModelRows {
         });
   }
 
-  /** What of each product was sold, by the quarter of an hour of the orders. */
+  /**
+   * Adds the units sold per product and 15-minute interval, based on the orders' creation times.
+   */
   private void addSales(List<String> lines) {
     Map<List<Object>, Long> sales = new HashMap<>();
     for (Order order : orders.values()) {
@@ -381,7 +402,7 @@ final class ModelRows {
     addSales(sales, lines);
   }
 
-  /** Adds a line for each product of which something was sold. */
+  /** Adds a line for each product and interval with nonzero sales. */
   static void addSales(Map<List<Object>, Long> sales, List<String> lines) {
     sales.forEach(
         (productAndTime, units) -> {

@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A store's ids as the numbers by which calls name entities: counted by kind, in creation order.
+ * Maps a store's ids to the entity numbers that {@link Call}s use. Each kind of entity is numbered
+ * from 1 in creation order.
  */
 final class Numbers {
-  /** What is numbered. */
+  /** The kinds of entity that are numbered. */
   enum Kind {
     USER,
     PRODUCT,
@@ -24,7 +25,7 @@ final class Numbers {
   private final Map<Kind, Map<Long, Long>> numbers = new EnumMap<>(Kind.class);
   private final Set<Long> limited = new HashSet<>();
 
-  /** The versions that the model does not count, by order id. */
+  /** The order versions that have no counterpart in the model, by order id. */
   private final Map<Long, Set<Long>> skipped = new HashMap<>();
 
   private boolean ignoresVersions;
@@ -36,7 +37,7 @@ final class Numbers {
     }
   }
 
-  /** The number of an id, which is a new one for an id not seen before. */
+  /** Returns the number for an id, assigning the next number if the id is new. */
   long note(Kind kind, long id) {
     Map<Long, Long> known = numbers.get(kind);
     known.computeIfAbsent(id, any -> (long) known.size() + 1);
@@ -44,7 +45,7 @@ final class Numbers {
     return known.get(id);
   }
 
-  /** Remembers that customers can buy only so much of an option. */
+  /** Records that an option has a purchase limit. */
   void noteLimit(long option) {
     limited.add(option);
   }
@@ -53,17 +54,19 @@ final class Numbers {
     return limited.contains(option);
   }
 
-  /** Notes a version that exists only because the engine has split a refund into several rows. */
+  /**
+   * Records an order version that exists only because the engine split a refund into several rows.
+   */
   void skipVersion(long orderId, long version) {
     skipped.computeIfAbsent(orderId, any -> new HashSet<>()).add(version);
   }
 
-  /** Makes all versions zero; see {@link ModelRows#version}. */
+  /** Makes {@link #version} always return zero; see {@link ModelRows#version}. */
   void ignoreVersions() {
     ignoresVersions = true;
   }
 
-  /** Returns an order's version as the model counts it. */
+  /** Converts an order's version in the store to its version in the model. */
   long version(long orderId, long version) {
     if (ignoresVersions) {
       return 0;
@@ -72,7 +75,7 @@ final class Numbers {
         - skipped.getOrDefault(orderId, Set.of()).stream().filter(each -> each <= version).count();
   }
 
-  /** The number of an id; one that was never noted gets the number that made it up. */
+  /** Returns the number for an id. For an unknown id, reverses the fallback of {@link #id}. */
   long number(Kind kind, long id) {
     return numbers.get(kind).getOrDefault(id, Long.MAX_VALUE - id);
   }
@@ -81,7 +84,7 @@ final class Numbers {
     return ids.get(kind).containsKey(number);
   }
 
-  /** The id of a number; one that no store has, if there is none. */
+  /** Returns the id for a number. For an unknown number, returns a huge id that no store uses. */
   long id(Kind kind, long number) {
     return ids.get(kind).getOrDefault(number, Long.MAX_VALUE - number);
   }

@@ -17,7 +17,7 @@ import io.orderingengine.value.Outcome;
 import java.time.Duration;
 import java.util.List;
 
-/** The calls that place, pay, return, cancel and ship orders, made on an engine. */
+/** Executes the calls that place, pay, refund, cancel and ship orders on the real engine. */
 final class OrderCalls {
   private final OrderingEngine engine;
   private final Numbers numbers;

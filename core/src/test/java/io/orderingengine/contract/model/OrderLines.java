@@ -4,7 +4,7 @@ import io.orderingengine.contract.model.ModelRows.Item;
 import io.orderingengine.contract.model.ModelRows.Order;
 import java.util.List;
 
-/** An order of the model as lines, to be compared with the rows of a store. */
+/** Formats an order of the model as text lines, for comparison with a store's rows. */
 final class OrderLines {
   private OrderLines() {}
 

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The model's rules of orders that were placed. */
+/** The model's rules for paying, shipping, cancelling and expiring existing orders. */
 final class OrderRules {
   private final Model model;
   private final RefundRules refunds;
@@ -18,7 +18,10 @@ final class OrderRules {
     this.payments = payments;
   }
 
-  /** The balance pays all of a placed order, so that a provider's part of it is refunded. */
+  /**
+   * Pays a whole order from the balance. Any partial provider payment is then owed back to the
+   * customer.
+   */
   String pay(Order order) {
     if (order.is("PAID") && payments.due(order) > 0) {
       return settle(order);
@@ -28,7 +31,9 @@ final class OrderRules {
         : Text.no("NOT_PAYABLE", order.id, order.status, 0);
   }
 
-  /** The balance pays this part, and no longer another. */
+  /**
+   * Sets the part of an order's price that is paid from the balance, replacing the previous part.
+   */
   String pay(Order order, long part) {
     long due = payments.due(order);
     if (order.is("PAID") && due > 0) {
@@ -48,7 +53,7 @@ final class OrderRules {
     return more == 0 ? Text.line("order", order.id) : take(order, more);
   }
 
-  /** Raises or lowers the balance's part of a placed order. */
+  /** Raises or lowers the part of an unpaid order's price that is paid from the balance. */
   private String take(Order order, long more) {
     if (order.user.balance < more) {
       return Text.no("INSUFFICIENT_BALANCE", order.user.id, more, order.user.balance);
@@ -68,7 +73,7 @@ final class OrderRules {
     return payments.isCovered(order) ? payments.paid(order, null) : moneyChanged(order);
   }
 
-  /** The balance pays what the provider has taken back of a paid order. */
+  /** Pays the amount due after a chargeback from the balance. */
   private String settle(Order order) {
     long due = payments.due(order);
     if (order.user.balance < due) {
@@ -161,7 +166,10 @@ final class OrderRules {
     order.change(model, payment);
   }
 
-  /** The oldest first. Those stay whose money does not fit into the balance. */
+  /**
+   * Expires up to {@code max} overdue orders, earliest deadline first. Skips an order if its refund
+   * would overflow the user's balance.
+   */
   int expire(int max, Predicate<Order> mayExpire) {
     List<Order> over =
         model.rows.orders.values().stream()

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The calls about provider payments and their refunds, made on an engine. */
+/** Executes the calls for provider payments and their refunds on the real engine. */
 final class PaymentCalls {
   private static final int MOST = 100;
 
@@ -50,8 +50,8 @@ final class PaymentCalls {
   }
 
   /**
-   * Marks all due repayments of an order as done. If several payments count for the order, it marks
-   * none: the model does not decide through which of them the money goes.
+   * Marks all pending refunds of an order as sent. Marks none if the order has several accepted
+   * payments, because the model does not specify which payment a refund belongs to.
    */
   String repaid(Call.Repaid c, Reasons reasons) {
     OrderId order = id(c.order());

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * The model's rules of provider payments. It stores only events, and derives what an order holds,
- * what is due and what is owed. It does not decide through which payment a refund goes.
+ * The model's rules for provider payments. The model stores only payment events, and derives each
+ * order's net payments, amount due and pending refunds from them. It does not specify which payment
+ * a refund belongs to.
  */
 final class PaymentRules {
   private final Model model;
@@ -20,7 +21,7 @@ final class PaymentRules {
     this.model = model;
   }
 
-  /** Returns the payments that count for the order. */
+  /** Returns the order's payments, except those that {@code confirmPayment} rejected. */
   static List<Ledger> accepted(Order order) {
     return order.payments.stream().filter(payment -> !payment.isRefused).toList();
   }
@@ -35,7 +36,10 @@ final class PaymentRules {
     return order.payments.stream().filter(model::hasEffect).mapToLong(model::reversed).sum();
   }
 
-  /** A refused payment counts only with what it has lost beyond what it brought. */
+  /**
+   * Returns the net amount that each payment contributes to the order. A rejected payment
+   * contributes only if its net amount is negative.
+   */
   private LongStream shares(Order order) {
     return order.payments.stream()
         .mapToLong(payment -> payment.isRefused ? Math.min(0, held(payment)) : held(payment));
@@ -45,7 +49,7 @@ final class PaymentRules {
     return shares(order).sum();
   }
 
-  /** Returns whether what the order holds, or its amount due, exceeds 64 bits. */
+  /** Returns whether the order's net payments or amount due overflow a {@code long}. */
   private boolean overflows(Order order) {
     BigInteger held =
         shares(order).mapToObj(BigInteger::valueOf).reduce(BigInteger.ZERO, BigInteger::add);
@@ -53,7 +57,10 @@ final class PaymentRules {
     return held.bitLength() >= Long.SIZE || due.bitLength() >= Long.SIZE;
   }
 
-  /** Rejects an event that was undone, and removes its payment if the event has created it. */
+  /**
+   * Returns the rejection for an event that was rolled back after an overflow. Also removes the
+   * payment if that event created it.
+   */
   private String outOfRange(Ledger payment) {
     if (payment.received == 0 && payment.events.isEmpty()) {
       payment.order.payments.remove(payment);
@@ -62,7 +69,10 @@ final class PaymentRules {
     return Text.no("AMOUNT_OUT_OF_RANGE", Text.ORDER_MONEY);
   }
 
-  /** Returns the provider money that the shop may keep, less what the balance has covered. */
+  /**
+   * Returns the amount of provider payments that the shop is entitled to, minus the chargebacks
+   * that were paid from the balance.
+   */
   long entitled(Order order) {
     long returned = model.outside(order, model.returned(order));
     return (order.is("CANCELLED") ? 0 : order.outside() - returned) - order.settled;
@@ -75,12 +85,17 @@ final class PaymentRules {
         : model.dueAgain(shortfall, Math.max(0, netReversals(order) - order.settled));
   }
 
-  /** Returns the provider money that stays with the order once its refunds are sent. */
+  /**
+   * Returns the amount of provider payments that remains once the order's pending refunds are sent.
+   */
   private long kept(Order order) {
     return Math.min(held(order), entitled(order));
   }
 
-  /** Returns whether all units or all money were refunded, in the engine or in a dashboard. */
+  /**
+   * Returns whether all units or the whole price were refunded, in the engine or in the provider's
+   * dashboard.
+   */
   boolean isRefunded(Order order) {
     long returned = model.returned(order);
     long points = order.amount() - order.outside() - (returned - model.outside(order, returned));
@@ -94,7 +109,10 @@ final class PaymentRules {
     return Math.max(0, held(order) - entitled(order));
   }
 
-  /** Returns the sum of the open refunds. Several refused payments can exceed 64 bits. */
+  /**
+   * Returns the sum of an order's pending refunds, which can overflow a {@code long} if several
+   * payments were rejected.
+   */
   BigInteger owed(Order order) {
     return order.payments.stream()
         .filter(payment -> payment.isRefused)
@@ -102,18 +120,27 @@ final class PaymentRules {
         .reduce(BigInteger.valueOf(model.owed(order, surplus(order))), BigInteger::add);
   }
 
-  /** Returns what the balance gets back of a chargeback that it has covered. */
+  /**
+   * Returns how much of a balance payment that covered a chargeback can now be returned to the
+   * balance.
+   */
   long releasable(Order order) {
     long beyondReversals = order.settled - Math.max(0, netReversals(order));
     return model.released(order, Math.max(surplus(order), beyondReversals));
   }
 
-  /** Returns what a cancellation releases: all, unless more was taken back than was paid. */
+  /**
+   * Returns how much of the balance payments that covered chargebacks a cancellation returns. The
+   * amount is reduced if the order's net provider payments are negative.
+   */
   long releasableOnCancel(Order order) {
     return Math.max(0, order.settled + Math.min(0, held(order)));
   }
 
-  /** Without tracking, the application sends each refund at once. */
+  /**
+   * Marks an order's refunds as sent if refunds are not tracked, because the application must then
+   * send them immediately.
+   */
   void sendUntracked(Order order) {
     if (!model.tracks) {
       send(order);
@@ -128,7 +155,7 @@ final class PaymentRules {
     }
   }
 
-  /** Returns whether {@code payments()} can be used. */
+  /** Returns whether the engine's {@code payments()} API is available. */
   private boolean hasLedger() {
     return model.tracks || (model.followsShop && model.rows.paid.isEmpty());
   }
@@ -172,7 +199,7 @@ final class PaymentRules {
     }
     if (c.type() == PaymentEvent.Type.REFUNDED
         && payment.has(PaymentEvent.Type.REFUND_FAILED, c.id())) {
-      return Text.line("order", order.id); // the failure has implied the refund
+      return Text.line("order", order.id); // the recorded failure already implied this refund
     }
     return changed(order, payment, true, true);
   }
@@ -237,7 +264,7 @@ final class PaymentRules {
     payment.modified = model.modified(payment.modified);
     if (order.is("PLACED") && before == 0 && !payment.isRefused && total >= due) {
       sendUntracked(order);
-      return paid(order, payment); // its earlier events take effect afterwards
+      return paid(order, payment); // earlier events of the payment take effect after this
     }
     return changed(order, payment, kept(order) != kept || releasable(order) > 0, true);
   }
@@ -252,7 +279,7 @@ final class PaymentRules {
         });
   }
 
-  /** Derives what follows from a new event. */
+  /** Updates the order and the balance after a new payment event. */
   private String changed(Order order, Ledger payment, boolean hasEvent, boolean isAccepted) {
     long released = releasable(order);
     if (released > 0) {
@@ -272,7 +299,7 @@ final class PaymentRules {
     return Text.line("order", order.id);
   }
 
-  /** Returns whether a placed order needs no more provider money. */
+  /** Returns whether an unpaid order needs no further provider payment. */
   boolean isCovered(Order order) {
     return order.is("PLACED") && (due(order) == 0 || entitled(order) == 0);
   }
@@ -280,7 +307,7 @@ final class PaymentRules {
   /**
    * Marks an order as paid.
    *
-   * @param last the payment whose event has completed it, or null
+   * @param last the payment whose event completed the order's payment, or null
    */
   String paid(Order order, Ledger last) {
     order.status = "PAID";
@@ -294,7 +321,7 @@ final class PaymentRules {
     return Text.line("order", order.id);
   }
 
-  /** Returns the sum of the open refunds of each order that has some. */
+  /** Returns a line with the total pending refunds of each order that has any. */
   List<String> owed() {
     return model.rows.orders.values().stream()
         .filter(order -> owed(order).signum() > 0)
@@ -321,7 +348,7 @@ final class PaymentRules {
     return sent;
   }
 
-  /** Returns the amounts that the shop shows for an order. */
+  /** Returns the expected result of {@link Call.FindMoney} for an order. */
   String money(Order order) {
     long returned = model.returned(order);
     boolean isOwed = order.is("CANCELLED") && order.reference != null;

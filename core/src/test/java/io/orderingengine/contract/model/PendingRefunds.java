@@ -5,21 +5,27 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The model's pending refunds of an order with one payment, and what its provider has refunded. */
+/**
+ * The model's pending refunds for an order with one payment, and the refunds that the provider has
+ * made for that order.
+ */
 final class PendingRefunds {
-  /** Oldest first. */
+  /** The pending refunds, oldest first. */
   final List<Pending> all = new ArrayList<>();
 
   /** The refunds that the provider has made, whether or not the engine has recorded them. */
   final List<Made> made = new ArrayList<>();
 
-  /** The refund whose attempt has an unknown outcome, or null. It may no longer be pending. */
+  /**
+   * The refund whose last attempt has an unknown outcome, or null. That refund may no longer be
+   * pending.
+   */
   Pending unknown;
 
-  /** When the first attempt with that unknown outcome began. */
+  /** The start time of the first attempt that left the outcome of {@link #unknown} open. */
   Instant unknownSince;
 
-  /** The refund whose failed attempt has or had the order's lease, or null. */
+  /** The refund whose failed attempt last took the order's lease, or null. */
   Pending leased;
 
   Instant leasedUntil = Instant.MIN;
@@ -28,7 +34,10 @@ final class PendingRefunds {
   static final class Pending {
     final long amount;
 
-    /** The idempotency key, numbered by its first use within the order; zero before that. */
+    /**
+     * The number of the idempotency key, counted per order by first use, or zero before the first
+     * attempt.
+     */
     int key;
 
     int attempts;
@@ -47,8 +56,9 @@ final class PendingRefunds {
   }
 
   /**
-   * Makes the sum equal to what is owed, and returns the refund that this adds, or null. The newest
-   * refund is withdrawn first, and one that may have been sent last.
+   * Adjusts the pending refunds so that they add up to {@code owed}, and returns the added refund,
+   * or null. Removes the newest refunds first, but keeps a refund that may have been sent for as
+   * long as possible.
    */
   Pending owe(long owed, Instant now) {
     List<Pending> kept = new ArrayList<>(all);
@@ -64,7 +74,7 @@ final class PendingRefunds {
     return rest;
   }
 
-  /** Replaces a refund by one without a key, which continues its attempts. */
+  /** Replaces a refund with a copy that has no idempotency key yet but keeps the attempt count. */
   Pending renew(Pending refund) {
     var renewed = new Pending(refund.amount);
     renewed.attempts = refund.attempts;
@@ -77,14 +87,17 @@ final class PendingRefunds {
     return all.stream().mapToLong(refund -> refund.amount).sum();
   }
 
-  /** Removes a refund that was paid, which resolves its attempt and ends its lease. */
+  /** Removes a paid refund, and clears its unknown outcome and its lease. */
   void paid(Pending refund) {
     all.remove(refund);
     unknown = unknown == refund ? null : unknown;
     leasedUntil = leased == refund ? Instant.MIN : leasedUntil;
   }
 
-  /** Returns the refund that the provider makes for a request, or has made under its key. */
+  /**
+   * Simulates the provider: makes a refund, or returns the earlier refund with the same idempotency
+   * key.
+   */
   Made make(Pending refund) {
     for (Made earlier : made) {
       if (earlier.key() == refund.key) {

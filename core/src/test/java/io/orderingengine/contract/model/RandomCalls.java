@@ -46,9 +46,9 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * A seeded sequence of calls: a small shop at first, then anything. Few users, options, keys and
- * external ids make them meet often; some of what is named does not exist, belongs to another user,
- * or is too large; a few arguments are bad.
+ * Generates a seeded sequence of calls that sets up a small shop and then acts at random. There are
+ * few users, options, keys and external ids, so that calls often collide. Some calls refer to
+ * missing entities or to another user's entities, and some have huge or invalid arguments.
  */
 final class RandomCalls {
   private static final int MAX_CALLS = 40;
@@ -57,10 +57,10 @@ final class RandomCalls {
   private final Random random;
   private final RandomPayments payments;
 
-  /** Whether most calls pay, return and cancel the same few orders. */
+  /** Whether most calls pay, refund and cancel the same few orders. */
   private final boolean isAboutMoney;
 
-  /** The odd value that {@link #odd} has just chosen. */
+  /** The edge-case value that {@link #odd} chose last. */
   private long rare;
 
   private RandomCalls(long seed) {
@@ -69,7 +69,7 @@ final class RandomCalls {
     isAboutMoney = random.nextBoolean();
   }
 
-  /** What most calls of a sequence are about. */
+  /** The feature that most calls of a sequence exercise. */
   enum Topic {
     ANYTHING,
     SENDING,
@@ -80,7 +80,7 @@ final class RandomCalls {
     }
   }
 
-  /** Every third sequence has shared refunds. */
+  /** Returns the sequence for a seed. Every third seed enables shared refunds. */
   static List<Call> of(long seed) {
     var random = new RandomCalls(seed);
     List<Call> calls =
@@ -234,7 +234,10 @@ final class RandomCalls {
         coupon == null ? null : expected);
   }
 
-  /** One of the amounts once in so many times, seldom an odd one, and mostly nothing. */
+  /**
+   * Returns one of {@code amounts} about once in {@code seldom} calls, very rarely a negative or
+   * huge amount, and zero otherwise.
+   */
   private long extra(int seldom, long... amounts) {
     if (random.nextInt(200) == 0) {
       return oneOf(-1, HUGE);
@@ -242,7 +245,10 @@ final class RandomCalls {
     return random.nextInt(seldom) == 0 ? oneOf(amounts) : 0;
   }
 
-  /** An order that is seldom rejected, and has a part of everything. */
+  /**
+   * Returns a call that places an order that is usually accepted, and often has charges, discounts,
+   * a fee and a partial balance payment.
+   */
   private Call placed() {
     List<Line> lines =
         Stream.iterate(1L, option -> option + 1)
@@ -256,7 +262,9 @@ final class RandomCalls {
         false, 1, lines, coupon, discount, null, null, null, fee, extra(2, 1, 2, 5, 50), key());
   }
 
-  /** An order with a coupon that was shipped and comes back. */
+  /**
+   * Returns calls that buy with a coupon, ship the order, refund its units and return the coupon.
+   */
   private static List<Call> returned() {
     List<Line> two = List.of(new Line(1, 2));
     return List.of(
@@ -334,7 +342,7 @@ final class RandomCalls {
     return new NewOption(price, odd(0, 1) ? rare : oneOf(4, 9, 20), externalId(), perCustomer);
   }
 
-  /** One of the first options, or seldom one that may not exist. */
+  /** Returns an option number up to {@code most}, or occasionally a number that may not exist. */
   private long option(int most) {
     return 1L + random.nextInt(odd() ? 9 : most);
   }
@@ -363,7 +371,9 @@ final class RandomCalls {
     return values[random.nextInt(values.length)];
   }
 
-  /** Whether something seldom happens now; if so, {@link #rare} is one of the values. */
+  /**
+   * Returns true about once in 16 calls, and then stores one of {@code values} in {@link #rare}.
+   */
   private boolean odd(long... values) {
     boolean now = random.nextInt(16) == 0;
     if (now && values.length > 0) {

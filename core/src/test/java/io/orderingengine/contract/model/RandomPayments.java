@@ -4,11 +4,14 @@ import io.orderingengine.payment.PaymentEvent;
 import java.util.List;
 import java.util.Random;
 
-/** Random reports of a provider. With few ids and amounts, they often repeat and conflict. */
+/**
+ * Generates random payment events. There are few ids and amounts, so that events often repeat or
+ * conflict.
+ */
 final class RandomPayments {
   static final List<String> REFERENCES = List.of("r0", "r1", "r2", "r3");
 
-  /** One such total fits into 64 bits, and two do not. */
+  /** An amount that fits in a {@code long}, but overflows when doubled. */
   static final long LARGE = Long.MAX_VALUE / 4 * 3;
 
   private static final long[] TOTALS = {0, 2, 2, 5, 5, 9, 9, 14, 14, 20, 30, 60, LARGE};
@@ -21,7 +24,7 @@ final class RandomPayments {
     this.random = random;
   }
 
-  /** Returns mostly the order's usual payment, and otherwise any. */
+  /** Returns a payment reference: usually the order's own, and sometimes a random one. */
   String reference(long order) {
     int any = random.nextInt(REFERENCES.size());
     return REFERENCES.get(random.nextInt(3) == 0 ? any : (int) (order % REFERENCES.size()));
@@ -40,7 +43,7 @@ final class RandomPayments {
     return new Call.Report(order, reference(order), amount(TOTALS));
   }
 
-  /** Returns the payment of the first order, and a chargeback. */
+  /** Returns calls that pay order 1 and then charge back that payment. */
   List<Call> chargeback() {
     return List.of(
         new Call.Confirm(1, "r1", null),

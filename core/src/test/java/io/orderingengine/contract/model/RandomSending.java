@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** A random sequence in which maintenance and an operator deal with the refunds of two orders. */
+/**
+ * Generates a random sequence in which maintenance and an operator process the refunds of two
+ * orders.
+ */
 final class RandomSending {
   private static final int MAX_STEPS = 24;
   private static final Response[] RESPONSES = Response.values();
@@ -54,13 +57,16 @@ final class RandomSending {
     }
   }
 
-  /** The operator first records the provider's latest refund, so that no refund is paid twice. */
+  /**
+   * Adds a manual refund. Records the provider's latest refund first, so that no refund is paid
+   * twice.
+   */
   private void payManually(long order) {
     calls.add(new Call.RefundWebhook(order, false));
     calls.add(new Call.ManualRefund(order, random.nextBoolean()));
   }
 
-  /** Adds runs of maintenance during which the provider always responds in one way. */
+  /** Adds several maintenance runs in which the provider always gives the same response. */
   private void send(int runs, long pauseSeconds) {
     Response response = RESPONSES[random.nextInt(RESPONSES.length)];
     for (int i = 0; i < runs; i++) {

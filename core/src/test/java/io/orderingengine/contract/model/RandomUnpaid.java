@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
 
-/** A random sequence in which unpaid orders change their coupons and have open payments. */
+/**
+ * Generates a random sequence that changes the coupons, deadlines and open payments of unpaid
+ * orders.
+ */
 final class RandomUnpaid {
   private static final int MAX_STEPS = 30;
   private static final Closing[] RESPONSES = Closing.values();
@@ -43,7 +46,7 @@ final class RandomUnpaid {
     return sequence.calls;
   }
 
-  /** Ada has the issued coupons 1 and 2, and Bob has 3. */
+  /** Sets up the shop. Ada gets issued coupons 1 and 2, and Bob gets issued coupon 3. */
   private void openShop() {
     calls.add(random.nextBoolean() ? new Call.FollowShop() : new Call.RememberRepayments());
     calls.add(new Call.Register("Ada", null, 500, null));

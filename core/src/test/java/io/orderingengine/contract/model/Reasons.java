@@ -16,7 +16,10 @@ import io.orderingengine.value.Rejection;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 
-/** Rejections in the model's words: the code and the facts, with numbers for ids. */
+/**
+ * Formats the engine's rejections as the model does: the code and the fields, with entity numbers
+ * in place of ids.
+ */
 final class Reasons {
   private final Numbers numbers;
 
@@ -24,13 +27,16 @@ final class Reasons {
     this.numbers = numbers;
   }
 
-  /** One of them names a plain id, whose kind only the call knows: it is left out. */
+  /**
+   * Formats a rejection. Omits the id in {@link ExternalIdTaken}, because it is a plain {@code
+   * long} whose entity kind is unknown here.
+   */
   String text(Rejection reason) {
     if (reason instanceof ExternalIdTaken taken) {
       return Text.no(reason.code(), taken.externalId());
     }
     if (reason instanceof AmountOutOfRange range && range.field().equals(Text.ORDER_MONEY)) {
-      return Text.no(reason.code(), range.field()); // a ledger reports the limit as the amount
+      return Text.no(reason.code(), range.field()); // omits the amount, which is only the limit
     }
     if (reason instanceof ConflictingPaymentEvent conflict) {
       PaymentEvent event = conflict.event();

@@ -28,14 +28,14 @@ import io.orderingengine.contract.model.Call.TopUp;
 import io.orderingengine.contract.model.Call.Withdraw;
 import io.orderingengine.contract.model.Numbers.Kind;
 
-/** What calls refer to: so that it is known whether one can be made before another has returned. */
+/** Determines whether a call can share a group commit with the calls before it. */
 final class References {
   private References() {}
 
   /**
-   * Whether a call is a read, or begins with one that the calls before it would change, or is
-   * decided twice, as an order of a limited option is, or frees a key that others can take only
-   * after its commit.
+   * Returns whether a call must run outside a group. That applies to queries, to commands that
+   * start with a query that earlier calls could affect, to commands that are evaluated twice (such
+   * as an order for a limited option), and to commands that free a unique key.
    */
   static boolean standsAlone(Call call, Numbers numbers) {
     return call instanceof Expire
@@ -55,7 +55,10 @@ final class References {
             && c.lines().stream().anyMatch(line -> numbers.isLimited(line.option())));
   }
 
-  /** Whether all that a call refers to has been made by a call that has returned. */
+  /**
+   * Returns whether every entity that a call refers to was created by a call that has already
+   * returned.
+   */
   static boolean areKnown(Call call, Numbers numbers) {
     if (call instanceof TopUp c) {
       return numbers.isKnown(Kind.USER, c.user());

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The model's rules of money that goes back. */
+/** The model's rules for refunds. */
 final class RefundRules {
   private final Model model;
   private final PaymentRules payments;
@@ -83,7 +83,7 @@ final class RefundRules {
     return order.is("PAID") || (order.is("PLACED") && model.isAccepted(order));
   }
 
-  /** Returns by how much a refund can lower the amount due of an unpaid order. */
+  /** Returns the most that a refund can deduct from an unpaid order's amount due. */
   private long deductible(Order order) {
     return order.is("PLACED") ? Math.min(payments.due(order), payments.entitled(order)) : 0;
   }
@@ -136,19 +136,22 @@ final class RefundRules {
     return grant(order, before, owed, deducted);
   }
 
-  /** Returns what the balance gets now that the refunds have grown from {@code before}. */
+  /**
+   * Returns the amount to credit to the balance after the order's total refunds have grown from
+   * {@code before}.
+   */
   private long toBalance(Order order, long before) {
     return points(order, model.returned(order))
         - points(order, before)
         + payments.releasable(order);
   }
 
-  /** Returns the balance's share of a sum of refunds. */
+  /** Returns the balance's share of an order's total refunds. */
   private long points(Order order, long returned) {
     return returned - model.outside(order, returned);
   }
 
-  /** Returns all that the balance has paid and not yet got back. */
+  /** Returns the amount that was paid from the balance and has not been refunded yet. */
   long rest(Order order) {
     return points(order, order.amount())
         - points(order, model.returned(order))
@@ -159,7 +162,10 @@ final class RefundRules {
     return order.user.balance > Long.MAX_VALUE - toBalance;
   }
 
-  /** Derives what follows from a refund, given the refunds and the amount owed before it. */
+  /**
+   * Applies the effects of a refund. {@code before} and {@code owed} are the order's total refunds
+   * and pending refunds before this refund.
+   */
   private String grant(Order order, long before, long owed, long deducted) {
     long amount = model.returned(order) - before;
     long toBalance = toBalance(order, before);
@@ -182,7 +188,10 @@ final class RefundRules {
         "refund", order.id, amount, reference, toBalance, deducted, toReturn, alreadyReturned);
   }
 
-  /** An order that only the balance has paid gets its entry even if nothing goes back. */
+  /**
+   * Credits a refund to the balance. An order that was paid only from the balance gets a history
+   * entry even if the amount is zero.
+   */
   void giveBack(Order order, long toBalance) {
     if (toBalance > 0 || (order.is("PAID") && order.reference == null)) {
       model.refund(order, toBalance);

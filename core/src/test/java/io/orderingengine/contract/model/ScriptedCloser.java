@@ -13,12 +13,17 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** A payment closer for one run of maintenance, which responds as it is told. Thread-safe. */
+/**
+ * A stub payment closer that returns a scripted response during one maintenance run. Thread-safe.
+ */
 final class ScriptedCloser implements PaymentCloser {
   static final Duration GRACE_PERIOD = Duration.ofHours(3);
   static final Duration CHECK_AGAIN = Duration.ofHours(4);
 
-  /** The backoff is not specified, so this time passes after each run that can fail. */
+  /**
+   * The time that the test skips after each run that can fail, because the exact backoff is
+   * unspecified.
+   */
   static final Duration LONGEST_BACKOFF = Duration.ofHours(1);
 
   final Queue<CloseRequest> requests = new ConcurrentLinkedQueue<>();
@@ -31,14 +36,17 @@ final class ScriptedCloser implements PaymentCloser {
     this.openPayments = openPayments;
   }
 
-  /** A paid payment fails if the engine cannot record it. */
+  /**
+   * Returns whether closing a payment can fail. A {@code PAID} response counts, because the engine
+   * may be unable to record the payment.
+   */
   static boolean canFail(Call.UseCloser script) {
     return script.response() == Closing.FAILS || script.response() == Closing.PAID;
   }
 
   /**
-   * Returns the response for an order. Several payments of one order are closed in any sequence, so
-   * they get only responses for which the sequence does not matter.
+   * Returns the response for an order's payments. If the order has several open payments, returns
+   * only responses that do not depend on the closing order, which is unspecified.
    */
   static Closing response(Call.UseCloser script, int openPayments) {
     boolean isScripted = openPayments == 1 || script.response() == Closing.FAILS;

@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A payment provider that honours idempotency keys, and responds as it is told. Not thread-safe.
+ * A fake payment provider that honours idempotency keys and returns a scripted response. Not
+ * thread-safe.
  */
 final class ScriptedProvider implements RefundHandler {
   static final Duration LEASE = Duration.ofMinutes(5);
@@ -30,7 +31,9 @@ final class ScriptedProvider implements RefundHandler {
   private final boolean listsEvents;
   private final Map<RefundRequest, PaymentEvent> refunds = new LinkedHashMap<>();
 
-  /** Has no stack trace, because the engine logs each of thousands of failures. */
+  /**
+   * An outage exception without a stack trace, because the engine logs thousands of these failures.
+   */
   private static final class Unavailable extends IOException {
     private static final long serialVersionUID = 1;
 

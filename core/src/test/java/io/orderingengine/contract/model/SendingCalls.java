@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongFunction;
 
-/** The calls about sending refunds, made on an engine. */
+/** Executes the calls for sending refunds on the real engine. */
 final class SendingCalls {
   private final OrderingEngine engine;
   private final Numbers numbers;
@@ -48,7 +48,8 @@ final class SendingCalls {
   }
 
   /**
-   * The requests are sorted by order, because the sequence of different orders is not specified.
+   * Runs the refund task once. Sorts the requests by order number, because the engine may process
+   * orders in any sequence.
    */
   private String run(Call.Response response) {
     provider.response = response;
@@ -67,7 +68,9 @@ final class SendingCalls {
     return numbers.number(Kind.ORDER, request.orderId().value());
   }
 
-  /** Numbers the keys of an order by their first use. */
+  /**
+   * Returns the number of a request's idempotency key. Each order's keys are numbered by first use.
+   */
   private int key(RefundRequest request) {
     return 1
         + provider.requests.stream()

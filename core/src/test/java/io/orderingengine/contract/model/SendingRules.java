@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * The model's rules for sending refunds, as {@code RefundHandler} and {@code Payments} describe
- * them. Each order has one payment.
+ * The model's rules for sending refunds, as documented in {@code RefundHandler} and {@code
+ * Payments}. Assumes that each order has one payment.
  */
 final class SendingRules {
   private final Model model;
   private final PaymentRules payments;
   private boolean listsEvents;
 
-  // the current run of maintenance
+  // The results of the current maintenance run.
   private final List<String> requests = new ArrayList<>();
   private int sent;
   private int failures;
@@ -49,7 +49,7 @@ final class SendingRules {
     return webhook((Call.RefundWebhook) call);
   }
 
-  /** Adapts the pending refunds to what is owed after a call. */
+  /** Adjusts every order's pending refunds to the amount owed. Runs after each call. */
   void updatePending() {
     if (model.rows.hasHandler) {
       model.rows.orders.values().forEach(this::updatePending);
@@ -88,7 +88,7 @@ final class SendingRules {
     }
   }
 
-  /** Returns the refund to try now, or null. An attempt with an unknown outcome comes first. */
+  /** Returns the refund to attempt now, or null. A refund with an unknown outcome has priority. */
   private Pending next(Order order) {
     return order.pending.isLeased(model.now)
         ? null
@@ -102,7 +102,7 @@ final class SendingRules {
     return refund.attempts >= model.maxAttempts();
   }
 
-  /** A failed listing counts as an attempt. */
+  /** Records a failure to list the provider's events, which counts as a failed refund attempt. */
   private void failListing(Pending refund) {
     refund.attempts++;
     failures++;
@@ -110,7 +110,8 @@ final class SendingRules {
   }
 
   /**
-   * An attempt with an unknown outcome blocks other refunds, and is repeated while its key lasts.
+   * Returns whether a refund can be sent now. A refund with an unknown outcome blocks the order's
+   * other refunds, and can be retried only until its idempotency key expires.
    */
   private boolean maySend(Order order, Pending refund) {
     Pending unknown = order.pending.unknown;
@@ -172,7 +173,8 @@ final class SendingRules {
   }
 
   /**
-   * Records a refund of the provider. After its failure, the next attempt continues the backoff.
+   * Records a provider's refund or its failure. After a failure, the replacement refund continues
+   * the previous backoff.
    */
   private void record(Order order, Made made, PaymentEvent.Type type) {
     Pending refund = made.refund();
@@ -213,7 +215,10 @@ final class SendingRules {
     return Text.line(kind, pending());
   }
 
-  /** An operator who retries a refund that needed one has looked up the unknown outcome. */
+  /**
+   * Applies an operator's retry. If the refund needed an operator, assumes that the operator has
+   * checked the unknown outcome with the provider.
+   */
   private void retry(Order order, Pending refund) {
     if (needsOperator(refund) && !order.pending.isLeased(model.now)) {
       order.pending.unknown = null;

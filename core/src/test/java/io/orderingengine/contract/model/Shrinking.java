@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Makes a failing sequence short: leaves out runs of calls, long ones first, as long as it still
- * fails (delta debugging, after Zeller and Hildebrandt 2002, without its complements).
+ * Shrinks a failing sequence by removing runs of calls, longest first, as long as the sequence
+ * still fails. This is delta debugging (Zeller and Hildebrandt, 2002) in a simplified form.
  */
 final class Shrinking {
   private Shrinking() {}

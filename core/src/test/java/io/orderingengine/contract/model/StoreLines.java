@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A store's rows as lines, to be compared with the model's. */
+/** Formats a store's rows as text lines, for comparison with the model's state. */
 final class StoreLines {
   private static final int CHUNK = 1_000;
   private static final Pattern PRODUCT = Pattern.compile("(\\d+):(-?\\d+)");
@@ -61,7 +61,9 @@ final class StoreLines {
     ModelRows.addSales(sales, lines);
   }
 
-  /** A write-off without a stock change is no entry of the history. */
+  /**
+   * Returns whether a row is a write-off that changed no stock. The stock history omits such rows.
+   */
   private static boolean onlyServesLaterCounts(Row row) {
     return row instanceof StockAdjustmentRow entry && entry.units() == 0 && entry.orderId() != null;
   }
@@ -253,7 +255,10 @@ final class StoreLines {
     return amount == null ? 0 : amount;
   }
 
-  /** Adds the sum of each order's open refunds, and a line for each payment that they exceed. */
+  /**
+   * Adds a line with each order's total pending refunds, and an error line for each pending refund
+   * that its payment cannot cover.
+   */
   private void readRepayments() {
     Map<String, Long> left = new HashMap<>();
     queries
@@ -276,7 +281,7 @@ final class StoreLines {
     lines.addAll(owed(owed));
   }
 
-  /** Returns a line for each order with the sum of its open refunds. */
+  /** Returns one line per order with the order's total pending refunds. */
   static List<String> owed(Map<Long, BigInteger> byOrder) {
     return byOrder.entrySet().stream()
         .map(sum -> Text.line("owed", sum.getKey(), sum.getValue()))

@@ -3,7 +3,7 @@ package io.orderingengine.contract.model;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** The words in which the model and the engine are compared. */
+/** The text format in which the results and rows of the model and the engine are compared. */
 final class Text {
   static final String BAD = "bad argument";
   static final String OFF = "off";
@@ -13,7 +13,7 @@ final class Text {
 
   private Text() {}
 
-  /** A refusal with its facts. */
+  /** Formats a rejection from its code and fields. */
   static String no(String code, Object... facts) {
     return NO + line(code, facts);
   }
@@ -22,7 +22,7 @@ final class Text {
     return !answer.startsWith(NO) && !answer.equals(BAD);
   }
 
-  /** A row, or an entry. */
+  /** Formats a row or a result as its kind followed by its values, with "-" for null. */
   static String line(String what, Object... facts) {
     return what
         + Arrays.stream(facts)

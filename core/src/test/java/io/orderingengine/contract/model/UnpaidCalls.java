@@ -16,7 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The calls that change or expire unpaid orders, made on an engine. */
+/** Executes the calls that change or expire unpaid orders on the real engine. */
 final class UnpaidCalls {
   private final OrderingEngine engine;
   private final ContractClock clock;

@@ -5,7 +5,7 @@ import io.orderingengine.contract.model.ModelRows.Order;
 import java.time.Instant;
 import java.util.Arrays;
 
-/** The model's rules of changing the coupon or the deadline of an order that awaits payment. */
+/** The model's rules for changing the coupon or the deadline of an order that awaits payment. */
 final class UnpaidRules {
   private final Model model;
   private final CartRules carts;
@@ -51,7 +51,10 @@ final class UnpaidRules {
     return payments.isCovered(order) ? payments.paid(order, null) : Text.line("order", order.id);
   }
 
-  /** A coupon can make the order paid, so its repeat is accepted for a paid order too. */
+  /**
+   * Returns whether the order already has the requested coupon state. Applying the same coupon
+   * again succeeds even on a paid order, because the coupon itself may have completed the payment.
+   */
   private static boolean isRepeat(Order order, Long coupon) {
     return coupon == null
         ? order.issued == null && order.awaitsPayment()

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The model's rules of users and their balances. */
+/** The model's rules for users and their balances. */
 final class UserRules {
   private final Model model;
 

@@ -1,2 +1,2 @@
-/** A simple model of the rules, and random calls that compare the engine with it. */
+/** Model-based tests, which compare the engine with a simple reference model on random calls. */
 package io.orderingengine.contract.model;
