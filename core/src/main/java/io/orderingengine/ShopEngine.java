@@ -22,8 +22,8 @@ import io.orderingengine.internal.OrderExpiry;
 import io.orderingengine.internal.ShopSettings;
 import io.orderingengine.internal.ShopTracking;
 import io.orderingengine.internal.UnsentRefunds;
-import io.orderingengine.internal.audit.Audit;
-import io.orderingengine.internal.command.order.RefundTracking;
+import io.orderingengine.internal.audit.StoreAuditor;
+import io.orderingengine.internal.command.order.RefundTrackingMode;
 import io.orderingengine.internal.delivery.Outbox;
 import io.orderingengine.internal.execution.CommandContext;
 import io.orderingengine.internal.execution.DirectExecution;
@@ -39,7 +39,7 @@ import io.orderingengine.internal.legacy.LegacyConfirmations;
 import io.orderingengine.internal.legacy.LegacyRepayments;
 import io.orderingengine.internal.maintenance.ShopMaintenanceWork;
 import io.orderingengine.internal.sales.SalesLedger;
-import io.orderingengine.internal.sales.SoldUnits;
+import io.orderingengine.internal.sales.SalesRecorder;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Repayments;
 import io.orderingengine.payment.Payments;
@@ -82,7 +82,7 @@ final class ShopEngine implements OrderingEngine {
     InstantSource clock = () -> Require.now("the clock's time", given.instant());
     var ids = new IdBlocks();
     var retry = new Retry(timeout);
-    SoldUnits sold = settings.bestSellers ? new SoldUnits(clock.instant()) : null;
+    SalesRecorder sold = settings.bestSellers ? new SalesRecorder(clock.instant()) : null;
     executor =
         new ReliableExecutor(
             settings.executor == null ? DefaultExecutor.get() : settings.executor, timeout);
@@ -97,7 +97,7 @@ final class ShopEngine implements OrderingEngine {
     coupons = new EngineCoupons(gateway);
     balances = new EngineBalances(gateway);
     Runnable startTracking =
-        () -> ShopSettings.turnOn(RefundTracking.setting(clock.instant()), store);
+        () -> ShopSettings.turnOn(RefundTrackingMode.setting(clock.instant()), store);
     tracking = new ShopTracking(gateway, settings.repayments, startTracking);
     var calls = new OrderCalls(gateway, tracking);
     orders =
@@ -130,7 +130,7 @@ final class ShopEngine implements OrderingEngine {
                 bestSellers),
             tasks);
     payments.afterRetry(() -> maintenance.wake(MaintenanceTask.REFUNDS));
-    if (tracking.mode() == RefundTracking.ON) {
+    if (tracking.mode() == RefundTrackingMode.ON) {
       startTracking.run();
     }
     tasks.whenRefundHandlerIsSet(tracking::onRefundHandler);
@@ -230,7 +230,7 @@ final class ShopEngine implements OrderingEngine {
   @Override
   public AuditReport audit(DoubleConsumer progress) {
     Require.present("progress", progress);
-    return gateway.outside("an audit", () -> Audit.of(store, progress));
+    return gateway.outside("an audit", () -> StoreAuditor.of(store, progress));
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.catalog.BestSeller;
-import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.internal.sales.SalesLedger;
 import io.orderingengine.internal.sales.SalesLedger.Sales;
 import io.orderingengine.spi.SalesRow;
@@ -117,7 +117,7 @@ public final class BestSellers {
   /** Leaves out a product that somebody has deleted. */
   private static Stream<BestSeller> bestSeller(long product, long units, StoreQueries queries) {
     return Stream.ofNullable(queries.product(product))
-        .map(rows -> new BestSeller(FromRows.product(rows), units));
+        .map(rows -> new BestSeller(RowConverter.product(rows), units));
   }
 
   private void keep(Question question, Answer answer) {

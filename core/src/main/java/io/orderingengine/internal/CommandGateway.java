@@ -3,12 +3,12 @@ package io.orderingengine.internal;
 import io.orderingengine.check.Require;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.internal.command.Command;
+import io.orderingengine.internal.command.CommandLookup;
+import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.command.KeyedCommand;
-import io.orderingengine.internal.command.LookUpAgain;
-import io.orderingengine.internal.command.Lookup;
-import io.orderingengine.internal.command.NotFound;
-import io.orderingengine.internal.command.RepeatableCommand;
-import io.orderingengine.internal.command.order.KnownOrder;
+import io.orderingengine.internal.command.NotFoundCommand;
+import io.orderingengine.internal.command.RepeatLookupCommand;
+import io.orderingengine.internal.command.order.PrefetchedOrder;
 import io.orderingengine.internal.execution.CommandContext;
 import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.internal.execution.Execution;
@@ -95,15 +95,15 @@ public final class CommandGateway {
                 : execution().run(command, deadline));
   }
 
-  public <T> Outcome<T> run(Lookup<T> lookup) {
+  public <T> Outcome<T> run(CommandLookup<T> lookup) {
     Deadline deadline = deadline();
     Command<T> command = read(lookup::command, deadline);
-    boolean mayBeNewer = command instanceof NotFound && isJoined();
-    return run(mayBeNewer ? new LookUpAgain<>(command.kind(), lookup) : command, deadline);
+    boolean mayBeNewer = command instanceof NotFoundCommand && isJoined();
+    return run(mayBeNewer ? new RepeatLookupCommand<>(command.kind(), lookup) : command, deadline);
   }
 
   /** Looks up an order for a command. Calls that share their commits share this query too. */
-  @Nullable KnownOrder lookUp(long orderId, boolean needsLedger, StoreQueries queries) {
+  @Nullable PrefetchedOrder lookUp(long orderId, boolean needsLedger, StoreQueries queries) {
     return own instanceof GroupedExecution && !isJoined()
         ? lookups.find(orderId, needsLedger, queries)
         : OrderLookups.findAlone(orderId, needsLedger, queries);
@@ -115,7 +115,7 @@ public final class CommandGateway {
     return joined == null ? own : joining.apply(context.in(joined));
   }
 
-  <T> Outcome<T> run(RepeatableCommand<T> command, String key) {
+  <T> Outcome<T> run(IdempotentCommand<T> command, String key) {
     return run(new KeyedCommand<>(command, key));
   }
 
@@ -139,12 +139,12 @@ public final class CommandGateway {
     }
   }
 
-  <T> CompletionStage<Outcome<T>> submit(RepeatableCommand<T> command, String key) {
+  <T> CompletionStage<Outcome<T>> submit(IdempotentCommand<T> command, String key) {
     return submit(new KeyedCommand<>(command, key));
   }
 
   /** Looks the rows up on the executor; no thread blocks during the command. */
-  <T> CompletionStage<Outcome<T>> submit(Lookup<T> lookup) {
+  <T> CompletionStage<Outcome<T>> submit(CommandLookup<T> lookup) {
     requireAsync();
     return CompletableFuture.supplyAsync(
             () -> {

@@ -3,7 +3,7 @@ package io.orderingengine.internal;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.internal.command.coupon.ChangeCouponEnd;
-import io.orderingengine.internal.command.coupon.ChangeExpiry;
+import io.orderingengine.internal.command.coupon.UpdateIssuedCouponExpiry;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.Table;
@@ -64,7 +64,8 @@ final class CouponEnds {
           gateway.readLatest(
               queries -> queries.issuedCouponsOf(coupon.id(), after, CHUNK), gateway.deadline());
       boolean areLast = issued.size() < CHUNK;
-      boolean isCurrent = gateway.run(new ChangeExpiry(coupon, issued, areLast)).orElseThrow();
+      boolean isCurrent =
+          gateway.run(new UpdateIssuedCouponExpiry(coupon, issued, areLast)).orElseThrow();
       isDone = areLast || !isCurrent;
       last = areLast ? null : issued.get(CHUNK - 1);
     }

@@ -5,9 +5,9 @@ import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.Balances;
 import io.orderingengine.balance.StatementLine;
 import io.orderingengine.check.Require;
-import io.orderingengine.internal.command.FromRows;
-import io.orderingengine.internal.command.user.MoveBalance;
-import io.orderingengine.internal.command.user.MoveBalance.Direction;
+import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.command.user.ChangeBalance;
+import io.orderingengine.internal.command.user.ChangeBalance.Direction;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -55,16 +55,17 @@ public final class EngineBalances implements Balances {
     return gateway.run(moving(userId, amount, Direction.OUT), Require.key(key));
   }
 
-  private MoveBalance moving(UserId userId, Money amount, Direction direction) {
+  private ChangeBalance moving(UserId userId, Money amount, Direction direction) {
     Require.present("userId", userId);
     Require.positive("amount", Require.present("amount", amount).amount());
-    return new MoveBalance(userId, amount, direction, reason);
+    return new ChangeBalance(userId, amount, direction, reason);
   }
 
   @Override
   public Optional<Balance> find(UserId userId) {
     Require.present("userId", userId);
-    return gateway.find(queries -> queries.find(Table.BALANCES, userId.value()), FromRows::balance);
+    return gateway.find(
+        queries -> queries.find(Table.BALANCES, userId.value()), RowConverter::balance);
   }
 
   @Override
@@ -74,7 +75,7 @@ public final class EngineBalances implements Balances {
         request,
         (queries, keyset) -> queries.balanceHistory(userId.value(), keyset),
         CommandGateway::position,
-        FromRows::balanceEntry);
+        RowConverter::balanceEntry);
   }
 
   @Override

@@ -13,16 +13,16 @@ import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.check.Require;
 import io.orderingengine.exception.InvalidArgumentException;
-import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.internal.command.catalog.AddOption;
 import io.orderingengine.internal.command.catalog.AddProduct;
 import io.orderingengine.internal.command.catalog.AdjustStock;
 import io.orderingengine.internal.command.catalog.ChangePrice;
-import io.orderingengine.internal.command.catalog.LimitOptions;
 import io.orderingengine.internal.command.catalog.RenameOption;
 import io.orderingengine.internal.command.catalog.RenameProduct;
 import io.orderingengine.internal.command.catalog.SetForSale;
-import io.orderingengine.internal.command.catalog.Stock;
+import io.orderingengine.internal.command.catalog.SetPurchaseLimit;
+import io.orderingengine.internal.command.catalog.StockEditor;
 import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.internal.sales.SalesLedger;
 import io.orderingengine.spi.OrderItemRow;
@@ -149,12 +149,12 @@ public final class EngineCatalog implements Catalog {
   public Outcome<List<ProductOption>> limitPerCustomer(
       Collection<ProductOptionId> options, long units) {
     Require.within(1, NewProductOption.MAX_STOCK, "units", units);
-    return gateway.run(new LimitOptions(sorted(options), units));
+    return gateway.run(new SetPurchaseLimit(sorted(options), units));
   }
 
   @Override
   public Outcome<List<ProductOption>> liftLimit(Collection<ProductOptionId> options) {
-    return gateway.run(new LimitOptions(sorted(options), null));
+    return gateway.run(new SetPurchaseLimit(sorted(options), null));
   }
 
   private static List<ProductOptionId> sorted(Collection<ProductOptionId> options) {
@@ -238,7 +238,7 @@ public final class EngineCatalog implements Catalog {
   @Override
   public Optional<StockLevel> stockLevel(ProductOptionId id) {
     Require.present("id", id);
-    return gateway.find(queries -> queries.stock(id.value()), Stock::level);
+    return gateway.find(queries -> queries.stock(id.value()), StockEditor::level);
   }
 
   private AdjustStock counted(ProductOptionId id, long units, @Nullable Long expected) {
@@ -260,15 +260,15 @@ public final class EngineCatalog implements Catalog {
         CommandGateway::position,
         rows ->
             rows.stream()
-                .filter(row -> !Stock.isOnlyWriteOff(row))
+                .filter(row -> !StockEditor.isOnlyWriteOff(row))
                 .map(EngineCatalog::stockEntry)
                 .toList());
   }
 
   private static StockEntry stockEntry(Row row) {
     return row instanceof OrderItemRow item
-        ? FromRows.stockEntry(item)
-        : FromRows.stockEntry((StockAdjustmentRow) row);
+        ? RowConverter.stockEntry(item)
+        : RowConverter.stockEntry((StockAdjustmentRow) row);
   }
 
   @Override
@@ -285,14 +285,14 @@ public final class EngineCatalog implements Catalog {
   @Override
   public Optional<Product> find(ProductId id) {
     Require.present("id", id);
-    return gateway.find(queries -> queries.product(id.value()), FromRows::product);
+    return gateway.find(queries -> queries.product(id.value()), RowConverter::product);
   }
 
   @Override
   public Optional<ProductOption> findOption(ProductOptionId id) {
     Require.present("id", id);
     return gateway.find(
-        queries -> queries.find(Table.PRODUCT_OPTIONS, id.value()), FromRows::productOption);
+        queries -> queries.find(Table.PRODUCT_OPTIONS, id.value()), RowConverter::productOption);
   }
 
   @Override
@@ -306,7 +306,7 @@ public final class EngineCatalog implements Catalog {
     for (ProductOptionId id : ids) {
       ProductOptionRow row = rows.get(id.value());
       if (row != null) {
-        found.put(id, FromRows.productOption(row));
+        found.put(id, RowConverter.productOption(row));
       }
     }
     return Collections.unmodifiableMap(found);
@@ -320,7 +320,7 @@ public final class EngineCatalog implements Catalog {
 
   @Override
   public Optional<ProductOption> findOptionByExternalId(String externalId) {
-    return gateway.findByExternalId(Table.PRODUCT_OPTIONS, externalId, FromRows::productOption);
+    return gateway.findByExternalId(Table.PRODUCT_OPTIONS, externalId, RowConverter::productOption);
   }
 
   @Override
@@ -329,14 +329,14 @@ public final class EngineCatalog implements Catalog {
         request,
         StoreQueries::products,
         rows -> CommandGateway.position(rows.product()),
-        FromRows::product);
+        RowConverter::product);
   }
 
   @Override
   public List<BestSeller> bestSellers(Duration window, int limit) {
     Require.within(1, MAX_BEST_SELLERS, "limit", limit);
     Require.present("window", window);
-    if (window.compareTo(SHORTEST_WINDOW) < 0 || window.compareTo(SalesLedger.LONGEST) > 0) {
+    if (window.compareTo(SHORTEST_WINDOW) < 0 || window.compareTo(SalesLedger.MAX_WINDOW) > 0) {
       throw new InvalidArgumentException(
           "window", window, "must be between 1 hour and 62 days, but was " + window);
     }
@@ -348,7 +348,7 @@ public final class EngineCatalog implements Catalog {
     Require.within(1, MAX_BEST_SELLERS, "limit", limit);
     Instant begin = Require.time("from", from);
     Instant end = Require.time("until", until);
-    if (begin.isBefore(gateway.now().minus(SalesLedger.LONGEST))) {
+    if (begin.isBefore(gateway.now().minus(SalesLedger.MAX_WINDOW))) {
       throw new InvalidArgumentException(
           "from", from, "must be at most 62 days ago, but was " + from);
     }

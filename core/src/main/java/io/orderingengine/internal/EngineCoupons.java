@@ -10,9 +10,9 @@ import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.StoreConflictException;
-import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.command.coupon.ChangeCouponQuantity;
 import io.orderingengine.internal.command.coupon.CreateCoupon;
-import io.orderingengine.internal.command.coupon.ExtendCoupon;
 import io.orderingengine.internal.command.coupon.IssueCoupon;
 import io.orderingengine.internal.command.coupon.RenameCoupon;
 import io.orderingengine.spi.CouponRow;
@@ -89,12 +89,12 @@ public final class EngineCoupons implements Coupons {
     return gateway.run(extending(id, coupons), Require.key(key));
   }
 
-  private static ExtendCoupon extending(CouponId id, long coupons) {
+  private static ChangeCouponQuantity extending(CouponId id, long coupons) {
     Require.present("id", id);
     if (coupons == 0) {
       throw new InvalidArgumentException("coupons", coupons, "must not be 0");
     }
-    return new ExtendCoupon(id, coupons);
+    return new ChangeCouponQuantity(id, coupons);
   }
 
   @Override
@@ -118,7 +118,7 @@ public final class EngineCoupons implements Coupons {
   @Override
   public Optional<Coupon> find(CouponId id) {
     Require.present("id", id);
-    return gateway.find(queries -> queries.find(Table.COUPONS, id.value()), FromRows::coupon);
+    return gateway.find(queries -> queries.find(Table.COUPONS, id.value()), RowConverter::coupon);
   }
 
   @Override
@@ -129,18 +129,19 @@ public final class EngineCoupons implements Coupons {
 
   @Override
   public Optional<IssuedCoupon> findIssued(CouponId couponId, UserId userId) {
-    UniqueKey<IssuedCouponRow> key = issuing(couponId, userId).held();
+    UniqueKey<IssuedCouponRow> key = issuing(couponId, userId).issuedCouponKey();
     return gateway.find(queries -> queries.find(key), this::withTerms);
   }
 
   @Override
   public Optional<Coupon> findByExternalId(String externalId) {
-    return gateway.findByExternalId(Table.COUPONS, externalId, FromRows::coupon);
+    return gateway.findByExternalId(Table.COUPONS, externalId, RowConverter::coupon);
   }
 
   @Override
   public Page<Coupon> page(PageRequest request) {
-    return gateway.page(request, StoreQueries::coupons, CommandGateway::position, FromRows::coupon);
+    return gateway.page(
+        request, StoreQueries::coupons, CommandGateway::position, RowConverter::coupon);
   }
 
   @Override
@@ -201,7 +202,7 @@ public final class EngineCoupons implements Coupons {
       if (coupon == null) {
         throw missing(row);
       }
-      issued.add(FromRows.issuedCoupon(row, coupon, now));
+      issued.add(RowConverter.issuedCoupon(row, coupon, now));
     }
     return issued;
   }

@@ -1,9 +1,9 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
-import io.orderingengine.internal.command.order.ChangeOptions;
+import io.orderingengine.internal.command.order.OrderChangeOptions;
+import io.orderingengine.internal.command.order.OrderConverter;
 import io.orderingengine.internal.command.order.OrderOperation;
-import io.orderingengine.internal.command.order.OrderViews;
 import io.orderingengine.internal.command.order.PlaceOrder;
 import io.orderingengine.internal.history.OrderHistories;
 import io.orderingengine.order.Checkout;
@@ -196,7 +196,7 @@ public final class EngineOrders extends OrderAccess implements Orders {
           OrderRows order = queries.order(id);
           return order == null
               ? List.of()
-              : OrderViews.shipments(order.shipmentItems(queries::shipmentItems));
+              : OrderConverter.shipments(order.shipmentItems(queries::shipmentItems));
         });
   }
 
@@ -285,7 +285,7 @@ public final class EngineOrders extends OrderAccess implements Orders {
     return with(calls.options().withoutRestocking());
   }
 
-  private Orders with(ChangeOptions options) {
+  private Orders with(OrderChangeOptions options) {
     return new EngineOrders(calls.with(options), confirmations, unpaidFor, sharesRefunds);
   }
 

@@ -1,11 +1,11 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
-import io.orderingengine.internal.command.ledger.LedgerViews;
+import io.orderingengine.internal.command.ledger.LedgerConverter;
 import io.orderingengine.internal.command.ledger.StoredLedger;
-import io.orderingengine.internal.command.order.ChangeOptions;
-import io.orderingengine.internal.command.order.KnownOrder;
+import io.orderingengine.internal.command.order.OrderChangeOptions;
 import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.internal.command.order.PrefetchedOrder;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
@@ -71,7 +71,7 @@ public final class EnginePayments implements Payments {
     return gateway.read(
         queries ->
             Stream.ofNullable(queries.find(Table.ORDERS, id))
-                .flatMap(order -> KnownOrder.openPayments(order, queries).stream())
+                .flatMap(order -> PrefetchedOrder.openPayments(order, queries).stream())
                 .map(OpenPaymentRow::reference)
                 .toList());
   }
@@ -86,7 +86,9 @@ public final class EnginePayments implements Payments {
     return gateway.read(
         queries -> {
           OrderRows order = queries.order(id);
-          return order == null ? List.of() : LedgerViews.history(StoredLedger.read(order, queries));
+          return order == null
+              ? List.of()
+              : LedgerConverter.history(StoredLedger.read(order, queries));
         });
   }
 
@@ -94,7 +96,7 @@ public final class EnginePayments implements Payments {
   public List<PendingRefund> pendingRefunds(OrderId orderId) {
     long id = Require.present("orderId", orderId).value();
     tracking.requireOn();
-    return LedgerViews.pendingRefunds(
+    return LedgerConverter.pendingRefunds(
         gateway.read(queries -> queries.repayments(id)), gateway.now());
   }
 
@@ -105,7 +107,7 @@ public final class EnginePayments implements Payments {
         request,
         StoreQueries::dueRepayments,
         CommandGateway::position,
-        row -> LedgerViews.pendingRefund(row, gateway.now()));
+        row -> LedgerConverter.pendingRefund(row, gateway.now()));
   }
 
   @Deprecated
@@ -134,7 +136,7 @@ public final class EnginePayments implements Payments {
         "sending refunds",
         () -> {
           tracking.start();
-          EnginePayments plain = with(ChangeOptions.NONE);
+          EnginePayments plain = with(OrderChangeOptions.NONE);
           return new RefundSender(plain.calls, plain, handler, onSent, onFailure)
               .send(max, isStopped);
         });
@@ -167,7 +169,7 @@ public final class EnginePayments implements Payments {
     return with(calls.options().withReason(reason));
   }
 
-  private EnginePayments with(ChangeOptions options) {
+  private EnginePayments with(OrderChangeOptions options) {
     var view = new EnginePayments(calls.with(options));
     view.afterRetry = afterRetry;
     return view;

@@ -4,8 +4,8 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.check.Require;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.exception.InvalidArgumentException;
-import io.orderingengine.internal.command.ledger.Attempts;
-import io.orderingengine.internal.command.ledger.LedgerViews;
+import io.orderingengine.internal.command.ledger.LedgerConverter;
+import io.orderingengine.internal.command.ledger.RefundRetryState;
 import io.orderingengine.internal.history.TotalsQuery;
 import io.orderingengine.order.Order;
 import io.orderingengine.payment.PendingRefund;
@@ -79,9 +79,9 @@ public record EngineReports(OrderCalls calls, Duration grace) implements Reports
     return gateway()
         .page(
             request,
-            (queries, keyset) -> queries.stuckRepayments(old, Attempts.MAX, keyset),
+            (queries, keyset) -> queries.stuckRepayments(old, RefundRetryState.MAX, keyset),
             CommandGateway::position,
-            row -> LedgerViews.pendingRefund(row, now));
+            row -> LedgerConverter.pendingRefund(row, now));
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
-import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.internal.command.user.ChangeUser;
 import io.orderingengine.internal.command.user.RegisterUser;
 import io.orderingengine.spi.Table;
@@ -56,12 +56,12 @@ public final class EngineUsers implements Users {
   @Override
   public Optional<User> find(UserId id) {
     Require.present("id", id);
-    return gateway.find(queries -> queries.find(Table.USERS, id.value()), FromRows::user);
+    return gateway.find(queries -> queries.find(Table.USERS, id.value()), RowConverter::user);
   }
 
   @Override
   public Optional<User> findByExternalId(String externalId) {
-    return gateway.findByExternalId(Table.USERS, externalId, FromRows::user);
+    return gateway.findByExternalId(Table.USERS, externalId, RowConverter::user);
   }
 
   @Deprecated
@@ -75,7 +75,7 @@ public final class EngineUsers implements Users {
     Require.text("text", text, Require.TEXT);
     Require.within(1, PageRequest.MAX_SIZE, "limit", limit);
     return gateway.read(queries -> queries.users(text, limit)).stream()
-        .map(FromRows::user)
+        .map(RowConverter::user)
         .toList();
   }
 }

@@ -1,16 +1,16 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
+import io.orderingengine.internal.command.CommandLookup;
 import io.orderingengine.internal.command.KeyedCommand;
-import io.orderingengine.internal.command.Lookup;
-import io.orderingengine.internal.command.NotFound;
-import io.orderingengine.internal.command.order.ChangeOptions;
-import io.orderingengine.internal.command.order.KnownOrder;
+import io.orderingengine.internal.command.NotFoundCommand;
+import io.orderingengine.internal.command.order.OrderChangeOptions;
 import io.orderingengine.internal.command.order.OrderCommand;
+import io.orderingengine.internal.command.order.OrderConverter;
 import io.orderingengine.internal.command.order.OrderFacts;
 import io.orderingengine.internal.command.order.OrderOperation;
-import io.orderingengine.internal.command.order.OrderViews;
-import io.orderingengine.internal.command.order.RefundTracking;
+import io.orderingengine.internal.command.order.PrefetchedOrder;
+import io.orderingengine.internal.command.order.RefundTrackingMode;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
@@ -37,17 +37,17 @@ public record OrderCalls(
     CommandGateway gateway,
     ShopTracking shopTracking,
     @Nullable UserId caller,
-    ChangeOptions options) {
+    OrderChangeOptions options) {
   /** Creates the calls of the shop. */
   public OrderCalls(CommandGateway gateway, ShopTracking shopTracking) {
-    this(gateway, shopTracking, null, ChangeOptions.NONE);
+    this(gateway, shopTracking, null, OrderChangeOptions.NONE);
   }
 
-  public RefundTracking tracking() {
+  public RefundTrackingMode tracking() {
     return shopTracking.mode();
   }
 
-  OrderCalls with(ChangeOptions others) {
+  OrderCalls with(OrderChangeOptions others) {
     return new OrderCalls(gateway, shopTracking, caller, others);
   }
 
@@ -68,12 +68,12 @@ public record OrderCalls(
       Function<StoreQueries, Optional<Long>> owner,
       Rejection notFound,
       OrderOperation<T> operation) {
-    Lookup<T> lookup =
+    CommandLookup<T> lookup =
         queries ->
             owner
                 .apply(queries)
                 .map(id -> lookup(OrderId.of(id), operation, null).command(queries))
-                .orElseGet(() -> new NotFound<>(operation.kind(), notFound, null));
+                .orElseGet(() -> new NotFoundCommand<>(operation.kind(), notFound, null));
     return gateway.run(lookup);
   }
 
@@ -83,12 +83,12 @@ public record OrderCalls(
         Optional.ofNullable(queries.find(Table.REPAYMENTS, id)).map(RepaymentRow::orderId);
   }
 
-  <T> Lookup<T> lookup(OrderId orderId, OrderOperation<T> operation, @Nullable String key) {
+  <T> CommandLookup<T> lookup(OrderId orderId, OrderOperation<T> operation, @Nullable String key) {
     Require.present("orderId", orderId);
     return queries -> {
-      KnownOrder known = gateway.lookUp(orderId.value(), operation.needsLedger(), queries);
+      PrefetchedOrder known = gateway.lookUp(orderId.value(), operation.needsLedger(), queries);
       if (known == null || !isVisible(known.rows())) {
-        return new NotFound<>(
+        return new NotFoundCommand<>(
             operation.kind(),
             new OrderNotFound(orderId),
             key == null ? null : Table.COMMAND_KEYS.key(scope(), operation.kind(), key));
@@ -104,7 +104,7 @@ public record OrderCalls(
         queries ->
             id.apply(queries)
                 .map(found -> visible(found, queries))
-                .map(rows -> OrderViews.order(rows, tracking(), queries)));
+                .map(rows -> OrderConverter.order(rows, tracking(), queries)));
   }
 
   Page<Order> page(PageRequest request, CommandGateway.PageQuery<OrderRows> query) {
@@ -115,7 +115,8 @@ public record OrderCalls(
   Page<Order> pageOfFacts(PageRequest request, CommandGateway.PageQuery<OrderFacts> query) {
     return gateway.page(
         request,
-        (queries, keyset) -> OrderViews.orders(query.rows(queries, keyset), tracking(), queries),
+        (queries, keyset) ->
+            OrderConverter.orders(query.rows(queries, keyset), tracking(), queries),
         order -> new Position(order.createdAt(), order.id().value()),
         Function.identity());
   }

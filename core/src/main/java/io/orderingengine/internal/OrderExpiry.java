@@ -2,7 +2,7 @@ package io.orderingengine.internal;
 
 import io.orderingengine.check.Echo;
 import io.orderingengine.internal.command.order.ExpireOrders;
-import io.orderingengine.internal.command.order.KnownOrder;
+import io.orderingengine.internal.command.order.PrefetchedOrder;
 import io.orderingengine.spi.StoreQueries;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -75,13 +75,13 @@ public final class OrderExpiry {
   private int expireAtOnce(int most, Set<Long> broken) {
     int expired = 0;
     for (int look = 0; look < MAX_LOOKS && expired == 0; look++) {
-      List<KnownOrder> over =
+      List<PrefetchedOrder> over =
           gateway.read(queries -> over(most, broken, queries), gateway.deadline());
       if (over.isEmpty()) {
         return 0;
       }
       for (int done = 0; done < over.size(); ) {
-        List<KnownOrder> batch = first(over.subList(done, over.size()));
+        List<PrefetchedOrder> batch = first(over.subList(done, over.size()));
         done += batch.size();
         ExpireOrders.Result result =
             gateway.run(new ExpireOrders(batch, calls.tracking(), grace)).orElseThrow();
@@ -93,18 +93,18 @@ public final class OrderExpiry {
   }
 
   /** Returns expired orders, except those that cannot be cancelled. */
-  private List<KnownOrder> over(int most, Set<Long> broken, StoreQueries queries) {
+  private List<PrefetchedOrder> over(int most, Set<Long> broken, StoreQueries queries) {
     Instant now = gateway.now();
     Instant withOpenPayments = Collections.max(List.of(Instant.EPOCH, now.minus(grace)));
     return queries.expiredOrders(now, withOpenPayments, most + broken.size()).stream()
         .filter(order -> !broken.contains(order.order().id()))
         .limit(most)
-        .map(order -> KnownOrder.of(order, false, queries))
+        .map(order -> PrefetchedOrder.of(order, false, queries))
         .toList();
   }
 
   /** The first of these orders, as many as one commit can cancel. */
-  private static List<KnownOrder> first(List<KnownOrder> orders) {
+  private static List<PrefetchedOrder> first(List<PrefetchedOrder> orders) {
     int count = 1;
     int items = items(orders.get(0));
     while (count < orders.size() && items <= MAX_ITEMS - items(orders.get(count))) {
@@ -113,7 +113,7 @@ public final class OrderExpiry {
     return orders.subList(0, count);
   }
 
-  private static int items(KnownOrder order) {
+  private static int items(PrefetchedOrder order) {
     return order.rows().items().size();
   }
 }

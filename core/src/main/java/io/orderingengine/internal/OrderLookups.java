@@ -1,6 +1,6 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.internal.command.order.KnownOrder;
+import io.orderingengine.internal.command.order.PrefetchedOrder;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RowIds;
@@ -53,13 +53,13 @@ final class OrderLookups {
   }
 
   /** Looks up an order without sharing the query, and returns null if it does not exist. */
-  static @Nullable KnownOrder findAlone(long id, boolean needsLedger, StoreQueries queries) {
+  static @Nullable PrefetchedOrder findAlone(long id, boolean needsLedger, StoreQueries queries) {
     OrderRows rows = queries.order(id);
-    return rows == null ? null : KnownOrder.of(rows, needsLedger, queries);
+    return rows == null ? null : PrefetchedOrder.of(rows, needsLedger, queries);
   }
 
   /** Looks up an order outside of any transaction, and returns null if it does not exist. */
-  @Nullable KnownOrder find(long id, boolean needsLedger, StoreQueries queries) {
+  @Nullable PrefetchedOrder find(long id, boolean needsLedger, StoreQueries queries) {
     var request = new Request(id, needsLedger);
     waiting.add(request);
     try {
@@ -72,7 +72,7 @@ final class OrderLookups {
     if (!request.isOver || request.rows == null) {
       return findAlone(id, needsLedger, queries);
     }
-    return KnownOrder.of(request.rows, request.payments, queries);
+    return PrefetchedOrder.of(request.rows, request.payments, queries);
   }
 
   private void await(Request request, StoreQueries queries) {
@@ -116,7 +116,7 @@ final class OrderLookups {
             .filter(
                 request ->
                     request.needsLedger
-                        || KnownOrder.holdsProviderMoney(
+                        || PrefetchedOrder.hasProviderPayments(
                             Objects.requireNonNull(orders.get(request.id))))
             .toList();
     Map<Long, List<OutsidePaymentRow>> payments =

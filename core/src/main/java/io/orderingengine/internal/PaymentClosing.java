@@ -1,6 +1,6 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.internal.command.order.OpenPayments;
+import io.orderingengine.internal.command.order.OpenPaymentTracker;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.CloseRequest;
@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * One run that asks a provider to close the open payments that are due. {@link OpenPayments} has
- * the rules; each step here is a command of its own, so no transaction is open while the provider
- * is called.
+ * One run that asks a provider to close the open payments that are due. {@link OpenPaymentTracker}
+ * has the rules; each step here is a command of its own, so no transaction is open while the
+ * provider is called.
  */
 public final class PaymentClosing {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.payments");
@@ -114,11 +114,11 @@ public final class PaymentClosing {
     }
   }
 
-  private void change(OrderId order, String kind, Consumer<OpenPayments> change) {
+  private void change(OrderId order, String kind, Consumer<OpenPaymentTracker> change) {
     var unused = calls.run(order, OrderOperation.changeOpenPayments(kind, change)).orElseThrow();
   }
 
-  private <T> T step(OrderId order, String kind, Function<OpenPayments, T> step) {
+  private <T> T step(OrderId order, String kind, Function<OpenPaymentTracker, T> step) {
     return calls.run(order, OrderOperation.onOpenPayments(kind, step)).orElseThrow();
   }
 }

@@ -1,11 +1,11 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.check.Require;
-import io.orderingengine.internal.command.ledger.AttemptResults;
-import io.orderingengine.internal.command.ledger.EntryEncoding;
-import io.orderingengine.internal.command.ledger.RefundAttempts;
-import io.orderingengine.internal.command.ledger.RefundAttempts.Attempt;
-import io.orderingengine.internal.command.ledger.RefundAttempts.Lease;
+import io.orderingengine.internal.command.ledger.FailedAttemptRecorder;
+import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
+import io.orderingengine.internal.command.ledger.RefundScheduler;
+import io.orderingengine.internal.command.ledger.RefundScheduler.Attempt;
+import io.orderingengine.internal.command.ledger.RefundScheduler.Lease;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
@@ -35,7 +35,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * One run that sends pending refunds through a handler. {@link RefundAttempts} has the rules; each
+ * One run that sends pending refunds through a handler. {@link RefundScheduler} has the rules; each
  * step here is a command of its own, so no transaction is open while the provider is called.
  */
 final class RefundSender {
@@ -83,7 +83,7 @@ final class RefundSender {
         && !Thread.currentThread().isInterrupted()
         && open.hasNext()) {
       RepaymentRow row = open.next();
-      if (RefundAttempts.isReady(EntryEncoding.refund(row), gateway.now())) {
+      if (RefundScheduler.isReady(LedgerEntryEncoding.refund(row), gateway.now())) {
         attempts += tryOrder(OrderId.of(row.orderId())) ? 1 : 0;
       }
     }
@@ -175,14 +175,17 @@ final class RefundSender {
   }
 
   private void fail(
-      OrderId order, Lease lease, Throwable failure, BiConsumer<AttemptResults, String> record) {
+      OrderId order,
+      Lease lease,
+      Throwable failure,
+      BiConsumer<FailedAttemptRecorder, String> record) {
     report(stillPending(order, lease), failure);
     String error = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     step(
         order,
         "refund attempt failed",
         attempts -> {
-          record.accept(new AttemptResults(attempts.ledger()), error);
+          record.accept(new FailedAttemptRecorder(attempts.ledger()), error);
           return lease;
         });
   }
@@ -199,7 +202,7 @@ final class RefundSender {
     LOGGER.log(Level.WARNING, message, failure);
   }
 
-  private <T> T step(OrderId order, String kind, Function<RefundAttempts, T> change) {
+  private <T> T step(OrderId order, String kind, Function<RefundScheduler, T> change) {
     return calls
         .run(
             order,

@@ -1,6 +1,6 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.internal.command.order.RefundTracking;
+import io.orderingengine.internal.command.order.RefundTrackingMode;
 import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.Table;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class ShopTracking {
   private final CommandGateway gateway;
   private final Runnable turnOnForShop;
-  private volatile RefundTracking mode;
+  private volatile RefundTrackingMode mode;
 
   /** Whether the shop is known to have the setting. */
   private volatile boolean isStored;
@@ -27,26 +27,26 @@ public final class ShopTracking {
     this.turnOnForShop = turnOnForShop;
     mode =
         setting == null
-            ? RefundTracking.AS_STORED
-            : setting ? RefundTracking.ON : RefundTracking.OFF;
+            ? RefundTrackingMode.AS_STORED
+            : setting ? RefundTrackingMode.ON : RefundTrackingMode.OFF;
   }
 
-  public RefundTracking mode() {
+  public RefundTrackingMode mode() {
     return mode;
   }
 
   /** Tracks refunds from now on, unless the engine has an explicit setting. */
   public void onRefundHandler() {
-    if (mode == RefundTracking.AS_STORED) {
-      mode = RefundTracking.FOR_HANDLER;
+    if (mode == RefundTrackingMode.AS_STORED) {
+      mode = RefundTrackingMode.FOR_HANDLER;
       turnOnForShop.run();
     }
   }
 
   /** Returns whether refunds are tracked, or will be from the shop's first payment on. */
   boolean isOn() {
-    if (mode != RefundTracking.AS_STORED || isStored) {
-      return mode != RefundTracking.OFF;
+    if (mode != RefundTrackingMode.AS_STORED || isStored) {
+      return mode != RefundTrackingMode.OFF;
     }
     // The first payment commits together with the setting, so the setting is read second.
     boolean hasPayments =
@@ -65,7 +65,7 @@ public final class ShopTracking {
   }
 
   void requireOn() {
-    if (mode == RefundTracking.OFF) {
+    if (mode == RefundTrackingMode.OFF) {
       throw new IllegalStateException(
           "this engine was built with repayments(false), so it tracks no refunds: remove that setting");
     }

@@ -1,7 +1,7 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.balance.StatementLine;
-import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.StatementRows;
@@ -62,7 +62,7 @@ record Statements(CommandGateway gateway) {
     long balance = rows.start();
     for (BalanceHistoryRow entry : rows.entries()) {
       balance += newestFirst ? 0 : entry.amount();
-      lines.add(new StatementLine(FromRows.balanceEntry(entry), Money.of(balance)));
+      lines.add(new StatementLine(RowConverter.balanceEntry(entry), Money.of(balance)));
       balance -= newestFirst ? entry.amount() : 0;
     }
     return lines;

@@ -6,7 +6,7 @@ import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.check.Require;
 import io.orderingengine.exception.InvalidArgumentException;
-import io.orderingengine.internal.command.catalog.CountStock;
+import io.orderingengine.internal.command.catalog.RecordStockCount;
 import io.orderingengine.internal.execution.Deadline;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
@@ -36,7 +36,8 @@ record StockCounts(CommandGateway gateway, @Nullable String reason) {
       throw new InvalidArgumentException(
           "countedAt", countedAt, "must not be in the future, but was " + countedAt + " at " + now);
     }
-    boolean isRecent = countedAt != null && !countedAt.isBefore(now.minus(CountStock.MAX_AGE));
+    boolean isRecent =
+        countedAt != null && !countedAt.isBefore(now.minus(RecordStockCount.MAX_AGE));
     Outcome<StockLevel> first =
         run(id, units, countedAt, isRecent ? Objects.requireNonNull(countedAt) : now);
     return first instanceof Outcome.Accepted<StockLevel> counted
@@ -50,7 +51,9 @@ record StockCounts(CommandGateway gateway, @Nullable String reason) {
     Deadline deadline = gateway.deadline();
     return gateway
         .readLatest(queries -> Optional.ofNullable(queries.stockSince(id.value(), since)), deadline)
-        .map(known -> gateway.run(new CountStock(known, since, units, countedAt, reason), deadline))
+        .map(
+            known ->
+                gateway.run(new RecordStockCount(known, since, units, countedAt, reason), deadline))
         .orElseGet(() -> Outcome.rejected(new ProductOptionNotFound(id)));
   }
 }

@@ -1,6 +1,6 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.internal.command.ledger.EntryEncoding;
+import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.value.PageRequest;
@@ -36,7 +36,7 @@ public final class UnsentRefunds {
     }
     List<RepaymentRow> unsent =
         oldestPending().stream()
-            .filter(row -> EntryEncoding.refund(row).attempts().areUntouched())
+            .filter(row -> LedgerEntryEncoding.refund(row).attempts().isUntouched())
             .filter(row -> !row.createdAt().plus(MAX_AGE).isAfter(now))
             .toList();
     if (!unsent.isEmpty()) {

@@ -31,7 +31,7 @@ final class AuditRules {
   private final SumComparison quantity;
   private final SumComparison uses;
   private final SumComparison usedAt;
-  final SumComparison whole;
+  final SumComparison completeOrders;
   private final SumComparison total;
   private final SumComparison discount;
   private final SumComparison payable;
@@ -45,7 +45,7 @@ final class AuditRules {
   private final SumComparison ownDiscounts;
   private final SumComparison openPayments;
 
-  AuditRules(Comparisons comparisons) {
+  AuditRules(SumComparisons comparisons) {
     balances = comparisons.of("number of balances of user");
     balance = comparisons.of("balance of user");
     spent = comparisons.of("money spent from the balance of user");
@@ -53,7 +53,7 @@ final class AuditRules {
     quantity = comparisons.of("quantity of coupon");
     uses = comparisons.of("number of uses of issued coupon");
     usedAt = comparisons.of("number of usage times of issued coupon");
-    whole = comparisons.of("number of payments with items of order");
+    completeOrders = comparisons.of("number of payments with items of order");
     total = comparisons.of("total of order");
     discount = comparisons.of("discount of order");
     payable = comparisons.of("payment amount of order");
@@ -119,7 +119,7 @@ final class AuditRules {
     OrderRow order = rows.order();
     long id = order.id();
     boolean isLive = order.status() != OrderStatus.CANCELLED;
-    whole.actual(id, 1);
+    completeOrders.actual(id, 1);
     total.actual(id, order.totalAmount());
     discount.actual(id, order.discountAmount());
     payable.actual(id, order.paymentAmount());

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * in the non-zero buckets.
  */
 final class SumComparison {
-  private static final int GROUP_BITS = 12;
+  private static final int BUCKET_BITS = 12;
 
   /**
    * The approximate maximum number of entries in the buckets that the second pass examines. At
@@ -24,11 +24,11 @@ final class SumComparison {
    */
   private static final long MAX_ENTRIES = 100_000;
 
-  private static final int MAX_GROUPS = 64;
+  private static final int MAX_BUCKETS = 64;
 
   private final String subject;
-  private final long[] differences = new long[1 << GROUP_BITS];
-  private @Nullable Map<Long, long[]> named;
+  private final long[] differences = new long[1 << BUCKET_BITS];
+  private @Nullable Map<Long, long[]> sumsById;
   private long entries;
 
   SumComparison(String subject) {
@@ -47,12 +47,12 @@ final class SumComparison {
 
   private void add(long id, long amount, int side) {
     long mixed = mix(id);
-    int group = (int) (mixed >>> (Long.SIZE - GROUP_BITS));
-    if (named == null) {
+    int bucket = (int) (mixed >>> (Long.SIZE - BUCKET_BITS));
+    if (sumsById == null) {
       entries++;
-      differences[group] += (side == 0 ? amount : -amount) * (mixed | 1);
-    } else if (differences[group] != 0) {
-      named.computeIfAbsent(id, none -> new long[2])[side] += amount;
+      differences[bucket] += (side == 0 ? amount : -amount) * (mixed | 1);
+    } else if (differences[bucket] != 0) {
+      sumsById.computeIfAbsent(id, none -> new long[2])[side] += amount;
     }
   }
 
@@ -70,23 +70,23 @@ final class SumComparison {
   /**
    * Prepares the second pass. Returns false if all sums match, so that no second pass is needed.
    */
-  boolean look() {
+  boolean prepareSecondPass() {
     long each = entries / differences.length + 1;
-    long most = Math.max(1, Math.min(MAX_GROUPS, MAX_ENTRIES / each));
+    long most = Math.max(1, Math.min(MAX_BUCKETS, MAX_ENTRIES / each));
     int found = 0;
-    for (int group = 0; group < differences.length; group++) {
-      found += differences[group] == 0 ? 0 : 1;
-      differences[group] = found > most ? 0 : differences[group];
+    for (int bucket = 0; bucket < differences.length; bucket++) {
+      found += differences[bucket] == 0 ? 0 : 1;
+      differences[bucket] = found > most ? 0 : differences[bucket];
     }
-    named = new TreeMap<>();
+    sumsById = new TreeMap<>();
     return found > 0;
   }
 
   /** Returns the mismatches that the second pass has found. */
   Stream<Drift> drifts() {
-    return named == null
+    return sumsById == null
         ? Stream.empty()
-        : named.entrySet().stream()
+        : sumsById.entrySet().stream()
             .filter(sums -> sums.getValue()[0] != sums.getValue()[1])
             .map(sums -> new Drift(subject, sums.getKey(), sums.getValue()[0], sums.getValue()[1]));
   }

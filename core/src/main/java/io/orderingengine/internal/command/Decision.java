@@ -27,10 +27,10 @@ public sealed interface Decision<T> {
   }
 
   /**
-   * Returns a copy with the given changes if this decision is {@link Accept} or {@link Read}. Any
-   * other decision returns itself.
+   * Returns a copy with the given changes if this decision is {@link Accept} or {@link
+   * AcceptAndRead}. Any other decision returns itself.
    */
-  default Decision<T> with(Changes changes) {
+  default Decision<T> withChanges(Changes changes) {
     return this;
   }
 
@@ -44,7 +44,7 @@ public sealed interface Decision<T> {
   /** The command was accepted, and its result is already available. */
   record Accept<T>(T value, long resultId, Changes changes) implements Decision<T> {
     @Override
-    public Decision<T> with(Changes others) {
+    public Decision<T> withChanges(Changes others) {
       return new Accept<>(value, resultId, others);
     }
 
@@ -59,11 +59,11 @@ public sealed interface Decision<T> {
    * The command was accepted, and its result is read from the store after the commit. Used for
    * replays, and for results that contain a counter that concurrent commands also change.
    */
-  record Read<T>(ReadBackCommand<T> command, long resultId, Changes changes)
+  record AcceptAndRead<T>(ReadBackCommand<T> command, long resultId, Changes changes)
       implements Decision<T> {
     @Override
-    public Decision<T> with(Changes others) {
-      return new Read<>(command, resultId, others);
+    public Decision<T> withChanges(Changes others) {
+      return new AcceptAndRead<>(command, resultId, others);
     }
 
     @Override
@@ -102,7 +102,7 @@ public sealed interface Decision<T> {
    *
    * @param lookup creates the follow-up command, which declares those rows
    */
-  record More<T>(Lookup<T> lookup) implements Decision<T> {
+  record NeedsRows<T>(CommandLookup<T> lookup) implements Decision<T> {
     @Override
     public Outcome<T> outcome(
         Function<Function<StoreQueries, T>, T> read, Supplier<Instant> clock) {
@@ -120,8 +120,8 @@ public sealed interface Decision<T> {
   }
 
   /** Continues with {@code command}, which declares the additional rows. */
-  static <T> Decision<T> more(Command<T> command) {
-    return new More<>(queries -> command);
+  static <T> Decision<T> continueWith(Command<T> command) {
+    return new NeedsRows<>(queries -> command);
   }
 
   /** Rejects the command, and discards the changes of its context. */

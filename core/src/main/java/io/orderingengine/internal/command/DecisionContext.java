@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class DecisionContext implements Rows {
   private final Rows rows;
   private final Instant now;
-  private final Ids ids;
+  private final IdGenerator ids;
   private final boolean countsSales;
   private final Changes.Builder changes = Changes.builder();
 
@@ -31,7 +31,7 @@ public final class DecisionContext implements Rows {
    * @param rows the rows for {@link Command#keys()}; they are not locked, so they may become stale
    * @param now the current time, taken after the rows were read
    */
-  public DecisionContext(Rows rows, Instant now, Ids ids, boolean countsSales) {
+  public DecisionContext(Rows rows, Instant now, IdGenerator ids, boolean countsSales) {
     this.rows = rows;
     this.now = now;
     this.ids = ids;
@@ -126,7 +126,7 @@ public final class DecisionContext implements Rows {
 
   /** Accepts the command with the changes collected so far. The result is read after the commit. */
   public <T> Decision<T> acceptAndRead(ReadBackCommand<T> command, long resultId) {
-    return new Decision.Read<>(command, resultId, changes.build());
+    return new Decision.AcceptAndRead<>(command, resultId, changes.build());
   }
 
   /** Rejects the command, but still writes the changes collected so far. */

@@ -23,10 +23,10 @@ public final class Fingerprint {
   private Fingerprint() {}
 
   /** Returns the Base64-encoded SHA-256 digest of the command's kind and arguments. */
-  static String digest(RepeatableCommand<?> command) {
-    var content = new Fingerprint();
-    command.describe(content.text(command.kind()));
-    byte[] bytes = content.canonical.toString().getBytes(StandardCharsets.UTF_8);
+  static String digest(IdempotentCommand<?> command) {
+    var fingerprint = new Fingerprint();
+    command.describe(fingerprint.text(command.kind()));
+    byte[] bytes = fingerprint.canonical.toString().getBytes(StandardCharsets.UTF_8);
     return Base64.getEncoder().withoutPadding().encodeToString(SHA_256.get().digest(bytes));
   }
 

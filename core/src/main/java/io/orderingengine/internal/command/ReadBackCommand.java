@@ -16,7 +16,7 @@ public interface ReadBackCommand<T> extends Command<T> {
    * an application's transaction above READ COMMITTED, H2 takes a separate snapshot of each table
    * at its first read, so an idempotency key can be visible while its result is not.
    */
-  default <R> R visible(@Nullable R row) {
+  default <R> R requireVisible(@Nullable R row) {
     if (row == null) {
       throw new HostTransactionLostException(
           new StoreConflictException(

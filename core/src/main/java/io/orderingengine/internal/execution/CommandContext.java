@@ -1,8 +1,8 @@
 package io.orderingengine.internal.execution;
 
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.Ids;
-import io.orderingengine.internal.sales.SoldUnits;
+import io.orderingengine.internal.command.IdGenerator;
+import io.orderingengine.internal.sales.SalesRecorder;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RowKeys;
@@ -25,8 +25,8 @@ public record CommandContext(
     InstantSource clock,
     IdBlocks blocks,
     boolean events,
-    @Nullable SoldUnits sold)
-    implements Ids {
+    @Nullable SalesRecorder sold)
+    implements IdGenerator {
   /** The same in a transaction of the application. */
   public CommandContext in(OrderingStore joined) {
     return new CommandContext(joined, clock, blocks, events, sold);

@@ -44,7 +44,7 @@ public final class GroupedExecution implements Execution {
   @Override
   public <T> Outcome<T> run(Command<T> command, Deadline deadline) {
     Decision<T> decision = decide(command, deadline);
-    while (decision instanceof Decision.More<T> more) {
+    while (decision instanceof Decision.NeedsRows<T> more) {
       decision = decide(read(more.lookup()::command, deadline), deadline);
     }
     return outcome(decision);
@@ -87,7 +87,7 @@ public final class GroupedExecution implements Execution {
   }
 
   private <T> CompletionStage<Outcome<T>> answer(Decision<T> decision, Deadline deadline) {
-    return decision instanceof Decision.More<T> more
+    return decision instanceof Decision.NeedsRows<T> more
         ? submit(read(more.lookup()::command, deadline), deadline)
         : CompletableFuture.completedStage(outcome(decision));
   }

@@ -94,7 +94,7 @@ public final class JoinedExecution extends DirectExecution {
    * missing keys need no lock.
    */
   private boolean confirm(Decision<?> decision, RefreshedRows rows) {
-    if (decision instanceof Decision.More && !readsLatest) {
+    if (decision instanceof Decision.NeedsRows && !readsLatest) {
       return true;
     }
     if (rows.refreshKnown() || (snapshot.mayBeStale() && rows.refreshUniqueKeys())) {

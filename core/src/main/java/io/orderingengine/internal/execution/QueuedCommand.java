@@ -48,7 +48,7 @@ final class QueuedCommand<T> {
     this.deadline = deadline;
     this.told = told;
     keys = command.keys();
-    rows = command.rows(keys);
+    rows = command.estimatedRows(keys);
   }
 
   RowKeys keys() {
@@ -95,7 +95,7 @@ final class QueuedCommand<T> {
 
   /** Whether it needs other rows, and so has to run again as another command. */
   boolean needsMore() {
-    return decision instanceof Decision.More;
+    return decision instanceof Decision.NeedsRows;
   }
 
   /** Remembers why it could not be committed yet. */

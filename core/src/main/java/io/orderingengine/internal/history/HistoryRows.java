@@ -1,8 +1,8 @@
 package io.orderingengine.internal.history;
 
 import io.orderingengine.exception.StoreConflictException;
-import io.orderingengine.internal.command.ledger.EntryEncoding;
-import io.orderingengine.internal.command.order.KnownOrder;
+import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
+import io.orderingengine.internal.command.order.PrefetchedOrder;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderReasonRow;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     no order id
  */
 record HistoryRows(
-    KnownOrder known,
+    PrefetchedOrder prefetched,
     List<RefundRow> refunds,
     List<OrderChangeRow> changes,
     List<BalanceHistoryRow> balanceEntries,
@@ -52,7 +52,7 @@ record HistoryRows(
     RowIds id = RowIds.of(orderId);
     var read =
         new HistoryRows(
-            KnownOrder.of(rows, true, queries),
+            PrefetchedOrder.of(rows, true, queries),
             queries.refunds(id),
             queries.orderChanges(id),
             balanceEntries(rows.order(), queries),
@@ -68,7 +68,7 @@ record HistoryRows(
    * of an order that changes concurrently may be inconsistent.
    */
   static List<HistoryRows> readMoney(RowIds ids, StoreQueries queries) {
-    List<KnownOrder> orders = KnownOrder.withLedgers(queries.orders(ids), queries);
+    List<PrefetchedOrder> orders = PrefetchedOrder.withLedgers(queries.orders(ids), queries);
     Map<Long, List<RefundRow>> refunds =
         queries.refunds(ids).stream().collect(Collectors.groupingBy(RefundRow::orderId));
     Map<Long, List<OrderChangeRow>> changes =
@@ -91,9 +91,9 @@ record HistoryRows(
    * Returns whether the balance may have covered a chargeback. All other balance changes after
    * payment can be derived from the refunds.
    */
-  private static boolean mayHaveSettled(KnownOrder known) {
+  private static boolean mayHaveSettled(PrefetchedOrder known) {
     return known.rows().order().settledAmount() != null
-        || known.ledger().entries().stream().anyMatch(EntryEncoding::mayBeReversal);
+        || known.ledger().entries().stream().anyMatch(LedgerEntryEncoding::mayBeReversal);
   }
 
   private static List<BalanceHistoryRow> balanceEntries(OrderRow order, StoreQueries queries) {
@@ -102,7 +102,7 @@ record HistoryRows(
   }
 
   OrderRows rows() {
-    return known.rows();
+    return prefetched.rows();
   }
 
   Stream<OrderChangeRow> changes(OrderChangeRow.Kind kind) {

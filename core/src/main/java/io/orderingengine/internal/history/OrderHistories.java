@@ -16,7 +16,7 @@ public final class OrderHistories {
   /** Returns an order's history, or an empty list if the order does not exist. */
   public static List<OrderHistoryEntry> of(long orderId, StoreQueries queries) {
     HistoryRows rows = HistoryRows.read(orderId, queries);
-    return rows == null ? List.of() : List.copyOf(Replay.of(rows));
+    return rows == null ? List.of() : List.copyOf(HistoryReplay.of(rows));
   }
 
   /**
@@ -27,11 +27,11 @@ public final class OrderHistories {
   static void forEach(
       RowIds ids, StoreQueries queries, BiConsumer<OrderRows, List<OrderHistoryEntry>> each) {
     for (HistoryRows rows : HistoryRows.readMoney(ids, queries)) {
-      List<OrderHistoryEntry> history = Replay.of(rows);
+      List<OrderHistoryEntry> history = HistoryReplay.of(rows);
       if (history.get(history.size() - 1).type() == OrderHistoryType.UNEXPLAINED) {
         HistoryRows again =
             Objects.requireNonNull(HistoryRows.read(rows.rows().order().id(), queries));
-        each.accept(again.rows(), Replay.of(again));
+        each.accept(again.rows(), HistoryReplay.of(again));
       } else {
         each.accept(rows.rows(), history);
       }

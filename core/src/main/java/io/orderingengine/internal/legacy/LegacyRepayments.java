@@ -3,9 +3,9 @@ package io.orderingengine.internal.legacy;
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.CommandGateway;
 import io.orderingengine.internal.OrderCalls;
-import io.orderingengine.internal.command.ledger.EntryEncoding;
+import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
+import io.orderingengine.internal.command.ledger.PaymentEventRecorder;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
-import io.orderingengine.internal.command.ledger.ProviderEvents;
 import io.orderingengine.internal.command.ledger.ProviderRefund;
 import io.orderingengine.internal.command.ledger.ProviderRefund.State;
 import io.orderingengine.internal.command.order.OrderOperation;
@@ -72,11 +72,12 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
     Require.positive("repaymentId", repaymentId);
     Require.positive("time", time);
     Require.present("send", send);
-    Optional<Sending> sending =
+    Optional<LegacyRefundAttempt> sending =
         onEntry(
                 "send repayment",
                 repaymentId,
-                (update, refund) -> Sending.begin(refund, update.order().ledger().now(), time))
+                (update, refund) ->
+                    LegacyRefundAttempt.begin(refund, update.order().ledger().now(), time))
             .fold(begun -> begun, notFound -> Optional.empty());
     if (sending.isEmpty()) {
       return;
@@ -134,22 +135,24 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
   @Override
   public Outcome<Order> returned(String reference, String movement, Money amount) {
     return report(
-        "returned", new LegacyMovement(reference, movement, amount), LegacyMovement::returned);
+        "returned",
+        new LegacyPaymentEvent(reference, movement, amount),
+        LegacyPaymentEvent::returned);
   }
 
   @Override
   public Outcome<Order> failed(String reference, String movement, Money amount) {
     return report(
         "repayment failed",
-        new LegacyMovement(reference, movement, amount),
-        LegacyMovement::failed);
+        new LegacyPaymentEvent(reference, movement, amount),
+        LegacyPaymentEvent::failed);
   }
 
   private interface Report {
-    @Nullable Rejection record(LegacyMovement movement, ProviderEvents events);
+    @Nullable Rejection record(LegacyPaymentEvent movement, PaymentEventRecorder events);
   }
 
-  private Outcome<Order> report(String kind, LegacyMovement movement, Report report) {
+  private Outcome<Order> report(String kind, LegacyPaymentEvent movement, Report report) {
     String reference = movement.paymentId();
     return calls.runOnOwner(
         queries ->
@@ -194,7 +197,7 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
         Money.of(row.amount()),
         row.createdAt(),
         row.doneAt(),
-        EntryEncoding.refund(row).key(),
+        LedgerEntryEncoding.refund(row).key(),
         row.failedAt(),
         status);
   }

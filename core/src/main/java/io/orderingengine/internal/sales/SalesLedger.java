@@ -31,7 +31,7 @@ public final class SalesLedger {
    * The longest query window. It is long enough to query a calendar month until the end of the
    * following month.
    */
-  public static final Duration LONGEST = Duration.ofDays(62);
+  public static final Duration MAX_WINDOW = Duration.ofDays(62);
 
   /** The maximum number of rows to read before merging them. */
   private static final int MAX_READ = 100_000;
@@ -41,12 +41,12 @@ public final class SalesLedger {
 
   private final OrderingStore store;
   private final LongSupplier ids;
-  private final AtomicBoolean replacing = new AtomicBoolean();
+  private final AtomicBoolean compacting = new AtomicBoolean();
 
-  /** The number of rows removed since {@link #compact} began. Guarded by {@link #replacing}. */
+  /** The number of rows removed since {@link #compact} began. Guarded by {@link #compacting}. */
   private int removedRows;
 
-  /** The time of the last {@link #compact}. Guarded by {@link #replacing}. */
+  /** The time of the last {@link #compact}. Guarded by {@link #compacting}. */
   private Instant compactedAt = Instant.EPOCH;
 
   public SalesLedger(OrderingStore store, LongSupplier ids) {
@@ -65,19 +65,19 @@ public final class SalesLedger {
   /**
    * Returns the best sellers between two times, which must be 15-minute period boundaries.
    *
-   * @param tidying the current time to also merge rows and delete expired rows, or null to only
+   * @param compactAt the current time to also merge rows and delete expired rows, or null to only
    *     read. Only one thread compacts at a time.
    */
   public Sales between(
-      Instant from, Instant until, int limit, StoreQueries queries, @Nullable Instant tidying) {
-    if (tidying == null || !replacing.compareAndSet(false, true)) {
+      Instant from, Instant until, int limit, StoreQueries queries, @Nullable Instant compactAt) {
+    if (compactAt == null || !compacting.compareAndSet(false, true)) {
       return sum(queries, from, until, limit, false);
     }
     try {
-      forget(oldestKept(tidying));
+      deleteExpired(oldestKept(compactAt));
       return sum(queries, from, until, limit, true);
     } finally {
-      replacing.set(false);
+      compacting.set(false);
     }
   }
 
@@ -89,13 +89,13 @@ public final class SalesLedger {
    * @return whether more expired rows may remain
    */
   public boolean compact(Instant now, StoreQueries queries, IntConsumer removed) {
-    if (!replacing.compareAndSet(false, true)) {
+    if (!compacting.compareAndSet(false, true)) {
       return false;
     }
     try {
       removedRows = 0;
       Instant oldest = oldestKept(now);
-      forget(oldest);
+      deleteExpired(oldest);
       boolean hasMore = removedRows == MAX_REPLACED;
       Instant since = compactedAt.isAfter(oldest) ? compactedAt : oldest;
       Instant from = since.truncatedTo(ChronoUnit.HOURS).minus(1, ChronoUnit.HOURS);
@@ -104,24 +104,24 @@ public final class SalesLedger {
       removed.accept(removedRows);
       return hasMore;
     } finally {
-      replacing.set(false);
+      compacting.set(false);
     }
   }
 
   private static Instant oldestKept(Instant now) {
-    return now.minus(LONGEST).minus(1, ChronoUnit.DAYS);
+    return now.minus(MAX_WINDOW).minus(1, ChronoUnit.DAYS);
   }
 
   private Sales sum(
-      StoreQueries queries, Instant from, Instant until, int limit, boolean mayReplace) {
-    var sum = new Tally();
+      StoreQueries queries, Instant from, Instant until, int limit, boolean mayMerge) {
+    var sum = new SalesTally();
     int rows = 0;
     Instant end;
     for (Instant day = from; day.isBefore(until); day = end) {
       Instant next = day.truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
       end = next.isBefore(until) ? next : until;
-      List<SalesRow> found = day(queries, day, end, mayReplace);
-      add(found, sum, mayReplace);
+      List<SalesRow> found = day(queries, day, end, mayMerge);
+      add(found, sum, mayMerge);
       rows += found.size();
     }
     return new Sales(rows, sum.top(limit));
@@ -131,9 +131,9 @@ public final class SalesLedger {
    * Reads a day's rows in a single query, so that a concurrent merge cannot cause units to be
    * missed or counted twice.
    */
-  private List<SalesRow> day(StoreQueries queries, Instant from, Instant end, boolean mayReplace) {
+  private List<SalesRow> day(StoreQueries queries, Instant from, Instant end, boolean mayMerge) {
     List<SalesRow> found = queries.sales(from, end, MAX_READ);
-    while (found.size() == MAX_READ && add(found, new Tally(), mayReplace)) {
+    while (found.size() == MAX_READ && add(found, new SalesTally(), mayMerge)) {
       found = queries.sales(from, end, MAX_READ);
     }
     return found.size() < MAX_READ ? found : queries.sales(from, end, Integer.MAX_VALUE);
@@ -143,7 +143,7 @@ public final class SalesLedger {
    * Adds the rows to {@code sum} hour by hour, and merges fragmented periods if allowed. Returns
    * whether any rows were merged.
    */
-  private boolean add(List<SalesRow> rows, Tally sum, boolean mayReplace) {
+  private boolean add(List<SalesRow> rows, SalesTally sum, boolean mayMerge) {
     Map<Instant, Map<Instant, List<SalesRow>>> hours =
         rows.stream()
             .collect(
@@ -152,11 +152,11 @@ public final class SalesLedger {
                     groupingBy(SalesRow::createdAt)));
     boolean replaced = false;
     for (Map<Instant, List<SalesRow>> hour : hours.values()) {
-      var sold = new Tally();
+      var sold = new SalesTally();
       for (List<SalesRow> quarter : hour.values()) {
-        Tally units = Tally.of(quarter);
+        SalesTally units = SalesTally.of(quarter);
         sold.addAll(units);
-        replaced |= mayReplace && units.isScattered() && replaceAll(quarter);
+        replaced |= mayMerge && units.isFragmented() && replaceAll(quarter);
       }
       sum.addSold(sold);
     }
@@ -176,7 +176,7 @@ public final class SalesLedger {
    * concurrent merges succeeds.
    */
   private boolean replace(List<SalesRow> rows) {
-    List<String> texts = Tally.of(rows).texts();
+    List<String> texts = SalesTally.of(rows).texts();
     if (texts.size() >= rows.size()) {
       return false;
     }
@@ -189,7 +189,7 @@ public final class SalesLedger {
     return commit(changes, rows.size() - texts.size());
   }
 
-  private void forget(Instant before) {
+  private void deleteExpired(Instant before) {
     var changes = Changes.builder();
     List<SalesRow> expired = store.queries().sales(Instant.EPOCH, before, MAX_REPLACED);
     expired.forEach(row -> changes.delete(Table.SALES, row));
@@ -208,7 +208,7 @@ public final class SalesLedger {
       }
       removedRows += fewerRows;
       return true;
-    } catch (StoreException untidy) {
+    } catch (StoreException ignored) {
       return false;
     }
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.order.PlaceOrder;
-import io.orderingengine.internal.command.order.RefundTracking;
+import io.orderingengine.internal.command.order.RefundTrackingMode;
 import io.orderingengine.internal.command.user.RegisterUser;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.user.NewUser;
@@ -28,16 +28,17 @@ class FingerprintTest {
   @Test
   @SuppressWarnings("deprecation")
   void differentArgumentsHaveDifferentDigests() {
-    List<RepeatableCommand<?>> commands =
+    List<IdempotentCommand<?>> commands =
         List.of(
-            new PlaceOrder(CART, null, false, RefundTracking.OFF, null),
-            new PlaceOrder(CART, Duration.ofMinutes(1), false, RefundTracking.OFF, null),
-            new PlaceOrder(CART.item(ONE, 1), null, false, RefundTracking.OFF, null),
-            new PlaceOrder(CART.item(TWO, 1), null, false, RefundTracking.OFF, null),
+            new PlaceOrder(CART, null, false, RefundTrackingMode.OFF, null),
+            new PlaceOrder(CART, Duration.ofMinutes(1), false, RefundTrackingMode.OFF, null),
+            new PlaceOrder(CART.item(ONE, 1), null, false, RefundTrackingMode.OFF, null),
+            new PlaceOrder(CART.item(TWO, 1), null, false, RefundTrackingMode.OFF, null),
             new PlaceOrder(
-                CART.coupon(IssuedCouponId.of(3)), null, false, RefundTracking.OFF, null),
-            new PlaceOrder(CART.expectTotal(Money.of(3)), null, false, RefundTracking.OFF, null),
-            new PlaceOrder(CART.externalId("3"), null, false, RefundTracking.OFF, null),
+                CART.coupon(IssuedCouponId.of(3)), null, false, RefundTrackingMode.OFF, null),
+            new PlaceOrder(
+                CART.expectTotal(Money.of(3)), null, false, RefundTrackingMode.OFF, null),
+            new PlaceOrder(CART.externalId("3"), null, false, RefundTrackingMode.OFF, null),
             new RegisterUser(NewUser.named("a").email("b")),
             new RegisterUser(NewUser.named("a").externalId("b")),
             new RegisterUser(NewUser.named("a;s1:b")),
@@ -51,28 +52,29 @@ class FingerprintTest {
   void digestIgnoresPaymentDeadlineAndItemOrder() {
     assertThat(
             Fingerprint.digest(
-                new PlaceOrder(CART.item(TWO, 1), null, false, RefundTracking.OFF, null)))
+                new PlaceOrder(CART.item(TWO, 1), null, false, RefundTrackingMode.OFF, null)))
         .isEqualTo(
             Fingerprint.digest(
                 new PlaceOrder(
                     Checkout.by(UserId.of(7)).item(TWO, 1).item(ONE, 2),
                     null,
                     false,
-                    RefundTracking.OFF,
+                    RefundTrackingMode.OFF,
                     null)));
     assertThat(
             Fingerprint.digest(
-                new PlaceOrder(CART, Duration.ofMinutes(1), false, RefundTracking.OFF, null)))
+                new PlaceOrder(CART, Duration.ofMinutes(1), false, RefundTrackingMode.OFF, null)))
         .isEqualTo(
             Fingerprint.digest(
-                new PlaceOrder(CART, Duration.ofMinutes(2), false, RefundTracking.OFF, null)));
+                new PlaceOrder(CART, Duration.ofMinutes(2), false, RefundTrackingMode.OFF, null)));
   }
 
   @Test
   void digestIsSha256OfCanonicalForm() throws Exception {
     byte[] canonical = "s5:order;t;-;-;-;n1;n2;".getBytes(StandardCharsets.UTF_8);
     byte[] digest = MessageDigest.getInstance("SHA-256").digest(canonical);
-    String stored = Fingerprint.digest(new PlaceOrder(CART, null, false, RefundTracking.OFF, null));
+    String stored =
+        Fingerprint.digest(new PlaceOrder(CART, null, false, RefundTrackingMode.OFF, null));
     assertThat(stored).hasSize(43);
     assertThat(Base64.getDecoder().decode(stored)).isEqualTo(digest);
   }

@@ -12,13 +12,13 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class TallyTest {
-  private static Tally read(List<String> texts) {
-    return Tally.of(texts.stream().map(text -> new SalesRow(1, text, Instant.EPOCH)).toList());
+  private static SalesTally read(List<String> texts) {
+    return SalesTally.of(texts.stream().map(text -> new SalesRow(1, text, Instant.EPOCH)).toList());
   }
 
   @Test
   void serializesOneNetTotalPerProduct() {
-    var tally = new Tally();
+    var tally = new SalesTally();
     tally.add(17, 3);
     tally.add(4, 9);
     tally.add(17, -4);
@@ -35,24 +35,24 @@ class TallyTest {
 
   @Test
   void detectsRowsThatNeedCompaction() {
-    assertThat(read(List.of("1:1", "1:2")).isScattered()).isTrue();
-    assertThat(read(List.of("1:1", "1:-1")).isScattered()).isTrue();
-    assertThat(read(List.of("1:1", "2:2")).isScattered()).isTrue();
-    assertThat(read(List.of("1:1")).isScattered()).isFalse();
-    assertThat(read(List.of()).isScattered()).isFalse();
-    var tally = new Tally();
+    assertThat(read(List.of("1:1", "1:2")).isFragmented()).isTrue();
+    assertThat(read(List.of("1:1", "1:-1")).isFragmented()).isTrue();
+    assertThat(read(List.of("1:1", "2:2")).isFragmented()).isTrue();
+    assertThat(read(List.of("1:1")).isFragmented()).isFalse();
+    assertThat(read(List.of()).isFragmented()).isFalse();
+    var tally = new SalesTally();
     LongStream.range(100_000, 101_000).forEach(product -> tally.add(product, 10));
     List<String> full = tally.texts();
-    assertThat(read(full).isScattered()).isFalse();
+    assertThat(read(full).isFragmented()).isFalse();
     assertThat(read(Collections.nCopies(9, full).stream().flatMap(List::stream).toList()))
-        .matches(Tally::isScattered, "is scattered");
+        .matches(SalesTally::isFragmented, "is scattered");
   }
 
   @Test
   void serializedTotalsFitColumnAndRoundTrip() {
     var random = new SplittableRandom(7);
     for (int products = 0; products < 200; products++) {
-      var tally = new Tally();
+      var tally = new SalesTally();
       for (int i = 0; i < products; i++) {
         tally.add(random.nextLong(Long.MAX_VALUE) >>> random.nextInt(60), random.nextLong(-9, 999));
       }

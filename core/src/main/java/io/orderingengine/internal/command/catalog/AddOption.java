@@ -7,8 +7,8 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
-import io.orderingengine.internal.command.FromRows;
-import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.RowKeys;
@@ -19,22 +19,22 @@ import java.time.Instant;
 
 /** Adds an option to a product. */
 public record AddOption(ProductId productId, NewProductOption option)
-    implements RepeatableCommand<ProductOption> {
+    implements IdempotentCommand<ProductOption> {
   @Override
   public String kind() {
     return "add-option";
   }
 
   @Override
-  public void describe(Fingerprint content) {
-    content.number(productId.value());
-    OptionRows.describe(option, content);
+  public void describe(Fingerprint fingerprint) {
+    fingerprint.number(productId.value());
+    NewOptionWriter.describe(option, fingerprint);
   }
 
   @Override
   public RowKeys keys() {
     RowKeys.Builder keys = RowKeys.builder().row(Table.PRODUCTS, productId.value());
-    return OptionRows.chosen(option).name(keys).build();
+    return NewOptionWriter.assignedIds(option).addKeys(keys).build();
   }
 
   @Override
@@ -43,17 +43,18 @@ public record AddOption(ProductId productId, NewProductOption option)
     if (product == null) {
       return Decision.reject(new ProductNotFound(productId));
     }
-    Rejection taken = OptionRows.chosen(option).taken(context);
+    Rejection taken = NewOptionWriter.assignedIds(option).checkUnused(context);
     if (taken != null) {
       return Decision.reject(taken);
     }
     context.guard(Table.PRODUCTS, product); // the option stores a copy of the product name
-    ProductOptionRow row = OptionRows.insert(product, option, context);
-    return context.accept(FromRows.productOption(row), row.id());
+    ProductOptionRow row = NewOptionWriter.insert(product, option, context);
+    return context.accept(RowConverter.productOption(row), row.id());
   }
 
   @Override
   public ProductOption read(StoreQueries queries, long resultId, Instant now) {
-    return FromRows.productOption(visible(queries.find(Table.PRODUCT_OPTIONS, resultId)));
+    return RowConverter.productOption(
+        requireVisible(queries.find(Table.PRODUCT_OPTIONS, resultId)));
   }
 }

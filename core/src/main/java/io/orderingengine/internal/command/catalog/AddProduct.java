@@ -4,12 +4,12 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.event.EventType;
-import io.orderingengine.internal.command.ChosenIds;
+import io.orderingengine.internal.command.AssignedIds;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
-import io.orderingengine.internal.command.FromRows;
-import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
@@ -22,40 +22,41 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Adds a product with its options. */
-public record AddProduct(NewProduct product) implements RepeatableCommand<Product> {
+public record AddProduct(NewProduct product) implements IdempotentCommand<Product> {
   @Override
   public String kind() {
     return "add-product";
   }
 
   @Override
-  public void describe(Fingerprint content) {
-    content.text(product.brand()).text(product.name()).text(product.externalId());
-    product.options().forEach(option -> OptionRows.describe(option, content));
-    chosen().describe(content);
+  public void describe(Fingerprint fingerprint) {
+    fingerprint.text(product.brand()).text(product.name()).text(product.externalId());
+    product.options().forEach(option -> NewOptionWriter.describe(option, fingerprint));
+    assignedIds().describe(fingerprint);
   }
 
-  private ChosenIds chosen() {
+  private AssignedIds assignedIds() {
     long id = product.id() == null ? 0 : product.id().value();
-    return new ChosenIds(Table.PRODUCTS, id, product.externalId());
+    return new AssignedIds(Table.PRODUCTS, id, product.externalId());
   }
 
   @Override
   public RowKeys keys() {
-    RowKeys.Builder keys = chosen().name(RowKeys.builder());
-    product.options().forEach(option -> OptionRows.chosen(option).name(keys));
+    RowKeys.Builder keys = assignedIds().addKeys(RowKeys.builder());
+    product.options().forEach(option -> NewOptionWriter.assignedIds(option).addKeys(keys));
     return keys.build();
   }
 
   @Override
-  public int rows(RowKeys keys) {
-    return 2 + OptionRows.COUNT * product.options().size();
+  public int estimatedRows(RowKeys keys) {
+    return 2 + NewOptionWriter.ROWS_PER_OPTION * product.options().size();
   }
 
   @Override
   public Decision<Product> decide(DecisionContext context) {
-    return Stream.concat(Stream.of(chosen()), product.options().stream().map(OptionRows::chosen))
-        .flatMap(ids -> Stream.ofNullable(ids.taken(context)))
+    return Stream.concat(
+            Stream.of(assignedIds()), product.options().stream().map(NewOptionWriter::assignedIds))
+        .flatMap(ids -> Stream.ofNullable(ids.checkUnused(context)))
         .findFirst()
         .map(Decision::<Product>reject)
         .orElseGet(() -> add(context));
@@ -63,19 +64,19 @@ public record AddProduct(NewProduct product) implements RepeatableCommand<Produc
 
   private Decision<Product> add(DecisionContext context) {
     Instant now = context.now();
-    long id = chosen().idOr(context);
+    long id = assignedIds().idOrNext(context);
     var row = new ProductRow(id, product.brand(), product.name(), product.externalId(), now, now);
     context.insert(Table.PRODUCTS, row);
     context.emit(EventType.PRODUCT_ADDED, id, 0, 0);
     List<ProductOptionRow> options = new ArrayList<>();
     for (NewProductOption option : product.options()) {
-      options.add(OptionRows.insert(row, option, context));
+      options.add(NewOptionWriter.insert(row, option, context));
     }
-    return context.accept(FromRows.product(new ProductRows(row, options)), id);
+    return context.accept(RowConverter.product(new ProductRows(row, options)), id);
   }
 
   @Override
   public Product read(StoreQueries queries, long resultId, Instant now) {
-    return FromRows.product(visible(queries.product(resultId)));
+    return RowConverter.product(requireVisible(queries.product(resultId)));
   }
 }

@@ -33,8 +33,8 @@ public record AdjustStock(
   }
 
   @Override
-  public void describe(Fingerprint content) {
-    content.number(id.value()).number(units);
+  public void describe(Fingerprint fingerprint) {
+    fingerprint.number(id.value()).number(units);
   }
 
   @Override
@@ -57,9 +57,11 @@ public record AdjustStock(
     if (more == 0) {
       return unchanged(row, context);
     }
-    var stock = new Stock(row.id(), context);
+    var stock = new StockEditor(row.id(), context);
     long added =
-        isCounted ? stock.correct(more + Stock.shortage(row), reason) : stock.adjust(more, reason);
+        isCounted
+            ? stock.correct(more + StockEditor.shortage(row), reason)
+            : stock.adjust(more, reason);
     if (isCounted) {
       stock.markCounted(context.now());
     }

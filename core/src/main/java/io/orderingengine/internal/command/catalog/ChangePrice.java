@@ -24,8 +24,8 @@ public record ChangePrice(ProductOptionId id, Money price, @Nullable Money expec
   }
 
   @Override
-  public void describe(Fingerprint content) {
-    content.number(id.value()).number(price.amount());
+  public void describe(Fingerprint fingerprint) {
+    fingerprint.number(id.value()).number(price.amount());
   }
 
   @Override

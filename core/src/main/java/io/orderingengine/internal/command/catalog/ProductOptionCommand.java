@@ -6,8 +6,8 @@ import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.FromRows;
-import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
@@ -15,7 +15,7 @@ import io.orderingengine.spi.Table;
 import java.time.Instant;
 
 /** A command that changes an option, and is rejected if the option does not exist. */
-interface ProductOptionCommand extends RepeatableCommand<ProductOption> {
+interface ProductOptionCommand extends IdempotentCommand<ProductOption> {
   ProductOptionId id();
 
   /** Decides the command after the option was found. */
@@ -34,7 +34,8 @@ interface ProductOptionCommand extends RepeatableCommand<ProductOption> {
 
   @Override
   default ProductOption read(StoreQueries queries, long resultId, Instant now) {
-    return FromRows.productOption(visible(queries.find(Table.PRODUCT_OPTIONS, resultId)));
+    return RowConverter.productOption(
+        requireVisible(queries.find(Table.PRODUCT_OPTIONS, resultId)));
   }
 
   /** Updates the option, emits an event and accepts the command. */

@@ -6,8 +6,8 @@ import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.ReadBackCommand;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.RowKeys;
@@ -41,7 +41,7 @@ public record RenameOption(ProductOptionId id, String value, @Nullable Long prod
       return Decision.reject(new ProductOptionNotFound(id));
     }
     if (productId == null) {
-      return Decision.more(new RenameOption(id, value, option.productId()));
+      return Decision.continueWith(new RenameOption(id, value, option.productId()));
     }
     ProductRow product = context.get(Table.PRODUCTS, productId);
     context.guard(Table.PRODUCTS, product); // the option stores a copy of the product name
@@ -57,6 +57,7 @@ public record RenameOption(ProductOptionId id, String value, @Nullable Long prod
 
   @Override
   public ProductOption read(StoreQueries queries, long resultId, Instant now) {
-    return FromRows.productOption(visible(queries.find(Table.PRODUCT_OPTIONS, resultId)));
+    return RowConverter.productOption(
+        requireVisible(queries.find(Table.PRODUCT_OPTIONS, resultId)));
   }
 }

@@ -4,8 +4,8 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.ReadBackCommand;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  * Changes a product's name or brand, and updates the item name that new orders copy from each
  * option.
  *
- * @param known the prefetched product and options. An option added after the prefetch keeps the old
- *     name, so the caller must then run the command again.
+ * @param prefetched the prefetched product and options. An option added after the prefetch keeps
+ *     the old name, so the caller must then run the command again.
  * @param name the new name, or null to keep the current name
  * @param brand the new brand, or null to keep the current brand
  */
-public record RenameProduct(ProductRows known, @Nullable String name, @Nullable String brand)
+public record RenameProduct(ProductRows prefetched, @Nullable String name, @Nullable String brand)
     implements ReadBackCommand<Product> {
   @Override
   public String kind() {
@@ -40,14 +40,14 @@ public record RenameProduct(ProductRows known, @Nullable String name, @Nullable 
   @Override
   public RowKeys keys() {
     return RowKeys.builder()
-        .row(Table.PRODUCTS, known.product().id())
-        .rows(Table.PRODUCT_OPTIONS, RowIds.of(known.options(), ProductOptionRow::id))
+        .row(Table.PRODUCTS, prefetched.product().id())
+        .rows(Table.PRODUCT_OPTIONS, RowIds.of(prefetched.options(), ProductOptionRow::id))
         .build();
   }
 
   @Override
   public Decision<Product> decide(DecisionContext context) {
-    long id = known.product().id();
+    long id = prefetched.product().id();
     ProductRow before = context.get(Table.PRODUCTS, id);
     String nextName = name == null ? before.name() : name;
     String nextBrand = brand == null ? before.brand() : brand;
@@ -58,7 +58,7 @@ public record RenameProduct(ProductRows known, @Nullable String name, @Nullable 
       context.update(Table.PRODUCTS, before, after);
       context.emit(EventType.PRODUCT_RENAMED, id, 0, 0);
     }
-    for (ProductOptionRow each : known.options()) {
+    for (ProductOptionRow each : prefetched.options()) {
       ProductOptionRow option = context.get(Table.PRODUCT_OPTIONS, each.id());
       String next = after.itemName(option.optionValue());
       if (next.equals(option.itemName())) {
@@ -72,6 +72,6 @@ public record RenameProduct(ProductRows known, @Nullable String name, @Nullable 
 
   @Override
   public Product read(StoreQueries queries, long resultId, Instant now) {
-    return FromRows.product(visible(queries.product(resultId)));
+    return RowConverter.product(requireVisible(queries.product(resultId)));
   }
 }

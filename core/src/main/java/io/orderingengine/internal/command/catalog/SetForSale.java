@@ -16,8 +16,8 @@ public record SetForSale(ProductOptionId id, boolean forSale) implements Product
   }
 
   @Override
-  public void describe(Fingerprint content) {
-    content.number(id.value()).flag(forSale);
+  public void describe(Fingerprint fingerprint) {
+    fingerprint.number(id.value()).flag(forSale);
   }
 
   @Override

@@ -6,7 +6,7 @@ import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.spi.CouponRow;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes a coupon's end date. {@link ChangeExpiry} then applies the new date to the issued
- * coupons.
+ * Changes a coupon's end date. {@link UpdateIssuedCouponExpiry} then applies the new date to the
+ * issued coupons.
  *
  * @param end the new end date; null or a past time stops the coupon now
  */
@@ -33,7 +33,7 @@ public record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements Cou
     Instant next = end == null || end.isBefore(now) ? now : end;
     boolean isStop = next.equals(now);
     boolean isSame =
-        isStop ? FromRows.isOver(row.usableUntil(), now) : next.equals(row.usableUntil());
+        isStop ? RowConverter.isReached(row.usableUntil(), now) : next.equals(row.usableUntil());
     if (isSame) {
       return unchanged(row, context);
     }
@@ -51,7 +51,7 @@ public record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements Cou
     Instant oldEnd = row.usableUntil();
     Instant issueUntil = row.issueUntil();
     boolean isIssuedToTheEnd =
-        issueUntil == null || FromRows.isOver(oldEnd, issueUntil) || issueUntil.isAfter(end);
+        issueUntil == null || RowConverter.isReached(oldEnd, issueUntil) || issueUntil.isAfter(end);
     boolean isValidToTheEnd =
         oldEnd != null
             && Duration.between(row.createdAt(), oldEnd)

@@ -7,8 +7,8 @@ import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.FromRows;
 import io.orderingengine.internal.command.ReadBackCommand;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
@@ -60,6 +60,6 @@ interface CouponCommand extends ReadBackCommand<Coupon> {
 
   @Override
   default Coupon read(StoreQueries queries, long resultId, Instant now) {
-    return FromRows.coupon(visible(queries.find(Table.COUPONS, resultId)));
+    return RowConverter.coupon(requireVisible(queries.find(Table.COUPONS, resultId)));
   }
 }

@@ -4,12 +4,12 @@ import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponTerms;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.EventType;
-import io.orderingengine.internal.command.ChosenIds;
+import io.orderingengine.internal.command.AssignedIds;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
-import io.orderingengine.internal.command.FromRows;
-import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
@@ -20,53 +20,53 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Creates a coupon. */
-public record CreateCoupon(NewCoupon coupon) implements RepeatableCommand<Coupon> {
+public record CreateCoupon(NewCoupon coupon) implements IdempotentCommand<Coupon> {
   @Override
   public String kind() {
     return "create-coupon";
   }
 
   @Override
-  public void describe(Fingerprint content) {
-    content.number(coupon.discount().amount()).number(coupon.quantity());
-    content.text(coupon.validity().toString());
-    content.time(coupon.issueFrom()).time(coupon.issueUntil()).text(coupon.externalId());
+  public void describe(Fingerprint fingerprint) {
+    fingerprint.number(coupon.discount().amount()).number(coupon.quantity());
+    fingerprint.text(coupon.validity().toString());
+    fingerprint.time(coupon.issueFrom()).time(coupon.issueUntil()).text(coupon.externalId());
     CouponTerms terms = coupon.terms();
     if (coupon.name() != null) {
-      content.text("name").text(coupon.name());
+      fingerprint.text("name").text(coupon.name());
     }
     if (coupon.usableUntil() != null) {
-      content.text("usableUntil").time(coupon.usableUntil());
+      fingerprint.text("usableUntil").time(coupon.usableUntil());
     }
     if (terms.dependsOnOrder()) {
-      content.text("terms").number(terms.percent()).number(terms.minimumOrder().amount());
-      content.number(terms.atMost() == null ? null : terms.atMost().amount());
+      fingerprint.text("terms").number(terms.percent()).number(terms.minimumOrder().amount());
+      fingerprint.number(terms.atMost() == null ? null : terms.atMost().amount());
     }
-    chosen().describe(content);
+    assignedIds().describe(fingerprint);
   }
 
-  private ChosenIds chosen() {
+  private AssignedIds assignedIds() {
     long id = coupon.id() == null ? 0 : coupon.id().value();
-    return new ChosenIds(Table.COUPONS, id, coupon.externalId());
+    return new AssignedIds(Table.COUPONS, id, coupon.externalId());
   }
 
   @Override
   public RowKeys keys() {
-    return chosen().name(RowKeys.builder()).build();
+    return assignedIds().addKeys(RowKeys.builder()).build();
   }
 
   @Override
   public Decision<Coupon> decide(DecisionContext context) {
-    Rejection taken = chosen().taken(context);
+    Rejection taken = assignedIds().checkUnused(context);
     if (taken != null) {
       return Decision.reject(taken);
     }
     CouponRow row =
-        row(chosen().idOr(context), context.now())
+        row(assignedIds().idOrNext(context), context.now())
             .validFor(coupon.lastsUntilEnd() ? null : coupon.validity());
     context.insert(Table.COUPONS, row);
     context.emit(EventType.COUPON_CREATED, row.id(), 0, row.openingQuantity());
-    return context.accept(FromRows.coupon(row), row.id());
+    return context.accept(RowConverter.coupon(row), row.id());
   }
 
   /**
@@ -102,6 +102,6 @@ public record CreateCoupon(NewCoupon coupon) implements RepeatableCommand<Coupon
 
   @Override
   public Coupon read(StoreQueries queries, long resultId, Instant now) {
-    return FromRows.coupon(visible(queries.find(Table.COUPONS, resultId)));
+    return RowConverter.coupon(requireVisible(queries.find(Table.COUPONS, resultId)));
   }
 }

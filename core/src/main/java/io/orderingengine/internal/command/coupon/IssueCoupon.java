@@ -11,8 +11,8 @@ import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
-import io.orderingengine.internal.command.FromRows;
-import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.RowKeys;
@@ -25,7 +25,7 @@ import java.time.Instant;
 
 /** Issues a coupon to a user. Each user can receive a coupon only once. */
 public record IssueCoupon(CouponId couponId, UserId userId)
-    implements RepeatableCommand<IssuedCoupon> {
+    implements IdempotentCommand<IssuedCoupon> {
   @Override
   public String kind() {
     return "issue";
@@ -37,8 +37,8 @@ public record IssueCoupon(CouponId couponId, UserId userId)
   }
 
   @Override
-  public void describe(Fingerprint content) {
-    content.number(couponId.value());
+  public void describe(Fingerprint fingerprint) {
+    fingerprint.number(couponId.value());
   }
 
   @Override
@@ -46,12 +46,12 @@ public record IssueCoupon(CouponId couponId, UserId userId)
     return RowKeys.builder()
         .row(Table.COUPONS, couponId.value())
         .row(Table.USERS, userId.value())
-        .row(held())
+        .row(issuedCouponKey())
         .build();
   }
 
   /** Returns the unique key of the coupon issued to this user. */
-  public UniqueKey<IssuedCouponRow> held() {
+  public UniqueKey<IssuedCouponRow> issuedCouponKey() {
     return Table.ISSUED_COUPONS.key(userId.value(), couponId.value());
   }
 
@@ -65,9 +65,9 @@ public record IssueCoupon(CouponId couponId, UserId userId)
       return Decision.reject(new UserNotFound(userId));
     }
     Instant now = context.now();
-    IssuedCouponRow held = context.find(held());
+    IssuedCouponRow held = context.find(issuedCouponKey());
     if (held != null) {
-      return Decision.reject(new CouponAlreadyIssued(FromRows.issuedCoupon(held, coupon, now)));
+      return Decision.reject(new CouponAlreadyIssued(RowConverter.issuedCoupon(held, coupon, now)));
     }
     if (!isOpen(coupon, now)) {
       return Decision.reject(new CouponNotOpen(couponId, coupon.issueFrom(), coupon.issueUntil()));
@@ -93,18 +93,18 @@ public record IssueCoupon(CouponId couponId, UserId userId)
             coupon.id(),
             IssuedCouponStatus.ISSUED,
             null,
-            FromRows.end(now.plus(coupon.validity()), coupon),
+            RowConverter.effectiveExpiry(now.plus(coupon.validity()), coupon),
             now);
     context.update(Table.COUPONS, coupon, coupon.plus(-1, now));
     context.insert(Table.ISSUED_COUPONS, issued);
     context.emit(EventType.COUPON_ISSUED, issued.id(), issued.userId(), 0);
-    return context.accept(FromRows.issuedCoupon(issued, coupon, now), issued.id());
+    return context.accept(RowConverter.issuedCoupon(issued, coupon, now), issued.id());
   }
 
   @Override
   public IssuedCoupon read(StoreQueries queries, long resultId, Instant now) {
-    IssuedCouponRow issued = visible(queries.find(Table.ISSUED_COUPONS, resultId));
-    return FromRows.issuedCoupon(
-        issued, visible(queries.find(Table.COUPONS, issued.couponId())), now);
+    IssuedCouponRow issued = requireVisible(queries.find(Table.ISSUED_COUPONS, resultId));
+    return RowConverter.issuedCoupon(
+        issued, requireVisible(queries.find(Table.COUPONS, issued.couponId())), now);
   }
 }

@@ -2,7 +2,7 @@ package io.orderingengine.internal.command.ledger;
 
 /** A refund, reversal or reinstatement of a provider payment. */
 public sealed interface LedgerEntry permits ProviderRefund, Reversal, Reinstatement {
-  EntryId entryId();
+  LedgerEntryId entryId();
 
   String paymentId();
 

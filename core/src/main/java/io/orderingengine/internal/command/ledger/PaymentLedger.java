@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 public final class PaymentLedger {
   private final Map<String, ProviderPayment> payments = new LinkedHashMap<>();
   private final List<LedgerEntry> entries = new ArrayList<>();
-  private final Supplier<EntryId> newIds;
+  private final Supplier<LedgerEntryId> newIds;
   private final Instant now;
   private @Nullable ProviderRefund predecessor;
 
-  PaymentLedger(Supplier<EntryId> newIds, Instant now) {
+  PaymentLedger(Supplier<LedgerEntryId> newIds, Instant now) {
     this.newIds = newIds;
     this.now = now;
   }
@@ -63,8 +63,8 @@ public final class PaymentLedger {
   }
 
   /** Returns the net amount of chargebacks and other reversals. */
-  public long takenBack() {
-    return sum(ProviderPayment::takenBack);
+  public long chargedBack() {
+    return sum(ProviderPayment::chargedBack);
   }
 
   private long sum(ToLongFunction<ProviderPayment> amount) {
@@ -130,7 +130,7 @@ public final class PaymentLedger {
     open(paymentId, 0, true).receive(total);
   }
 
-  EntryId newId() {
+  LedgerEntryId newId() {
     return newIds.get();
   }
 

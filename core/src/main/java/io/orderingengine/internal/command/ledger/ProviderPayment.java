@@ -89,7 +89,7 @@ public final class ProviderPayment {
    * Returns the net amount charged back. Includes refunds reported through the deprecated API,
    * because they may be chargebacks.
    */
-  long takenBack() {
+  long chargedBack() {
     long untyped =
         sum(refunds().filter(refund -> refund.is(State.SENT) && refund.match().isUntyped()));
     return received == 0 ? 0 : Math.addExact(netReversal(), untyped);
@@ -133,7 +133,7 @@ public final class ProviderPayment {
    * Returns the reported refund that has no idempotency key but may be the result of the request
    * sent at {@code requestedAt}.
    */
-  Optional<ProviderRefund> possibleAnswer(@Nullable Instant requestedAt) {
+  Optional<ProviderRefund> candidateResult(@Nullable Instant requestedAt) {
     return refunds()
         .filter(refund -> refund.isReported() && requestedAt != null)
         .filter(refund -> Objects.equals(requestedAt, refund.attempts().unresolvedSince()))

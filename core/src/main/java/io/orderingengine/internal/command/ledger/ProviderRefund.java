@@ -29,10 +29,12 @@ public final class ProviderRefund implements LedgerEntry {
     WITHDRAWN,
     /**
      * The refund had no provider id and was replaced by reported refunds; see {@link
-     * UnidentifiedRefunds}.
+     * UnidentifiedRefundMatcher}.
      */
     REPLACED,
-    /** The entry turned out to be a reversal or a reinstatement; see {@link UntypedMovements}. */
+    /**
+     * The entry turned out to be a reversal or a reinstatement; see {@link UntypedEventMatcher}.
+     */
     RECLASSIFIED
   }
 
@@ -51,34 +53,34 @@ public final class ProviderRefund implements LedgerEntry {
     static final Progress PENDING = new Progress(State.PENDING, null, null, null);
   }
 
-  private final EntryId entryId;
+  private final LedgerEntryId entryId;
   private final String paymentId;
   private final long amount;
   private final RepaymentReason reason;
-  private final Attempts attempts;
-  private final Match match;
+  private final RefundRetryState attempts;
+  private final RefundMatch match;
   private Progress progress;
 
   /** Creates a pending refund. */
-  ProviderRefund(EntryId entryId, String paymentId, long amount, RepaymentReason reason) {
+  ProviderRefund(LedgerEntryId entryId, String paymentId, long amount, RepaymentReason reason) {
     this(
         entryId,
         paymentId,
         amount,
         reason,
         Progress.PENDING,
-        new Attempts(),
-        new Match(0, false, entryId.createdAt()));
+        new RefundRetryState(),
+        new RefundMatch(0, false, entryId.createdAt()));
   }
 
   ProviderRefund(
-      EntryId entryId,
+      LedgerEntryId entryId,
       String paymentId,
       long amount,
       RepaymentReason reason,
       Progress progress,
-      Attempts attempts,
-      Match match) {
+      RefundRetryState attempts,
+      RefundMatch match) {
     this.entryId = entryId;
     this.paymentId = paymentId;
     this.amount = amount;
@@ -89,7 +91,7 @@ public final class ProviderRefund implements LedgerEntry {
   }
 
   @Override
-  public EntryId entryId() {
+  public LedgerEntryId entryId() {
     return entryId;
   }
 
@@ -107,11 +109,11 @@ public final class ProviderRefund implements LedgerEntry {
     return reason;
   }
 
-  public Attempts attempts() {
+  public RefundRetryState attempts() {
     return attempts;
   }
 
-  public Match match() {
+  public RefundMatch match() {
     return match;
   }
 
@@ -151,7 +153,7 @@ public final class ProviderRefund implements LedgerEntry {
   }
 
   /** Returns whether this reported refund is confirmed as the result of a request by the engine. */
-  boolean answersARequest() {
+  boolean isResultOfRequest() {
     return attempts.count() > 0 && attempts.unresolvedSince() == null;
   }
 

@@ -6,5 +6,5 @@ import java.time.Instant;
  * A reversed amount that the provider has returned to the shop, for example after a won dispute.
  */
 public record Reinstatement(
-    EntryId entryId, String paymentId, String eventId, long amount, Instant recordedAt)
+    LedgerEntryId entryId, String paymentId, String eventId, long amount, Instant recordedAt)
     implements LedgerEntry {}

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A mutable builder for {@link RepaymentRow}. */
 final class RepaymentRowBuilder {
-  private final EntryId id;
+  private final LedgerEntryId id;
   private final long orderId;
   private final String reason;
   private String cause;
@@ -23,7 +23,8 @@ final class RepaymentRowBuilder {
   @Nullable Instant retryAt;
   @Nullable String lastError;
 
-  RepaymentRowBuilder(EntryId id, long orderId, String reason, String reference, long amount) {
+  RepaymentRowBuilder(
+      LedgerEntryId id, long orderId, String reason, String reference, long amount) {
     this.id = id;
     this.orderId = orderId;
     this.reason = reason;
@@ -47,8 +48,8 @@ final class RepaymentRowBuilder {
     lastError = row.lastError();
   }
 
-  static EntryId idOf(RepaymentRow row) {
-    return new EntryId(row.id(), row.idempotencyKey(), row.createdAt());
+  static LedgerEntryId idOf(RepaymentRow row) {
+    return new LedgerEntryId(row.id(), row.idempotencyKey(), row.createdAt());
   }
 
   Instant createdAt() {

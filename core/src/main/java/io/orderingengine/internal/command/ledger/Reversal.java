@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param undoneAt when the deprecated API reported that the whole reversal failed, or null
  */
 public record Reversal(
-    EntryId entryId,
+    LedgerEntryId entryId,
     String paymentId,
     String eventId,
     long amount,

@@ -20,7 +20,7 @@ public record StoredLedger(
   public static final StoredLedger EMPTY = new StoredLedger(List.of(), List.of(), Map.of());
 
   /** The length to which a payment reference is truncated before an order suffix is appended. */
-  private static final int SHORTENED = 230;
+  private static final int TRUNCATED_LENGTH = 230;
 
   public static StoredLedger read(OrderRows order, StoreQueries queries) {
     return read(order, queries.outsidePayments(order.order().id()), queries);
@@ -70,7 +70,7 @@ public record StoredLedger(
         continue;
       }
       String start = stored.substring(0, stored.length() - suffix.length());
-      boolean isCut = start.length() == SHORTENED;
+      boolean isCut = start.length() == TRUNCATED_LENGTH;
       boolean isInUse = payments.stream().anyMatch(other -> other.reference().equals(start));
       boolean mayBeShared = !stored.equals(paidWith) && (payment.isRefused() || !isInUse);
       if (mayBeShared && (isCut ? paidWith.startsWith(start) : paidWith.equals(start))) {

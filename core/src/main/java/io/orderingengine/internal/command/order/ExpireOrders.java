@@ -14,7 +14,8 @@ import java.util.List;
  *
  * @param grace how long open payments may delay an order's expiry
  */
-public record ExpireOrders(List<KnownOrder> orders, RefundTracking tracking, Duration grace)
+public record ExpireOrders(
+    List<PrefetchedOrder> orders, RefundTrackingMode tracking, Duration grace)
     implements Command<ExpireOrders.Result> {
   /**
    * The result of expiring a batch of orders.
@@ -33,24 +34,26 @@ public record ExpireOrders(List<KnownOrder> orders, RefundTracking tracking, Dur
   @Override
   public RowKeys keys() {
     RowKeys.Builder keys = RowKeys.builder();
-    orders.forEach(known -> OrderOperation.nameForCancellation(known.rows(), known.name(keys)));
+    orders.forEach(
+        prefetched ->
+            OrderOperation.addCancellationKeys(prefetched.rows(), prefetched.addKeys(keys)));
     return keys.build();
   }
 
   @Override
   public Decision<Result> decide(DecisionContext context) {
-    if (!orders.stream().allMatch(known -> known.isCurrent(context))) {
-      return new Decision.More<>(
+    if (!orders.stream().allMatch(prefetched -> prefetched.isCurrent(context))) {
+      return new Decision.NeedsRows<>(
           queries ->
               new ExpireOrders(
-                  orders.stream().map(known -> known.readAgain(queries)).toList(),
+                  orders.stream().map(prefetched -> prefetched.readAgain(queries)).toList(),
                   tracking,
                   grace));
     }
     int expired = 0;
     List<Long> broken = new ArrayList<>();
-    for (KnownOrder known : orders) {
-      var update = new OrderUpdate(known, tracking, ChangeOptions.NONE, context);
+    for (PrefetchedOrder prefetched : orders) {
+      var update = new OrderUpdate(prefetched, tracking, OrderChangeOptions.NONE, context);
       OrderAggregate order = update.order();
       if (order.mayExpire(grace) && isBroken(order.facts(), context)) {
         broken.add(order.facts().id());
@@ -70,7 +73,7 @@ public record ExpireOrders(List<KnownOrder> orders, RefundTracking tracking, Dur
         || (order.issuedCouponId != null
             && context.find(Table.ISSUED_COUPONS, order.issuedCouponId) == null)
         || (points > 0
-            && !OrderBalance.fits(
+            && !OrderBalanceWriter.fits(
                 context.get(Table.BALANCES, order.rows.order().userId()), points));
   }
 }

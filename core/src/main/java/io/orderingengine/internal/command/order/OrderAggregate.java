@@ -2,10 +2,10 @@ package io.orderingengine.internal.command.order;
 
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.command.ledger.PaymentEventRecorder;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
-import io.orderingengine.internal.command.ledger.ProviderEvents;
-import io.orderingengine.internal.command.ledger.RefundAttempts;
+import io.orderingengine.internal.command.ledger.RefundScheduler;
 import io.orderingengine.order.AlreadyAccepted;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.NewShipment;
@@ -35,17 +35,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The business operations on an existing order and its payment ledger. Each operation either
- * returns a rejection, or updates the {@link OrderFacts} and returns null. {@link Settlement} and
- * {@link OrderWriter} derive all other changes. Not thread-safe.
+ * returns a rejection, or updates the {@link OrderFacts} and returns null. {@link OrderSettlement}
+ * and {@link OrderWriter} derive all other changes. Not thread-safe.
  */
 public final class OrderAggregate {
   private final DecisionContext context;
-  private final ChangeOptions options;
+  private final OrderChangeOptions options;
   private final OrderFacts before;
   private final OrderFacts order;
   private final PaymentLedger ledger;
-  private final Shipments shipments;
-  private OrderChange change = OrderChange.MONEY;
+  private final OrderShipments shipments;
+  private OrderChangeType change = OrderChangeType.MONEY;
 
   /** The id of the payment whose event is being recorded, or null. */
   private @Nullable String reportedPayment;
@@ -54,14 +54,14 @@ public final class OrderAggregate {
       OrderRows rows,
       PaymentLedger ledger,
       List<ShipmentItemRow> shipped,
-      ChangeOptions options,
+      OrderChangeOptions options,
       DecisionContext context) {
     this.ledger = ledger;
     this.options = options;
     this.context = context;
     before = new OrderFacts(rows, ledger);
     order = new OrderFacts(rows, ledger);
-    shipments = new Shipments(order, shipped, context);
+    shipments = new OrderShipments(order, shipped, context);
   }
 
   public OrderId id() {
@@ -77,7 +77,7 @@ public final class OrderAggregate {
     return before;
   }
 
-  OrderChange change() {
+  OrderChangeType change() {
     return change;
   }
 
@@ -89,8 +89,8 @@ public final class OrderAggregate {
     return ledger;
   }
 
-  public RefundAttempts refundAttempts() {
-    return new RefundAttempts(id(), ledger);
+  public RefundScheduler refundAttempts() {
+    return new RefundScheduler(id(), ledger);
   }
 
   /** Records a payment event. The command's keys must include the payment id. */
@@ -105,9 +105,9 @@ public final class OrderAggregate {
   /**
    * Marks the payment as the subject of the current command, and returns a recorder for its event.
    */
-  public ProviderEvents eventsOf(String paymentId) {
+  public PaymentEventRecorder eventsOf(String paymentId) {
     reportedPayment = paymentId;
-    return new ProviderEvents(ledger);
+    return new PaymentEventRecorder(ledger);
   }
 
   /** Returns the id of a different order that the payment belongs to, or null. */
@@ -180,8 +180,8 @@ public final class OrderAggregate {
     if (isOverdue()) {
       return new NotPayable(id(), order.status);
     }
-    change = OrderChange.COUPON_CHANGED;
-    return new OrderCoupon(order, context).replace(coupon);
+    change = OrderChangeType.COUPON_CHANGED;
+    return new OrderCouponEditor(order, context).replace(coupon);
   }
 
   @Nullable Rejection changeDeadline(Instant deadline) {
@@ -190,7 +190,7 @@ public final class OrderAggregate {
     }
     if (!deadline.equals(order.deadline)) {
       order.deadline = deadline;
-      change = OrderChange.DEADLINE_CHANGED;
+      change = OrderChangeType.DEADLINE_CHANGED;
     }
     return null;
   }
@@ -199,7 +199,7 @@ public final class OrderAggregate {
   void postpone(Instant deadline) {
     if (deadline.isAfter(order.deadline)) {
       order.deadline = deadline;
-      change = OrderChange.POSTPONED;
+      change = OrderChangeType.POSTPONED;
     }
   }
 
@@ -209,7 +209,7 @@ public final class OrderAggregate {
     }
     if (order.status == OrderStatus.PLACED && order.acceptedAt == null) {
       order.acceptedAt = context.now();
-      change = OrderChange.ACCEPTED;
+      change = OrderChangeType.ACCEPTED;
     }
     return null;
   }
@@ -223,14 +223,14 @@ public final class OrderAggregate {
       return new NotShippable(id(), order.status);
     }
     shipments.shipRest();
-    change = OrderChange.SHIPPED;
+    change = OrderChangeType.SHIPPED;
     return null;
   }
 
   @Nullable Rejection ship(NewShipment shipment) {
     Rejection rejection =
         isShippable() ? shipments.ship(shipment) : new NotShippable(id(), order.status);
-    change = order.shippedAt == null ? OrderChange.PARTLY_SHIPPED : OrderChange.SHIPPED;
+    change = order.shippedAt == null ? OrderChangeType.PARTLY_SHIPPED : OrderChangeType.SHIPPED;
     return rejection;
   }
 
@@ -248,7 +248,7 @@ public final class OrderAggregate {
   @Nullable Rejection voidShipment(long shipmentId) {
     Rejection rejection = shipments.voidShipment(shipmentId);
     if (!shipments.changed().isEmpty()) {
-      change = OrderChange.SHIPMENT_VOIDED;
+      change = OrderChangeType.SHIPMENT_VOIDED;
     }
     return rejection;
   }
@@ -266,7 +266,7 @@ public final class OrderAggregate {
     if (shippedAt != null) {
       return new AlreadyShipped(id(), shippedAt);
     }
-    close(OrderChange.CANCELLED);
+    close(OrderChangeType.CANCELLED);
     return null;
   }
 
@@ -279,12 +279,13 @@ public final class OrderAggregate {
     if (order.status != OrderStatus.PLACED) {
       return new NotCancellable(id(), order.status);
     }
-    close(OrderChange.CANCELLED);
+    close(OrderChangeType.CANCELLED);
     return null;
   }
 
   private boolean isOverdue() {
-    return order.status == OrderStatus.PLACED && FromRows.isOver(order.expiresAt(), context.now());
+    return order.status == OrderStatus.PLACED
+        && RowConverter.isReached(order.expiresAt(), context.now());
   }
 
   /**
@@ -294,18 +295,19 @@ public final class OrderAggregate {
    */
   boolean mayExpire(Duration grace) {
     return isOverdue()
-        && (order.openPayments == 0 || FromRows.isOver(order.deadline, context.now().minus(grace)));
+        && (order.openPayments == 0
+            || RowConverter.isReached(order.deadline, context.now().minus(grace)));
   }
 
   /** Cancels an order that {@linkplain #mayExpire may expire}. */
   void expire() {
     order.isExpired = true;
-    close(OrderChange.EXPIRED);
+    close(OrderChangeType.EXPIRED);
   }
 
-  private void close(OrderChange cause) {
-    ReturnedUnits.releaseAll(order, options, context);
-    new OrderCoupon(order, context).release();
+  private void close(OrderChangeType cause) {
+    ItemReturns.releaseAll(order, options, context);
+    new OrderCouponEditor(order, context).release();
     order.status = OrderStatus.CANCELLED;
     change = cause;
   }
@@ -320,23 +322,23 @@ public final class OrderAggregate {
       return new NotReturned(id(), order.shippedAt, order.unreturnedUnits());
     }
     if (order.issuedCouponId != null && order.status != OrderStatus.CANCELLED) {
-      new OrderCoupon(order, context).release();
+      new OrderCouponEditor(order, context).release();
       order.issuedCouponId = null;
-      change = OrderChange.COUPON_RETURNED;
+      change = OrderChangeType.COUPON_RETURNED;
     }
     return null;
   }
 
-  @Nullable Rejection refundItems(ReturnedUnits units) {
+  @Nullable Rejection refundItems(ItemReturns units) {
     if (!order.isConfirmed()) {
       return new NotRefundable(id(), order.status);
     }
-    Rejection rejection = units.takeBack(order, context);
+    Rejection rejection = units.refundUnits(order, context);
     if (rejection != null) {
       return rejection;
     }
     shipments.completeIfNothingRemains();
-    order.kept += Math.min(units.kept(before.items), newlyRefunded());
+    order.withheld += Math.min(units.withheldAmount(before.items), newlyRefunded());
     grantRefund();
     return null;
   }
@@ -353,8 +355,8 @@ public final class OrderAggregate {
     if (amount.amount() > left) {
       return new TooMuchRefunded(id(), amount, Money.of(left));
     }
-    long fromKept = Math.min(order.kept, amount.amount());
-    order.kept -= fromKept;
+    long fromKept = Math.min(order.withheld, amount.amount());
+    order.withheld -= fromKept;
     order.otherRefunds += amount.amount() - fromKept;
     grantRefund();
     return null;
@@ -369,7 +371,7 @@ public final class OrderAggregate {
       long due = Math.min(before.amountDue(), before.providerPart());
       order.deducted += Math.min(newlyRefunded(), due);
     }
-    change = OrderChange.REFUNDED;
+    change = OrderChangeType.REFUNDED;
   }
 
   long newlyRefunded() {

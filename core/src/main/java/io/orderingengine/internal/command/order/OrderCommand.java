@@ -3,7 +3,7 @@ package io.orderingengine.internal.command.order;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
-import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.order.OrderChanged;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.OrderRow;
@@ -21,46 +21,50 @@ import java.time.Instant;
  * @param scope the scope of the idempotency key: the user's id, or 0 for the shop
  */
 public record OrderCommand<T>(
-    KnownOrder known,
+    PrefetchedOrder prefetched,
     OrderOperation<T> operation,
     long scope,
-    RefundTracking tracking,
-    ChangeOptions options)
-    implements RepeatableCommand<T> {
+    RefundTrackingMode tracking,
+    OrderChangeOptions options)
+    implements IdempotentCommand<T> {
   @Override
   public String kind() {
     return operation.kind();
   }
 
   @Override
-  public void describe(Fingerprint content) {
-    operation.requireIdempotency().arguments().accept(content.number(known.rows().order().id()));
+  public void describe(Fingerprint fingerprint) {
+    operation
+        .requireIdempotency()
+        .arguments()
+        .accept(fingerprint.number(prefetched.rows().order().id()));
     if (!options.restocks() && kind().equals(OrderOperation.CANCEL)) {
-      content.text("without restocking");
+      fingerprint.text("without restocking");
     }
   }
 
   @Override
   public RowKeys keys() {
-    RowKeys.Builder keys = known.name(RowKeys.builder());
-    operation.rows().accept(known.rows(), keys);
+    RowKeys.Builder keys = prefetched.addKeys(RowKeys.builder());
+    operation.rows().accept(prefetched.rows(), keys);
     return keys.build();
   }
 
   @Override
   public Decision<T> decide(DecisionContext context) {
-    if (!known.isCurrent(context) || hasUnknownPayment(context)) {
-      return new Decision.More<>(
+    if (!prefetched.isCurrent(context) || hasUnknownPayment(context)) {
+      return new Decision.NeedsRows<>(
           queries ->
-              new OrderCommand<>(known.readAgain(queries), operation, scope, tracking, options));
+              new OrderCommand<>(
+                  prefetched.readAgain(queries), operation, scope, tracking, options));
     }
-    OrderRow row = context.get(Table.ORDERS, known.rows().order().id());
+    OrderRow row = context.get(Table.ORDERS, prefetched.rows().order().id());
     if (options.version() != null && options.version() != row.version()) {
       return Decision.reject(
           new OrderChanged(OrderId.of(row.id()), options.version(), row.version()));
     }
     try {
-      return operation.body().apply(new OrderUpdate(known, tracking, options, context));
+      return operation.body().apply(new OrderUpdate(prefetched, tracking, options, context));
     } catch (ArithmeticException beyond64Bits) {
       return Decision.reject(new AmountOutOfRange("money of the order", Money.of(Long.MAX_VALUE)));
     }
@@ -75,12 +79,13 @@ public record OrderCommand<T>(
         .anyMatch(
             key ->
                 context.find(key) instanceof OutsidePaymentRow payment
-                    && payment.orderId() == known.rows().order().id()
-                    && !known.ledger().payments().contains(payment));
+                    && payment.orderId() == prefetched.rows().order().id()
+                    && !prefetched.ledger().payments().contains(payment));
   }
 
   @Override
   public T read(StoreQueries queries, long resultId, Instant now) {
-    return visible(operation.requireIdempotency().reader().read(resultId, tracking, queries));
+    return requireVisible(
+        operation.requireIdempotency().reader().read(resultId, tracking, queries));
   }
 }

@@ -49,7 +49,7 @@ final class OrderDraft {
   private final DecisionContext context;
   private final Instant now;
   private final ProductOptionRow[] options;
-  private final Discounts discounts;
+  private final OrderDiscounts discounts;
 
   /** The price of the goods plus charges and the fee, before discounts. */
   private long total;
@@ -64,24 +64,24 @@ final class OrderDraft {
     checkout = command.checkout();
     now = context.now();
     options = new ProductOptionRow[checkout.items().size()];
-    discounts = new Discounts(options.length);
+    discounts = new OrderDiscounts(options.length);
   }
 
   /** Checks the user, the external id and the stock. Also loads the options for the later steps. */
   @Nullable Rejection checkAvailability() {
     Rejection rejection = findUser();
-    rejection = rejection == null ? command.chosen().taken(context) : rejection;
+    rejection = rejection == null ? command.assignedIds().checkUnused(context) : rejection;
     return rejection == null ? findStock() : rejection;
   }
 
   /** Checks the purchase limits and the amounts. */
   @Nullable Rejection checkTerms() {
-    Rejection rejection = CustomerLimits.check(checkout, options, context);
-    rejection = rejection == null ? sumUp() : rejection;
+    Rejection rejection = PurchaseLimits.check(checkout, options, context);
+    rejection = rejection == null ? calculateTotal() : rejection;
     rejection = rejection == null ? checkExpectedTotal() : rejection;
     rejection = rejection == null ? applyCoupon() : rejection;
     rejection = rejection == null ? checkPayment() : rejection;
-    return rejection == null ? debit() : rejection;
+    return rejection == null ? checkBalance() : rejection;
   }
 
   private @Nullable Rejection findUser() {
@@ -110,18 +110,18 @@ final class OrderDraft {
   }
 
   /** Returns the keys of the customer's purchase limit counters for the ordered options. */
-  RowKeys limits() {
+  RowKeys purchaseLimitKeys() {
     RowKeys.Builder limits = null;
     for (ProductOptionRow option : options) {
       if (option.perCustomer() != null) {
         limits = limits == null ? RowKeys.builder() : limits;
-        CustomerLimits.name(checkout.userId(), option, limits);
+        PurchaseLimits.addKeys(checkout.userId(), option, limits);
       }
     }
     return limits == null ? PlaceOrder.NO_LIMITS : limits.build();
   }
 
-  private @Nullable Rejection sumUp() {
+  private @Nullable Rejection calculateTotal() {
     total = checkout.fee().amount();
     for (int i = 0; i < options.length; i++) {
       CheckoutItem item = checkout.items().get(i);
@@ -174,7 +174,7 @@ final class OrderDraft {
   }
 
   /** Determines the amount to pay from the balance, and checks that the balance covers it. */
-  private @Nullable Rejection debit() {
+  private @Nullable Rejection checkBalance() {
     if (balance == null) {
       return null;
     }
@@ -209,7 +209,7 @@ final class OrderDraft {
       context.update(Table.ISSUED_COUPONS, coupon, coupon.with(IssuedCouponStatus.USED, now));
     }
     if (balance != null) {
-      new OrderBalance(balance, orderId, context).debit(fromBalance, order.issuedCouponId());
+      new OrderBalanceWriter(balance, orderId, context).debit(fromBalance, order.issuedCouponId());
     }
     context.emit(paid ? EventType.ORDER_PAID : EventType.ORDER_PLACED, null, order, payment());
     String reason = command.reason();
@@ -219,12 +219,12 @@ final class OrderDraft {
           new OrderReasonRow(context.nextId(), orderId, 1, OrderReason.Change.PLACED, reason, now));
     }
     return context.accept(
-        OrderViews.order(new OrderFacts(new OrderRows(order, items, payment)), false), orderId);
+        OrderConverter.order(new OrderFacts(new OrderRows(order, items, payment)), false), orderId);
   }
 
   private List<OrderItemRow> items(long orderId, boolean paid) {
     long[] shares = discounts.shares();
-    Map<Long, Long> limits = CustomerLimits.take(checkout, options, context);
+    Map<Long, Long> limits = PurchaseLimits.consume(checkout, options, context);
     List<OrderItemRow> items = new ArrayList<>(shares.length);
     for (int i = 0; i < shares.length; i++) {
       ProductOptionRow option = options[i];

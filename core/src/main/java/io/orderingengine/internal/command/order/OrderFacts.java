@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of an order with null columns replaced by defaults, and the amounts derived from that
- * state. Only {@link OrderAggregate} operations and {@link Settlement} modify it.
+ * state. Only {@link OrderAggregate} operations and {@link OrderSettlement} modify it.
  *
  * <pre>
  * price - deducted    = balance part + provider part
@@ -58,7 +58,7 @@ public final class OrderFacts {
   long otherRefunds;
 
   /** The amount that the shop has withheld from the refunds for returned units. */
-  long kept;
+  long withheld;
 
   /** The sum of the refunds that reduced the amount due before the order was paid. */
   long deducted;
@@ -76,12 +76,12 @@ public final class OrderFacts {
    * an imported order never received. A larger shortfall comes from refunds made outside the
    * engine, which the customer does not owe.
    */
-  long claim = Long.MAX_VALUE;
+  long maxDueAgain = Long.MAX_VALUE;
 
   /** Returns the facts of a stored order. Reads the ledger only if the amount due depends on it. */
   public static OrderFacts read(OrderRows rows, StoreQueries queries) {
     var facts = new OrderFacts(rows);
-    return facts.needsLedger() ? KnownOrder.of(rows, true, queries).facts() : facts;
+    return facts.needsLedger() ? PrefetchedOrder.of(rows, true, queries).facts() : facts;
   }
 
   /** Returns the facts of several stored orders, reading the required ledgers in one batch. */
@@ -90,8 +90,8 @@ public final class OrderFacts {
     List<OrderRows> unsure =
         plain.stream().filter(OrderFacts::needsLedger).map(OrderFacts::rows).toList();
     Map<Long, OrderFacts> exact =
-        KnownOrder.withLedgers(unsure, queries).stream()
-            .map(KnownOrder::facts)
+        PrefetchedOrder.withLedgers(unsure, queries).stream()
+            .map(PrefetchedOrder::facts)
             .collect(Collectors.toMap(OrderFacts::id, facts -> facts));
     return plain.stream().map(facts -> exact.getOrDefault(facts.id(), facts)).toList();
   }
@@ -102,7 +102,7 @@ public final class OrderFacts {
 
   OrderFacts(OrderRows rows, PaymentLedger ledger) {
     this(rows);
-    limitClaim(ledger);
+    updateMaxDueAgain(ledger);
   }
 
   /** Creates the facts without the ledger, so the whole shortfall counts as due. */
@@ -124,18 +124,18 @@ public final class OrderFacts {
     paidAt = rows.payment().paidAt();
     paymentId = rows.payment().reference();
     otherRefunds = zeroIfNull(row.otherRefunds());
-    kept = zeroIfNull(row.keptAmount());
+    withheld = zeroIfNull(row.keptAmount());
     deducted = zeroIfNull(row.deductedAmount());
     settled = zeroIfNull(row.settledAmount());
     balancePart = isPaidFromBalance() ? payable() : chosenBalancePart();
     held = row.outsideAmount() == null ? impliedHeld() : row.outsideAmount();
   }
 
-  void limitClaim(PaymentLedger ledger) {
+  void updateMaxDueAgain(PaymentLedger ledger) {
     if (wasPaid()) {
       long neverReceived =
           status == OrderStatus.PAID ? Math.max(0, providerPart() - ledger.received()) : 0;
-      claim = Math.addExact(ledger.takenBack(), neverReceived);
+      maxDueAgain = Math.addExact(ledger.chargedBack(), neverReceived);
     }
   }
 
@@ -216,7 +216,7 @@ public final class OrderFacts {
     return payable() - balancePart;
   }
 
-  long worthOfReturnedUnits() {
+  long valueOfReturnedUnits() {
     long sum = 0;
     for (OrderItemRow item : items) {
       sum += item.refundFor(item.refunded());
@@ -233,14 +233,14 @@ public final class OrderFacts {
   long unreturnedUnits() {
     long sum = 0;
     for (OrderItemRow item : items) {
-      sum += ReturnedUnits.left(item);
+      sum += ItemReturns.unrefundedUnits(item);
     }
     return sum;
   }
 
   /** Returns the total refunded: all refunds, capped at the price, minus the withheld amount. */
   public long refunded() {
-    return otherRefunds + Math.min(price - otherRefunds, worthOfReturnedUnits()) - kept;
+    return otherRefunds + Math.min(price - otherRefunds, valueOfReturnedUnits()) - withheld;
   }
 
   long providerRefunds() {
@@ -279,7 +279,7 @@ public final class OrderFacts {
   }
 
   public long amountDue() {
-    return Math.max(0, Math.min(shortfall(), claim - settled));
+    return Math.max(0, Math.min(shortfall(), maxDueAgain - settled));
   }
 
   /** Returns the net amount paid from the user's balance, after refunds. */
@@ -360,7 +360,7 @@ public final class OrderFacts {
     row.shippedAt = shippedAt;
     row.outsideAmount = held;
     row.otherRefunds = nullIfZero(otherRefunds);
-    row.keptAmount = nullIfZero(kept);
+    row.keptAmount = nullIfZero(withheld);
     row.deductedAmount = nullIfZero(deducted);
     row.settledAmount = nullIfZero(settled);
     boolean keepsChoice = isPaidFromBalance() && chosenBalancePart() <= price;

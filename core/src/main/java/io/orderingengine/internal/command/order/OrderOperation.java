@@ -3,8 +3,8 @@ package io.orderingengine.internal.command.order;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
-import io.orderingengine.internal.command.ledger.AttemptResults;
-import io.orderingengine.internal.command.ledger.RefundAttempts;
+import io.orderingengine.internal.command.ledger.FailedAttemptRecorder;
+import io.orderingengine.internal.command.ledger.RefundScheduler;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Refund;
@@ -59,7 +59,7 @@ public record OrderOperation<T>(
    */
   @FunctionalInterface
   public interface Reader<T> {
-    @Nullable T read(long resultId, RefundTracking tracking, StoreQueries queries);
+    @Nullable T read(long resultId, RefundTrackingMode tracking, StoreQueries queries);
   }
 
   /** A call to the aggregate that returns a rejection, or null on success. */
@@ -78,36 +78,36 @@ public record OrderOperation<T>(
   }
 
   public static OrderOperation<Order> pay() {
-    return of("pay", OrderOperation::nameBalance, OrderAggregate::pay)
-        .acceptingKey(content -> {}, OrderOperation::readOrder);
+    return of("pay", OrderOperation::addBalanceKey, OrderAggregate::pay)
+        .acceptingKey(fingerprint -> {}, OrderOperation::readOrder);
   }
 
   public static OrderOperation<Order> payFromBalance(Money part) {
-    return of("pay", OrderOperation::nameBalance, order -> order.payFromBalance(part));
+    return of("pay", OrderOperation::addBalanceKey, order -> order.payFromBalance(part));
   }
 
   public static OrderOperation<Order> cancel() {
-    return of(CANCEL, OrderOperation::nameForCancellation, OrderAggregate::cancel)
-        .acceptingKey(content -> {}, OrderOperation::readOrder);
+    return of(CANCEL, OrderOperation::addCancellationKeys, OrderAggregate::cancel)
+        .acceptingKey(fingerprint -> {}, OrderOperation::readOrder);
   }
 
   public static OrderOperation<Order> cancelUnpaid() {
-    return of(CANCEL, OrderOperation::nameForCancellation, OrderAggregate::cancelUnpaid);
+    return of(CANCEL, OrderOperation::addCancellationKeys, OrderAggregate::cancelUnpaid);
   }
 
   public static OrderOperation<Order> returnUnpaid() {
-    return of(CANCEL, OrderOperation::nameForCancellation, OrderAggregate::returnUnpaid);
+    return of(CANCEL, OrderOperation::addCancellationKeys, OrderAggregate::returnUnpaid);
   }
 
   public static OrderOperation<Order> applyCoupon(IssuedCouponId coupon) {
     return of(
         "apply coupon",
-        (order, keys) -> nameForRepricing(order, keys.row(Table.ISSUED_COUPONS, coupon.value())),
+        (order, keys) -> addRepricingKeys(order, keys.row(Table.ISSUED_COUPONS, coupon.value())),
         order -> order.applyCoupon(coupon));
   }
 
   public static OrderOperation<Order> removeCoupon() {
-    return of("remove coupon", OrderOperation::nameForRepricing, OrderAggregate::removeCoupon);
+    return of("remove coupon", OrderOperation::addRepricingKeys, OrderAggregate::removeCoupon);
   }
 
   public static OrderOperation<Order> changeDeadline(Instant deadline) {
@@ -124,7 +124,7 @@ public record OrderOperation<T>(
   }
 
   public static OrderOperation<Order> changeOpenPayments(
-      String kind, Consumer<OpenPayments> change) {
+      String kind, Consumer<OpenPaymentTracker> change) {
     return withoutKey(
         kind,
         false,
@@ -135,7 +135,8 @@ public record OrderOperation<T>(
         });
   }
 
-  public static <T> OrderOperation<T> onOpenPayments(String kind, Function<OpenPayments, T> step) {
+  public static <T> OrderOperation<T> onOpenPayments(
+      String kind, Function<OpenPaymentTracker, T> step) {
     return withoutKey(
         kind,
         false,
@@ -166,10 +167,10 @@ public record OrderOperation<T>(
         (order, keys) -> {},
         update -> update.decideShipment(update.order().ship(shipment)),
         new Idempotency<>(
-            content -> {
-              content.text(shipment.reference());
-              Shipments.byOption(shipment)
-                  .forEach((option, units) -> content.number(option).number(units));
+            fingerprint -> {
+              fingerprint.text(shipment.reference());
+              OrderShipments.byOption(shipment)
+                  .forEach((option, units) -> fingerprint.number(option).number(units));
             },
             (id, tracking, queries) -> readShipment(id, queries)));
   }
@@ -178,7 +179,7 @@ public record OrderOperation<T>(
     ShipmentItemRow first = queries.find(Table.SHIPMENT_ITEMS, id);
     return first == null
         ? null
-        : OrderViews.shipments(queries.shipmentItems(first.orderId())).stream()
+        : OrderConverter.shipments(queries.shipmentItems(first.orderId())).stream()
             .filter(shipment -> shipment.id() == id)
             .findAny()
             .orElse(null);
@@ -187,21 +188,21 @@ public record OrderOperation<T>(
   public static OrderOperation<Order> voidShipment(long shipmentId) {
     return of(
         "void shipment",
-        (order, keys) -> ReturnedUnits.name(order.items(), keys),
+        (order, keys) -> ItemReturns.addKeys(order.items(), keys),
         order -> order.voidShipment(shipmentId));
   }
 
   public static OrderOperation<Order> returnCoupon() {
-    return of("return-coupon", OrderOperation::nameCoupon, OrderAggregate::returnCoupon);
+    return of("return-coupon", OrderOperation::addCouponKey, OrderAggregate::returnCoupon);
   }
 
   public static OrderOperation<Refund> refundItems(List<ReturnedItem> items) {
-    var units = new ReturnedUnits(items);
-    BiConsumer<OrderRows, RowKeys.Builder> rows = units::name;
+    var units = new ItemReturns(items);
+    BiConsumer<OrderRows, RowKeys.Builder> rows = units::addKeys;
     return new OrderOperation<>(
         "refund",
         false,
-        rows.andThen(OrderOperation::nameBalance),
+        rows.andThen(OrderOperation::addBalanceKey),
         update -> update.decideRefund(update.order().refundItems(units)),
         new Idempotency<>(units::describe, OrderOperation::readRefund));
   }
@@ -210,9 +211,10 @@ public record OrderOperation<T>(
     return new OrderOperation<>(
         "refund money",
         false,
-        OrderOperation::nameBalance,
+        OrderOperation::addBalanceKey,
         update -> update.decideRefund(update.order().refund(amount)),
-        new Idempotency<>(content -> content.number(amount.amount()), OrderOperation::readRefund));
+        new Idempotency<>(
+            fingerprint -> fingerprint.number(amount.amount()), OrderOperation::readRefund));
   }
 
   /**
@@ -236,12 +238,12 @@ public record OrderOperation<T>(
    * belongs to another refund, the result is false and the refund is escalated to an operator.
    */
   public static OrderOperation<Boolean> completeRefund(
-      RefundAttempts.Attempt attempt, PaymentEvent refunded, String error) {
+      RefundScheduler.Attempt attempt, PaymentEvent refunded, String error) {
     return onLedger(
         "record payment event",
         refunded.paymentId(),
         update -> {
-          var results = new AttemptResults(update.order().ledger());
+          var results = new FailedAttemptRecorder(update.order().ledger());
           if (results.belongsToAnotherRefund(attempt, refunded.id())) {
             results.misidentified(attempt, error);
             return update.accept(false);
@@ -285,40 +287,41 @@ public record OrderOperation<T>(
     return withoutKey(kind, false, rows, update -> update.decide(change.apply(update.order())));
   }
 
-  private static @Nullable Order readOrder(long id, RefundTracking tracking, StoreQueries queries) {
+  private static @Nullable Order readOrder(
+      long id, RefundTrackingMode tracking, StoreQueries queries) {
     OrderRows stored = queries.order(id);
-    return stored == null ? null : OrderViews.order(stored, tracking, queries);
+    return stored == null ? null : OrderConverter.order(stored, tracking, queries);
   }
 
   private static @Nullable Refund readRefund(
-      long id, RefundTracking tracking, StoreQueries queries) {
+      long id, RefundTrackingMode tracking, StoreQueries queries) {
     RefundRow row = queries.find(Table.REFUNDS, id);
     OrderRows order = row == null ? null : queries.order(row.orderId());
     return row == null || order == null
         ? null
-        : OrderViews.refund(
+        : OrderConverter.refund(
             row, order.payment(), !row.createdAt().isBefore(tracking.hiddenSince(queries)));
   }
 
-  private static void nameBalance(OrderRows order, RowKeys.Builder keys) {
+  private static void addBalanceKey(OrderRows order, RowKeys.Builder keys) {
     keys.row(Table.BALANCES, order.order().userId());
   }
 
-  private static void nameCoupon(OrderRows order, RowKeys.Builder keys) {
+  private static void addCouponKey(OrderRows order, RowKeys.Builder keys) {
     Long coupon = order.order().issuedCouponId();
     if (coupon != null) {
       keys.row(Table.ISSUED_COUPONS, coupon);
     }
   }
 
-  private static void nameForRepricing(OrderRows order, RowKeys.Builder keys) {
-    nameBalance(order, keys);
-    nameCoupon(order, keys);
+  private static void addRepricingKeys(OrderRows order, RowKeys.Builder keys) {
+    addBalanceKey(order, keys);
+    addCouponKey(order, keys);
   }
 
-  static void nameForCancellation(OrderRows order, RowKeys.Builder keys) {
-    nameBalance(order, keys);
-    nameCoupon(order, keys);
-    ReturnedUnits.name(order.items(), keys);
+  static void addCancellationKeys(OrderRows order, RowKeys.Builder keys) {
+    addBalanceKey(order, keys);
+    addCouponKey(order, keys);
+    ItemReturns.addKeys(order.items(), keys);
   }
 }

@@ -2,7 +2,7 @@ package io.orderingengine.internal.command.order;
 
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.ledger.LedgerRows;
+import io.orderingengine.internal.command.ledger.LedgerPersistence;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.Shipment;
@@ -21,47 +21,50 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OrderUpdate {
   private final DecisionContext context;
-  private final RefundTracking tracking;
-  private final LedgerRows ledgerRows;
+  private final RefundTrackingMode tracking;
+  private final LedgerPersistence ledgerRows;
   private final OrderAggregate order;
-  private final OpenPayments openPayments;
+  private final OpenPaymentTracker openPayments;
   private final OrderWriter writer;
   private boolean isShopTracked;
 
   OrderUpdate(
-      KnownOrder known, RefundTracking tracking, ChangeOptions options, DecisionContext context) {
+      PrefetchedOrder prefetched,
+      RefundTrackingMode tracking,
+      OrderChangeOptions options,
+      DecisionContext context) {
     this.context = context;
     this.tracking = tracking;
-    OrderRows rows = known.current(context);
-    ledgerRows = known.loadLedger(rows, context);
+    OrderRows rows = prefetched.current(context);
+    ledgerRows = prefetched.loadLedger(rows, context);
     order =
         new OrderAggregate(
             rows,
             ledgerRows.ledger(),
-            rows.shipmentItems(id -> known.shipmentItems()),
+            rows.shipmentItems(id -> prefetched.shipmentItems()),
             options,
             context);
     openPayments =
-        new OpenPayments(
+        new OpenPaymentTracker(
             order,
-            known.openPayments().stream()
+            prefetched.openPayments().stream()
                 .map(row -> context.get(Table.OPEN_PAYMENTS, row.id()))
                 .toList(),
             context);
     writer = new OrderWriter(context, order, options.reason());
     isShopTracked =
-        known.hasLedger() && context.find(Table.SETTINGS, SettingRow.REFUND_TRACKING) != null;
+        prefetched.hasLedger() && context.find(Table.SETTINGS, SettingRow.REFUND_TRACKING) != null;
   }
 
   public OrderAggregate order() {
     return order;
   }
 
-  OpenPayments openPayments() {
+  OpenPaymentTracker openPayments() {
     return openPayments;
   }
 
-  public LedgerRows ledgerRows() {
+  public LedgerPersistence ledgerRows() {
     return ledgerRows;
   }
 
@@ -74,14 +77,14 @@ public final class OrderUpdate {
    * does not duplicate refunds that the engine sends.
    */
   public boolean hidesToReturn() {
-    return tracking == RefundTracking.FOR_HANDLER
-        || (tracking == RefundTracking.AS_STORED && isShopTracked);
+    return tracking == RefundTrackingMode.FOR_HANDLER
+        || (tracking == RefundTrackingMode.AS_STORED && isShopTracked);
   }
 
   /** Turns on refund tracking for the shop. */
   void startTracking() {
     if (!isShopTracked) {
-      context.insert(Table.SETTINGS, RefundTracking.setting(context.now()));
+      context.insert(Table.SETTINGS, RefundTrackingMode.setting(context.now()));
       isShopTracked = true;
     }
   }
@@ -95,7 +98,7 @@ public final class OrderUpdate {
         : save(
             rows ->
                 context.accept(
-                    OrderViews.order(new OrderFacts(rows, order.ledger()), hidesToReturn()),
+                    OrderConverter.order(new OrderFacts(rows, order.ledger()), hidesToReturn()),
                     rows.order().id()));
   }
 
@@ -111,7 +114,8 @@ public final class OrderUpdate {
     return save(
         rows ->
             context.accept(
-                OrderViews.refund(writer.insertRefund(id), rows.payment(), hidesToReturn()), id));
+                OrderConverter.refund(writer.insertRefund(id), rows.payment(), hidesToReturn()),
+                id));
   }
 
   /**
@@ -122,7 +126,7 @@ public final class OrderUpdate {
     if (rejection != null) {
       return Decision.reject(rejection);
     }
-    Shipment shipment = OrderViews.shipments(order.changedShipment()).get(0);
+    Shipment shipment = OrderConverter.shipments(order.changedShipment()).get(0);
     return save(rows -> context.accept(shipment, shipment.id()));
   }
 
@@ -137,9 +141,9 @@ public final class OrderUpdate {
    */
   public Decision<Order> rejectAndSave(Rejection rejection) {
     context.guard(Table.ORDERS, order.facts().rows.order());
-    LedgerRows.Change change = settle();
+    LedgerPersistence.Change change = settle();
     return writer.save(
-        change == LedgerRows.Change.BOOKKEEPING ? LedgerRows.Change.NONE : change,
+        change == LedgerPersistence.Change.BOOKKEEPING ? LedgerPersistence.Change.NONE : change,
         rows -> context.rejectAndWrite(rejection));
   }
 
@@ -158,10 +162,10 @@ public final class OrderUpdate {
     return writer.save(settle(), onSaved);
   }
 
-  private LedgerRows.Change settle() {
+  private LedgerPersistence.Change settle() {
     ledgerRows.encode(); // first, so that an event's rows sort before the refunds that it causes
-    new Settlement(order, isTracked()).settle();
-    openPayments.follow(order.factsBefore());
+    new OrderSettlement(order, isTracked()).settle();
+    openPayments.onOrderChanged(order.factsBefore());
     return ledgerRows.save();
   }
 }

@@ -5,7 +5,7 @@ import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.ledger.LedgerRows;
+import io.orderingengine.internal.command.ledger.LedgerPersistence;
 import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.BalanceRow;
@@ -56,13 +56,13 @@ final class OrderWriter {
    *
    * @param onSaved creates the decision from the updated rows
    */
-  <T> Decision<T> save(LedgerRows.Change ledger, Function<OrderRows, Decision<T>> onSaved) {
+  <T> Decision<T> save(LedgerPersistence.Change ledger, Function<OrderRows, Decision<T>> onSaved) {
     OrderRow row = before.rows.order();
     boolean isVisible =
-        aggregate.change() != OrderChange.MONEY
-            || ledger == LedgerRows.Change.EVENTS
+        aggregate.change() != OrderChangeType.MONEY
+            || ledger == LedgerPersistence.Change.EVENTS
             || order.differsFrom(before);
-    if (!isVisible && ledger == LedgerRows.Change.NONE) {
+    if (!isVisible && ledger == LedgerPersistence.Change.NONE) {
       saveOpenPayments();
       return onSaved.apply(before.rows);
     }
@@ -129,10 +129,10 @@ final class OrderWriter {
   }
 
   private List<Event> events() {
-    OrderChange change = aggregate.change();
+    OrderChangeType change = aggregate.change();
     boolean hasBecomePaid = order.status == OrderStatus.PAID && before.status == OrderStatus.PLACED;
     List<Event> events = new ArrayList<>();
-    if (change.event != null && !(change == OrderChange.MONEY && hasBecomePaid)) {
+    if (change.event != null && !(change == OrderChangeType.MONEY && hasBecomePaid)) {
       events.add(new Event(change.event, change.subtype, eventAmount(change)));
     }
     if (change.isRefund() && before.shippedAt == null && order.shippedAt != null) {
@@ -144,8 +144,8 @@ final class OrderWriter {
     return events;
   }
 
-  private long eventAmount(OrderChange change) {
-    if (change == OrderChange.PARTLY_SHIPPED || change == OrderChange.SHIPMENT_VOIDED) {
+  private long eventAmount(OrderChangeType change) {
+    if (change == OrderChangeType.PARTLY_SHIPPED || change == OrderChangeType.SHIPMENT_VOIDED) {
       return aggregate.changedShipment().get(0).shipmentId();
     }
     if (change.isRefund()) {
@@ -199,10 +199,10 @@ final class OrderWriter {
     if (balance.balance() < taken) {
       return new InsufficientBalance(UserId.of(user), Money.of(taken), Money.of(balance.balance()));
     }
-    if (!OrderBalance.fits(balance, -taken)) {
+    if (!OrderBalanceWriter.fits(balance, -taken)) {
       return new AmountOutOfRange("balance", Money.of(-taken));
     }
-    var entries = new OrderBalance(balance, order.id(), context);
+    var entries = new OrderBalanceWriter(balance, order.id(), context);
     if (taken > 0) {
       entries.debit(taken, order.issuedCouponId);
     } else {

@@ -2,11 +2,11 @@ package io.orderingengine.internal.command.order;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
-import io.orderingengine.internal.command.ChosenIds;
+import io.orderingengine.internal.command.AssignedIds;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
-import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
@@ -38,10 +38,10 @@ public record PlaceOrder(
     Checkout checkout,
     @Nullable Duration unpaidFor,
     boolean isShared,
-    RefundTracking tracking,
+    RefundTrackingMode tracking,
     @Nullable String reason,
     RowKeys limits)
-    implements RepeatableCommand<Order> {
+    implements IdempotentCommand<Order> {
   /** The command kind, which is stored with idempotency keys. */
   public static final String KIND = "order";
 
@@ -55,7 +55,7 @@ public record PlaceOrder(
       Checkout checkout,
       @Nullable Duration unpaidFor,
       boolean isShared,
-      RefundTracking tracking,
+      RefundTrackingMode tracking,
       @Nullable String reason) {
     this(checkout, unpaidFor, isShared, tracking, reason, NO_LIMITS);
   }
@@ -71,41 +71,44 @@ public record PlaceOrder(
   }
 
   @Override
-  public void describe(Fingerprint content) {
+  public void describe(Fingerprint fingerprint) {
     IssuedCouponId coupon = checkout.issuedCouponId();
     Money expected = checkout.expectedTotal();
-    content.flag(paysNow()).number(coupon == null ? null : coupon.value());
-    content.number(expected == null ? null : expected.amount()).text(checkout.externalId());
+    fingerprint.flag(paysNow()).number(coupon == null ? null : coupon.value());
+    fingerprint.number(expected == null ? null : expected.amount()).text(checkout.externalId());
     CheckoutItem[] items = checkout.items().toArray(CheckoutItem[]::new);
     Arrays.sort(items, BY_OPTION);
     for (CheckoutItem item : items) {
-      content.number(item.optionId().value()).number(item.quantity());
+      fingerprint.number(item.optionId().value()).number(item.quantity());
     }
     if (checkout.payWithin() != null) {
-      content.text(checkout.payWithin().toString());
+      fingerprint.text(checkout.payWithin().toString());
     }
     if (checkout.discount().isPositive()) {
-      content.text("discount").number(checkout.discount().amount());
+      fingerprint.text("discount").number(checkout.discount().amount());
     }
-    describe("charge", items, checkout::charge, content);
-    describe("item discount", items, checkout::discount, content);
+    describe("charge", items, checkout::charge, fingerprint);
+    describe("item discount", items, checkout::discount, fingerprint);
     if (checkout.fee().isPositive()) {
-      content.text("fee").number(checkout.fee().amount());
+      fingerprint.text("fee").number(checkout.fee().amount());
     }
     if (paysPart()) {
-      content.text("from balance").number(checkout.fromBalance().amount());
+      fingerprint.text("from balance").number(checkout.fromBalance().amount());
     }
     if (checkout.expectedPayment() != null) {
-      content.text("expected payment").number(checkout.expectedPayment().amount());
+      fingerprint.text("expected payment").number(checkout.expectedPayment().amount());
     }
   }
 
   private static void describe(
-      String what, CheckoutItem[] items, Function<ProductOptionId, Money> of, Fingerprint content) {
+      String what,
+      CheckoutItem[] items,
+      Function<ProductOptionId, Money> of,
+      Fingerprint fingerprint) {
     for (CheckoutItem item : items) {
       Money amount = of.apply(item.optionId());
       if (amount.isPositive()) {
-        content.text(what).number(item.optionId().value()).number(amount.amount());
+        fingerprint.text(what).number(item.optionId().value()).number(amount.amount());
       }
     }
   }
@@ -132,12 +135,12 @@ public record PlaceOrder(
       keys.row(Table.ISSUED_COUPONS, coupon.value());
     }
     keys.rows(Table.PRODUCT_OPTIONS, RowIds.of(checkout.items(), item -> item.optionId().value()));
-    RowKeys own = chosen().name(keys).build();
+    RowKeys own = assignedIds().addKeys(keys).build();
     return limits.size() == 0 ? own : RowKeys.union(List.of(own, limits));
   }
 
-  ChosenIds chosen() {
-    return new ChosenIds(Table.ORDERS, 0, checkout.externalId());
+  AssignedIds assignedIds() {
+    return new AssignedIds(Table.ORDERS, 0, checkout.externalId());
   }
 
   @Override
@@ -149,9 +152,10 @@ public record PlaceOrder(
     if (unavailable != null) {
       return Decision.reject(unavailable);
     }
-    RowKeys needed = draft.limits();
+    RowKeys needed = draft.purchaseLimitKeys();
     if (!needed.uniqueKeys().equals(limits.uniqueKeys())) {
-      return Decision.more(new PlaceOrder(checkout, unpaidFor, isShared, tracking, reason, needed));
+      return Decision.continueWith(
+          new PlaceOrder(checkout, unpaidFor, isShared, tracking, reason, needed));
     }
     Rejection rejection = draft.checkTerms();
     return rejection == null ? draft.accept() : Decision.reject(rejection);
@@ -159,6 +163,6 @@ public record PlaceOrder(
 
   @Override
   public Order read(StoreQueries queries, long resultId, Instant now) {
-    return OrderViews.order(visible(queries.order(resultId)), tracking, queries);
+    return OrderConverter.order(requireVisible(queries.order(resultId)), tracking, queries);
   }
 }

@@ -4,7 +4,7 @@ import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
-import io.orderingengine.internal.command.FromRows;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UserRow;
@@ -41,12 +41,12 @@ public record ChangeUser(UserId id, @Nullable String name, @Nullable String emai
     UserRow after = name == null ? row.erased(context.now()) : row.with(name, email, context.now());
     if (isSame(row, after)) {
       context.guard(Table.USERS, row);
-      return context.accept(FromRows.user(row), row.id());
+      return context.accept(RowConverter.user(row), row.id());
     }
     context.update(Table.USERS, row, after);
     context.emit(
         name == null ? EventType.USER_ERASED : EventType.USER_CHANGED, row.id(), row.id(), 0);
-    return context.accept(FromRows.user(after), row.id());
+    return context.accept(RowConverter.user(after), row.id());
   }
 
   private static boolean isSame(UserRow row, UserRow other) {

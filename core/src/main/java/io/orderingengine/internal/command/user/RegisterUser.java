@@ -2,12 +2,12 @@ package io.orderingengine.internal.command.user;
 
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.event.EventType;
-import io.orderingengine.internal.command.ChosenIds;
+import io.orderingengine.internal.command.AssignedIds;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.DecisionContext;
 import io.orderingengine.internal.command.Fingerprint;
-import io.orderingengine.internal.command.FromRows;
-import io.orderingengine.internal.command.RepeatableCommand;
+import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.command.RowConverter;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.RowKeys;
@@ -21,32 +21,32 @@ import java.time.Instant;
 import java.util.Objects;
 
 /** Registers a user and opens a balance with the same id. */
-public record RegisterUser(NewUser user) implements RepeatableCommand<User> {
+public record RegisterUser(NewUser user) implements IdempotentCommand<User> {
   @Override
   public String kind() {
     return "register";
   }
 
   @Override
-  public void describe(Fingerprint content) {
-    content.text(user.name()).text(user.email()).text(user.externalId());
-    content.number(user.openingBalance().amount());
-    chosen().describe(content);
+  public void describe(Fingerprint fingerprint) {
+    fingerprint.text(user.name()).text(user.email()).text(user.externalId());
+    fingerprint.number(user.openingBalance().amount());
+    assignedIds().describe(fingerprint);
   }
 
-  private ChosenIds chosen() {
+  private AssignedIds assignedIds() {
     long id = user.id() == null ? 0 : user.id().value();
-    return new ChosenIds(Table.USERS, id, user.externalId());
+    return new AssignedIds(Table.USERS, id, user.externalId());
   }
 
   @Override
   public RowKeys keys() {
-    return chosen().name(RowKeys.builder()).build();
+    return assignedIds().addKeys(RowKeys.builder()).build();
   }
 
   @Override
   public Decision<User> decide(DecisionContext context) {
-    long id = chosen().id();
+    long id = assignedIds().id();
     UserRow taken = id == 0 ? null : context.find(Table.USERS, id);
     if (taken != null && !isSame(taken)) {
       return Decision.reject(new ExternalIdTaken(Long.toString(id), "user", id));
@@ -69,7 +69,7 @@ public record RegisterUser(NewUser user) implements RepeatableCommand<User> {
 
   private Decision<User> open(DecisionContext context) {
     Instant now = context.now();
-    long id = chosen().idOr(context);
+    long id = assignedIds().idOrNext(context);
     long amount = user.openingBalance().amount();
     var row = new UserRow(id, user.name(), user.email(), user.externalId(), now, now);
     context.insert(Table.USERS, row);
@@ -86,11 +86,11 @@ public record RegisterUser(NewUser user) implements RepeatableCommand<User> {
             /* orderId= */ null,
             /* reason= */ null));
     context.emit(EventType.USER_REGISTERED, id, id, amount);
-    return context.accept(FromRows.user(row), id);
+    return context.accept(RowConverter.user(row), id);
   }
 
   @Override
   public User read(StoreQueries queries, long resultId, Instant now) {
-    return FromRows.user(visible(queries.find(Table.USERS, resultId)));
+    return RowConverter.user(requireVisible(queries.find(Table.USERS, resultId)));
   }
 }

@@ -1,0 +1,139 @@
+package io.orderingengine.internal.audit;
+
+import static java.util.stream.Collectors.groupingBy;
+
+import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
+import io.orderingengine.internal.command.ledger.LedgerPersistence;
+import io.orderingengine.internal.command.ledger.PaymentLedger;
+import io.orderingengine.internal.command.ledger.ProviderPayment;
+import io.orderingengine.internal.command.ledger.ProviderRefund;
+import io.orderingengine.internal.command.ledger.StoredLedger;
+import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StoreQueries;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The audit rules for payment ledgers. Recomputes every order's ledger, with two queries per chunk
+ * of orders.
+ */
+final class LedgerAuditRules {
+  private final StoreQueries queries;
+  private final SumComparison outside;
+  private final SumComparison owed;
+  private final SumComparison uncovered;
+  private final SumComparison reversals;
+  private final SumComparison invalid;
+
+  LedgerAuditRules(SumComparisons comparisons, StoreQueries queries) {
+    this.queries = queries;
+    outside = comparisons.of("money from outside of order");
+    owed = comparisons.of("pending refunds of order");
+    uncovered = comparisons.of("pending refunds beyond their payment of order");
+    reversals = comparisons.of("reversed money of order");
+    invalid = comparisons.of("number of invalid ledger entries of order");
+  }
+
+  void payment(OutsidePaymentRow row) {
+    outside.actual(row.orderId(), row.received());
+  }
+
+  void entry(RepaymentRow row) {
+    outside.actual(row.orderId(), -counted(row));
+    invalid.actual(
+        row.orderId(), LedgerEntryEncoding.isValid(row) && !wasClosedOutside(row) ? 0 : 1);
+  }
+
+  /**
+   * Returns whether a row's completion time is after its last modification, which indicates an edit
+   * outside the engine. Lump sums, which have no idempotency key, are exempt because they copy that
+   * time from another row.
+   */
+  private static boolean wasClosedOutside(RepaymentRow row) {
+    Instant doneAt = row.doneAt();
+    return row.idempotencyKey() != null && doneAt != null && doneAt.isAfter(row.modifiedAt());
+  }
+
+  private static long counted(RepaymentRow row) {
+    return row.failedAt() == null ? row.amount() : 0;
+  }
+
+  /**
+   * Audits the ledgers of a chunk of orders. An order without provider payments is not recomputed,
+   * because the row sums already verify it.
+   */
+  void orders(List<OrderRows> chunk) {
+    Map<Long, List<OutsidePaymentRow>> payments =
+        queries.outsidePayments(RowIds.of(chunk, rows -> rows.order().id())).stream()
+            .collect(groupingBy(OutsidePaymentRow::orderId));
+    Map<Long, List<RepaymentRow>> entries =
+        queries.repayments(RowIds.of(payments.keySet(), id -> id)).stream()
+            .collect(groupingBy(RepaymentRow::orderId));
+    for (OrderRows order : chunk) {
+      var facts = new OrderFacts(order);
+      long id = facts.id();
+      outside.expected(id, facts.held());
+      List<RepaymentRow> own = entries.getOrDefault(id, List.of());
+      if (payments.containsKey(id) && own.stream().allMatch(LedgerEntryEncoding::isValid)) {
+        recompute(facts, StoredLedger.of(order, payments.get(id), own, queries));
+      }
+    }
+  }
+
+  private void recompute(OrderFacts order, StoredLedger source) {
+    try {
+      compare(order, source);
+    } catch (ArithmeticException overflow) {
+      invalid.actual(order.id(), 1);
+    }
+  }
+
+  private void compare(OrderFacts order, StoredLedger source) {
+    long id = order.id();
+    var rows = new LedgerPersistence(order.rows(), source, null);
+    PaymentLedger ledger = rows.ledger();
+    long refused = 0;
+    for (ProviderPayment each : ledger.payments()) {
+      long held = Math.max(0, each.held());
+      refused += each.isRefused() ? held : 0;
+      owed.actual(id, each.pending());
+      uncovered.actual(id, Math.max(0, each.pending() - held));
+      reversals.actual(id, rows.storedNetReversal(each));
+      reversals.expected(id, each.netReversal());
+    }
+    invalid.actual(id, ledger.refunds().filter(row -> !ledger.hasPayment(row.paymentId())).count());
+
+    // Schema version 6 subtracted refunds and reversals even before their payment was received.
+    long early = beforeReceipt(ledger);
+    boolean countsEarly = order.held() == sumOfRows(source);
+    outside.actual(id, countsEarly ? 0 : early);
+    long held = ledger.held() - (countsEarly ? early : 0);
+    owed.expected(id, refused + Math.max(0, held - order.entitled()));
+  }
+
+  /** Returns the sum of the refunds and reversals of payments that have not been received yet. */
+  private static long beforeReceipt(PaymentLedger ledger) {
+    return ledger.payments().stream()
+        .filter(payment -> payment.received() == 0)
+        .mapToLong(payment -> sent(payment) + payment.netReversal())
+        .sum();
+  }
+
+  private static long sent(ProviderPayment payment) {
+    return payment
+        .refunds()
+        .filter(refund -> refund.is(ProviderRefund.State.SENT))
+        .mapToLong(ProviderRefund::amount)
+        .sum();
+  }
+
+  private static long sumOfRows(StoredLedger source) {
+    return source.payments().stream().mapToLong(OutsidePaymentRow::received).sum()
+        - source.entries().stream().mapToLong(LedgerAuditRules::counted).sum();
+  }
+}

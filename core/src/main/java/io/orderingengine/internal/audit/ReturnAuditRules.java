@@ -1,0 +1,101 @@
+package io.orderingengine.internal.audit;
+
+import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.groupingBy;
+
+import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.RefundRow;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StockAdjustmentRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.value.Position;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/** The audit rules for refund and restock values that have no matching total in the order row. */
+final class ReturnAuditRules {
+  /** The maximum number of a user's balance entries to read for one timestamp. */
+  private static final int MAX_ENTRIES = 1_000;
+
+  private final StoreQueries queries;
+  private final SumComparison alreadyReturned;
+  private final SumComparison released;
+  private final SumComparison restocked;
+
+  ReturnAuditRules(SumComparisons comparisons, StoreQueries queries) {
+    this.queries = queries;
+    alreadyReturned = comparisons.of("already returned amount of refund");
+    released = comparisons.of("settled amount released by refund");
+    restocked = comparisons.of("restocked units in the stock history of order");
+  }
+
+  /**
+   * Audits a refund. Runs queries only if the refund returned money that the balance had paid to
+   * cover a chargeback.
+   */
+  void refund(RefundRow row) {
+    long providerShare = row.amount() - requireNonNullElse(row.balanceAmount(), 0L);
+    long returned = requireNonNullElse(row.returnedAmount(), 0L);
+    alreadyReturned.actual(row.id(), returned);
+    alreadyReturned.expected(row.id(), Math.max(0, Math.min(returned, providerShare)));
+    Long amount = row.releasedAmount();
+    OrderRows order = amount == null ? null : queries.order(row.orderId());
+    if (amount != null && order != null) {
+      released.actual(row.id(), amount);
+      released.expected(row.id(), creditedBeyondShare(row, order, amount));
+    }
+  }
+
+  /**
+   * Returns the amount by which the refund's balance credit exceeds the balance's share of the
+   * refund.
+   */
+  private long creditedBeyondShare(RefundRow row, OrderRows order, long stored) {
+    boolean isFromBalance = order.payment().reference() == null;
+    long share = isFromBalance ? row.amount() : requireNonNullElse(row.balanceAmount(), 0L);
+    var since = new Keyset(false, new Position(row.createdAt(), 0), MAX_ENTRIES);
+    List<BalanceHistoryRow> entries =
+        queries.balanceHistory(order.order().userId(), since).stream()
+            .filter(entry -> entry.createdAt().equals(row.createdAt()))
+            .toList();
+    if (entries.size() == MAX_ENTRIES) {
+      return stored;
+    }
+    return entries.stream()
+        .filter(entry -> entry.transactionType() == BalanceEntryType.REFUND)
+        .filter(entry -> requireNonNullElse(entry.orderId(), 0L) == row.orderId())
+        .map(entry -> entry.amount() - share)
+        .min(Comparator.comparingLong(credited -> Math.abs(credited - stored)))
+        .orElse(0L);
+  }
+
+  /**
+   * Checks that the stock history restocks no more units than each order returned. Fewer are
+   * allowed, because returns before schema version 5 have no history entries.
+   */
+  void adjustments(List<StockAdjustmentRow> chunk) {
+    Map<Long, List<StockAdjustmentRow>> byOrder =
+        chunk.stream()
+            .filter(row -> row.orderId() != null)
+            .collect(groupingBy(row -> requireNonNullElse(row.orderId(), 0L)));
+    for (OrderRows order : queries.orders(RowIds.of(byOrder.keySet(), id -> id))) {
+      long id = order.order().id();
+      long units =
+          byOrder.getOrDefault(id, List.of()).stream().mapToLong(StockAdjustmentRow::units).sum();
+      restocked.actual(id, units);
+      restocked.expected(id, Math.max(0, Math.min(units, givenBack(order))));
+    }
+  }
+
+  private static long givenBack(OrderRows order) {
+    boolean isCancelled = order.order().status() == OrderStatus.CANCELLED;
+    return order.items().stream()
+        .mapToLong(item -> item.restocked() + (isCancelled ? item.quantity() - item.refunded() : 0))
+        .sum();
+  }
+}

@@ -1,0 +1,112 @@
+package io.orderingengine.internal.audit;
+
+import io.orderingengine.internal.command.catalog.StockEditor;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.StockAdjustmentRow;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks each option's shortage against its stock history. An instance serves one audit pass, which
+ * must read the stock adjustments in id order, then the orders, and then the options.
+ *
+ * <p>The history's {@link StockEditor#SHORTAGE} entries normally add up to the shortage. The check
+ * accepts a range of values because there are two exceptions. Units that an order releases without
+ * restocking reduce the shortage without an entry, and an application may use the same reason for
+ * its own adjustments.
+ */
+final class ShortageAuditRules {
+  /**
+   * The maximum number of options with shortage entries to check, which bounds memory use.
+   * Additional options are skipped.
+   */
+  private static final int MAX_OPTIONS = 100_000;
+
+  private static final Duration CLOCK_SKEW = Duration.ofHours(1);
+
+  private final SumComparison shortage;
+  private final Map<Long, Range> ranges = new HashMap<>();
+  private @Nullable StockAdjustmentRow previous;
+
+  /**
+   * The range of possible values of an option's shortage, and the time of its first shortage entry.
+   */
+  private record Range(long low, long high, Instant since) {
+    Range plus(Range other) {
+      Instant first = since.isBefore(other.since) ? since : other.since;
+      return new Range(low + other.low, high + other.high, first);
+    }
+  }
+
+  ShortageAuditRules(SumComparison shortage) {
+    this.shortage = shortage;
+  }
+
+  void adjustment(StockAdjustmentRow row) {
+    long option = row.productDetailId();
+    if (StockEditor.SHORTAGE.equals(row.reason()) && (!isFull() || ranges.containsKey(option))) {
+      long certain = followsItsCause(row) ? row.units() : 0;
+      long low = Math.min(certain, row.units());
+      long high = Math.max(certain, row.units());
+      ranges.merge(option, new Range(low, high, row.createdAt()), Range::plus);
+    }
+    previous = row;
+  }
+
+  private boolean isFull() {
+    return ranges.size() == MAX_OPTIONS;
+  }
+
+  /**
+   * Returns whether an entry offsets the preceding entry, as the shortage entries written by the
+   * engine do.
+   */
+  private boolean followsItsCause(StockAdjustmentRow row) {
+    return previous != null
+        && previous.id() == row.id() - 1
+        && previous.productDetailId() == row.productDetailId()
+        && previous.createdAt().equals(row.createdAt())
+        && Long.signum(previous.units()) == -Long.signum(row.units())
+        && Math.abs(previous.units()) >= Math.abs(row.units());
+  }
+
+  /**
+   * Widens the ranges by the units that the order may have written off. For a cancelled order,
+   * these are all units not recorded as restocked.
+   */
+  void order(OrderRows rows) {
+    OrderRow order = rows.order();
+    for (OrderItemRow item : rows.items()) {
+      Range range = ranges.get(item.productDetailId());
+      if (range != null && order.modifiedAt().isAfter(range.since.minus(CLOCK_SKEW))) {
+        long givenUp = order.status() == OrderStatus.CANCELLED ? item.quantity() : item.refunded();
+        var lowered = new Range(item.restocked() - givenUp, 0, range.since);
+        ranges.put(item.productDetailId(), range.plus(lowered));
+      }
+    }
+  }
+
+  /** Checks an option's shortage. An option that was never counted must have no shortage. */
+  void option(ProductOptionRow row) {
+    long actual = Objects.requireNonNullElse(row.shortage(), 0L);
+    long expected = row.countedAt() == null ? 0 : nearestPossible(row.id(), actual);
+    shortage.actual(row.id(), actual);
+    shortage.expected(row.id(), Math.max(0, expected));
+  }
+
+  private long nearestPossible(long option, long actual) {
+    Range range = ranges.get(option);
+    if (range == null) {
+      return isFull() ? actual : 0;
+    }
+    return Math.min(range.high, Math.max(range.low, actual));
+  }
+}

@@ -1,0 +1,146 @@
+package io.orderingengine.internal.audit;
+
+import io.orderingengine.audit.AuditReport;
+import io.orderingengine.audit.Drift;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RefundRow;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.StockAdjustmentRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
+
+/**
+ * Checks the consistency of all rows, reading one snapshot in chunks. If the first pass finds a
+ * mismatch, a second pass identifies the affected rows.
+ */
+public final class StoreAuditor {
+  private static final int CHUNK_SIZE = 5_000;
+
+  /**
+   * The chunk size for scans that load orders. It is small because an order may have 1,000 items.
+   */
+  private static final int ORDER_CHUNK_SIZE = 500;
+
+  private static final int MAX_DRIFTS = 1_000;
+
+  /** The number of table scans per pass. Order items and payments are read with their orders. */
+  private static final int SCANS_PER_PASS = 14;
+
+  private final StoreQueries queries;
+  private final long lastId;
+  private final DoubleConsumer progress;
+  private final SumComparisons comparisons = new SumComparisons();
+  private final AuditRules rules = new AuditRules(comparisons);
+  private final SumComparison shortage = comparisons.of("shortage of option");
+  private final ShipmentAuditRules shipments = new ShipmentAuditRules(comparisons);
+  private final LedgerAuditRules ledgers;
+  private final ReturnAuditRules returns;
+  private int completedScans;
+  private long rows;
+
+  private StoreAuditor(StoreQueries queries, long lastId, DoubleConsumer progress) {
+    this.queries = queries;
+    this.lastId = lastId;
+    this.progress = progress;
+    ledgers = new LedgerAuditRules(comparisons, queries);
+    returns = new ReturnAuditRules(comparisons, queries);
+  }
+
+  /**
+   * Audits a store.
+   *
+   * @param progress receives the completed fraction, from 0 to 1
+   */
+  public static AuditReport of(OrderingStore store, DoubleConsumer progress) {
+    long lastId = store.reserveIds(1);
+    return store.atOneMoment(queries -> new StoreAuditor(queries, lastId, progress).report());
+  }
+
+  private AuditReport report() {
+    runPass();
+    long read = rows;
+    if (comparisons.prepareSecondPass()) {
+      runPass();
+    }
+    List<Drift> drifts = comparisons.drifts().limit(MAX_DRIFTS).toList();
+    return new AuditReport(read, drifts);
+  }
+
+  private void runPass() {
+    eachRow(Table.USERS, row -> rules.balances.expected(row.id(), 1));
+    eachRow(Table.BALANCES, rules::balance);
+    eachRow(Table.BALANCE_HISTORIES, rules::history);
+    eachRow(Table.COUPONS, rules::coupon);
+    eachRow(Table.ISSUED_COUPONS, rules::issuedCoupon);
+    eachRow(Table.CUSTOMER_LIMITS, rules::limit);
+    eachRow(Table.REFUNDS, this::refund);
+    eachRow(Table.OUTSIDE_PAYMENTS, ledgers::payment);
+    eachRow(Table.REPAYMENTS, ledgers::entry);
+    eachRow(Table.OPEN_PAYMENTS, rules::openPayment);
+    eachRow(Table.SHIPMENT_ITEMS, shipments::shipmentItem);
+    var shortages = new ShortageAuditRules(shortage);
+    each(Table.STOCK_ADJUSTMENTS, ORDER_CHUNK_SIZE, chunk -> adjustments(chunk, shortages));
+    each(Table.ORDERS, ORDER_CHUNK_SIZE, chunk -> orders(chunk, shortages));
+    eachRow(Table.PRODUCT_OPTIONS, row -> option(row, shortages));
+  }
+
+  private void refund(RefundRow row) {
+    rules.refund(row);
+    returns.refund(row);
+  }
+
+  private void adjustments(List<StockAdjustmentRow> chunk, ShortageAuditRules shortages) {
+    chunk.forEach(rules::adjustment);
+    chunk.forEach(shortages::adjustment);
+    returns.adjustments(chunk);
+  }
+
+  private void option(ProductOptionRow row, ShortageAuditRules shortages) {
+    rules.stock.actual(row.id(), row.stock());
+    shortages.option(row);
+  }
+
+  /**
+   * Audits a chunk of orders. Also detects orders without items or a payment, which {@code
+   * orderChunk} omits.
+   */
+  private void orders(List<OrderRow> chunk, ShortageAuditRules shortages) {
+    chunk.forEach(order -> rules.completeOrders.expected(order.id(), 1));
+    List<OrderRows> whole = queries.orderChunk(chunk.get(0).id() - 1, chunk.size());
+    whole.forEach(rules::order);
+    whole.forEach(shipments::order);
+    whole.forEach(shortages::order);
+    ledgers.orders(whole);
+    rows += whole.stream().mapToLong(order -> order.items().size() + 1).sum();
+  }
+
+  private <R extends Row> void eachRow(Table<R> table, Consumer<R> reader) {
+    each(table, CHUNK_SIZE, chunk -> chunk.forEach(reader));
+  }
+
+  private <R extends Row> void each(Table<R> table, int size, Consumer<List<R>> reader) {
+    List<R> chunk = queries.chunk(table, 0, size);
+    while (!chunk.isEmpty()) {
+      reader.accept(chunk);
+      rows += chunk.size();
+      long last = chunk.get(chunk.size() - 1).id();
+      reportProgress(last);
+      chunk = queries.chunk(table, last, size);
+    }
+    completedScans++;
+    reportProgress(0);
+  }
+
+  /** Reports progress during the first pass only. */
+  private void reportProgress(long after) {
+    if (completedScans <= SCANS_PER_PASS) {
+      progress.accept(Math.min(1, (completedScans + (double) after / lastId) / SCANS_PER_PASS));
+    }
+  }
+}

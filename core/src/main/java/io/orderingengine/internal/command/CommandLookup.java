@@ -1,0 +1,15 @@
+package io.orderingengine.internal.command;
+
+import io.orderingengine.spi.StoreQueries;
+
+/**
+ * Queries the store to create a command whose row keys are not known in advance, such as the
+ * options of an order. A call can start with a lookup, or a command can request a lookup with
+ * {@link Decision.NeedsRows}. Lookups run outside group commits, so their queries do not delay
+ * other commands.
+ */
+@FunctionalInterface
+public interface CommandLookup<T> {
+  /** Runs the queries and returns the command to execute. */
+  Command<T> command(StoreQueries queries);
+}

@@ -1,0 +1,18 @@
+package io.orderingengine.internal.command;
+
+/**
+ * A command that accepts an idempotency key; see {@link KeyedCommand}. Any follow-up command that
+ * it requests with {@link Decision.NeedsRows} must also implement this interface.
+ */
+public interface IdempotentCommand<T> extends ReadBackCommand<T> {
+  /** Returns the scope in which keys are unique: the user's id, or 0 for the shop. */
+  default long scope() {
+    return 0;
+  }
+
+  /**
+   * Adds the arguments that must be equal in every call with the same key. The digest is stored, so
+   * the encoding of existing arguments must not change.
+   */
+  void describe(Fingerprint fingerprint);
+}

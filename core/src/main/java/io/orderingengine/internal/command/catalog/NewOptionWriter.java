@@ -1,0 +1,76 @@
+package io.orderingengine.internal.command.catalog;
+
+import io.orderingengine.catalog.NewProductOption;
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.AssignedIds;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.ProductRow;
+import io.orderingengine.spi.StockAdjustmentRow;
+import io.orderingengine.spi.Table;
+import java.time.Instant;
+
+/**
+ * Inserts the rows of a new option: the option, a stock adjustment for its opening stock, and an
+ * event.
+ */
+final class NewOptionWriter {
+  /** The number of rows inserted per option. */
+  static final int ROWS_PER_OPTION = 3;
+
+  private NewOptionWriter() {}
+
+  static void describe(NewProductOption option, Fingerprint fingerprint) {
+    fingerprint.text(option.value()).number(option.price().amount());
+    fingerprint.number(option.stock()).text(option.externalId());
+    if (option.perCustomer() != null) {
+      fingerprint.text("perCustomer").number(option.perCustomer());
+    }
+    assignedIds(option).describe(fingerprint);
+  }
+
+  static AssignedIds assignedIds(NewProductOption option) {
+    long id = option.id() == null ? 0 : option.id().value();
+    return new AssignedIds(Table.PRODUCT_OPTIONS, id, option.externalId());
+  }
+
+  static ProductOptionRow insert(
+      ProductRow product, NewProductOption option, DecisionContext context) {
+    Instant now = context.now();
+    long id = assignedIds(option).idOrNext(context);
+    long stock = option.stock();
+    var row =
+        new ProductOptionRow(
+            id,
+            product.id(),
+            option.value(),
+            option.price().amount(),
+            stock,
+            /* onSale= */ true,
+            option.externalId(),
+            now,
+            now,
+            product.itemName(option.value()),
+            option.perCustomer(),
+            /* onLimitedSale= */ false,
+            /* onSharedSale= */ false,
+            /* limitOptionId= */ null,
+            /* countedAt= */ null,
+            /* shortage= */ null,
+            /* countVersion= */ null);
+    context.insert(Table.PRODUCT_OPTIONS, row);
+    context.insert(
+        Table.STOCK_ADJUSTMENTS,
+        new StockAdjustmentRow(
+            context.nextId(),
+            id,
+            stock,
+            now,
+            /* orderId= */ null,
+            /* reason= */ null,
+            /* shelfUnits= */ null));
+    context.emit(EventType.OPTION_ADDED, id, 0, stock);
+    return row;
+  }
+}

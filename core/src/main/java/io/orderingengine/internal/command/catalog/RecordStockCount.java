@@ -1,0 +1,141 @@
+package io.orderingengine.internal.command.catalog;
+
+import io.orderingengine.catalog.CountTooOld;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.ReadBackCommand;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.StockMovements;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sets an option's units on hand from a physical stock count.
+ *
+ * <p>The correction is calculated from one snapshot and stays valid during concurrent sales. Orders
+ * and cancellations only move units between available and reserved, and later shipments and
+ * adjustments change the recorded and the physical stock equally. Other counts, write-offs and
+ * voided shipments invalidate the correction, which is detected through the option's count version.
+ *
+ * @param snapshot the option's stock in the snapshot, with its movements since {@code since}
+ * @param countedAt when the units were counted, or null to apply the count as of now
+ */
+public record RecordStockCount(
+    StockMovements snapshot,
+    Instant since,
+    long units,
+    @Nullable Instant countedAt,
+    @Nullable String reason)
+    implements ReadBackCommand<StockLevel> {
+  /** The maximum age of a count, which bounds the number of shipments to read. */
+  public static final Duration MAX_AGE = Duration.ofDays(7);
+
+  private ProductOptionRow snapshotRow() {
+    return snapshot.stock().option();
+  }
+
+  @Override
+  public String kind() {
+    return "count-stock";
+  }
+
+  @Override
+  public RowKeys keys() {
+    return RowKeys.builder().row(Table.PRODUCT_OPTIONS, snapshotRow().id()).build();
+  }
+
+  @Override
+  public boolean needsFreshRows() {
+    return true;
+  }
+
+  @Override
+  public Decision<StockLevel> decide(DecisionContext context) {
+    var stock = new StockEditor(snapshotRow().id(), context);
+    ProductOptionRow row = stock.row();
+    if (!Objects.equals(row.countedAt(), snapshotRow().countedAt())
+        || !Objects.equals(row.countVersion(), snapshotRow().countVersion())) {
+      return new Decision.NeedsRows<>(
+          queries ->
+              new RecordStockCount(
+                  requireVisible(queries.stockSince(row.id(), since)),
+                  since,
+                  units,
+                  countedAt,
+                  reason));
+    }
+    if (countedAt == null) {
+      // A shipment with the same timestamp happened first, so date the count after it.
+      Instant now = context.now();
+      apply(
+          units - StockEditor.onHand(snapshot.stock()),
+          snapshot.shipped() > 0 && !now.isAfter(since) ? now.plus(1, ChronoUnit.MICROS) : now,
+          stock);
+    } else if (!isNewer(countedAt, row)) {
+      correct(0, stock);
+    } else if (countedAt.isBefore(since)) {
+      return Decision.reject(new CountTooOld(ProductOptionId.of(row.id()), countedAt));
+    } else {
+      apply(correction(), countedAt, stock);
+    }
+    return context.acceptAndRead(this, row.id());
+  }
+
+  /**
+   * Returns whether a count is newer than the option's last count. The opening stock is the first
+   * count.
+   */
+  private static boolean isNewer(Instant countedAt, ProductOptionRow row) {
+    return row.countedAt() == null
+        ? !countedAt.isBefore(row.createdAt())
+        : countedAt.isAfter(row.countedAt());
+  }
+
+  /**
+   * Returns the difference between the counted and the recorded units on hand. Units written off
+   * after the count were either already missing or discarded later, and the totals do not show
+   * which. To avoid overselling, assumes that they were discarded later, up to the number of units
+   * on the shelf.
+   */
+  private long correction() {
+    long supply = units + snapshot.adjusted();
+    long thrownAway = Math.min(snapshot.writtenOff(), Math.max(0, supply));
+    return supply - snapshot.shipped() - thrownAway - StockEditor.onHand(snapshot.stock());
+  }
+
+  private void apply(long difference, Instant at, StockEditor stock) {
+    correct(difference, stock);
+    if (difference != 0 || !at.equals(snapshotRow().countedAt())) {
+      stock.markCounted(at);
+    }
+  }
+
+  /**
+   * Applies the difference. Even if the difference is zero, available units are used to cover a
+   * shortage.
+   */
+  private void correct(long difference, StockEditor stock) {
+    ProductOptionRow row = stock.row();
+    if (difference == 0 && Math.min(row.stock(), StockEditor.shortage(row)) == 0) {
+      stock.context().guard(Table.PRODUCT_OPTIONS, row);
+    } else {
+      stock
+          .context()
+          .emit(EventType.STOCK_ADJUSTED, row.id(), 0, stock.correct(difference, reason));
+    }
+  }
+
+  @Override
+  public StockLevel read(StoreQueries queries, long resultId, Instant now) {
+    return StockEditor.level(requireVisible(queries.stock(resultId)));
+  }
+}

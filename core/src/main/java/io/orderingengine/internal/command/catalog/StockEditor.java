@@ -1,0 +1,162 @@
+package io.orderingengine.internal.command.catalog;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.StockAdjustmentRow;
+import io.orderingengine.spi.StockRows;
+import io.orderingengine.spi.Table;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes one option's stock and writes its stock history. Not thread-safe.
+ *
+ * <pre>
+ * on hand = stock - shortage + reserved
+ * </pre>
+ *
+ * <p>The stock cannot be negative, so any deficit is stored as the shortage. Incoming and returned
+ * units cover the shortage first, so that an expiring order cannot put units on sale that a count
+ * did not find. Changes to the shortage get their own history entries, so the entries always add up
+ * to the stock.
+ */
+public record StockEditor(long optionId, DecisionContext context) {
+  /** The reason stored on history entries that record a change to the shortage. */
+  public static final String SHORTAGE = "shortage";
+
+  private static final String VOIDED_SHIPMENT = "voided shipment";
+  private static final String NOT_RESTOCKED = "not restocked";
+
+  public static StockLevel level(StockRows rows) {
+    ProductOptionRow row = rows.option();
+    return new StockLevel(
+        ProductOptionId.of(row.id()), onHand(rows), rows.reserved(), row.stock(), shortage(row));
+  }
+
+  /** Returns the units on hand, which are negative if more units were shipped than counted. */
+  static long onHand(StockRows rows) {
+    return rows.option().stock() - shortage(rows.option()) + rows.reserved();
+  }
+
+  static long shortage(ProductOptionRow row) {
+    return row.shortage() == null ? 0 : row.shortage();
+  }
+
+  /** Returns the option's row, including the changes made so far. */
+  public ProductOptionRow row() {
+    return context.get(Table.PRODUCT_OPTIONS, optionId);
+  }
+
+  /** Adds or removes physical units, and returns the change in available stock. */
+  long adjust(long units, @Nullable String reason) {
+    return add(units, new Cause(null, reason, units));
+  }
+
+  /** Applies the difference found by a count, and returns the change in available stock. */
+  long correct(long units, @Nullable String reason) {
+    return add(units, new Cause(null, reason, 0));
+  }
+
+  /**
+   * Restocks units of an order.
+   *
+   * @param fromCustomer how many of the units the customer returned; the rest were never shipped
+   */
+  public void restock(long units, long fromCustomer, long orderId) {
+    if (units > 0) {
+      add(units, new Cause(orderId, null, fromCustomer));
+    }
+  }
+
+  /**
+   * Writes off reserved units that are lost. Reduces any shortage, because the lost units explain
+   * it.
+   */
+  public void writeOff(long reserved, long orderId) {
+    lose(reserved);
+    record(0, new Cause(orderId, null, -reserved));
+  }
+
+  /**
+   * Records that a cancelled order's units were released and immediately discarded.
+   *
+   * @param reserved how many of the units had not been shipped
+   */
+  public void discard(long units, long reserved, long orderId, @Nullable String reason) {
+    lose(reserved);
+    record(units, new Cause(orderId, null, -reserved));
+    record(-units, new Cause(null, reason == null ? NOT_RESTOCKED : reason, 0));
+  }
+
+  private void lose(long reserved) {
+    if (reserved > 0) {
+      ProductOptionRow row = row();
+      long shortage = Math.max(0, shortage(row) - reserved);
+      context.update(
+          Table.PRODUCT_OPTIONS, row, row.withShortage(shortage).withCount(row.countedAt()));
+    }
+  }
+
+  /**
+   * Reserves the units of a voided shipment again. The units never left the shelf, so a count after
+   * the shipment has added them to the stock, and they are subtracted again.
+   */
+  public void reserveAgain(long units, Instant shippedAt) {
+    Instant countedAt = row().countedAt();
+    if (countedAt != null && countedAt.isAfter(shippedAt)) {
+      add(-units, new Cause(null, VOIDED_SHIPMENT, 0));
+    }
+    context.update(Table.PRODUCT_OPTIONS, row(), row().withCount(countedAt));
+  }
+
+  /**
+   * Records the time of a count. Concurrent counts conflict on this update, so only one applies its
+   * difference.
+   */
+  void markCounted(Instant at) {
+    ProductOptionRow row = row();
+    Instant last = row.countedAt();
+    context.update(
+        Table.PRODUCT_OPTIONS, row, row.withCount(last == null || at.isAfter(last) ? at : last));
+  }
+
+  /** The details of a stock history entry; see {@link StockAdjustmentRow}. */
+  private record Cause(@Nullable Long orderId, @Nullable String reason, long shelfUnits) {}
+
+  private long add(long units, Cause cause) {
+    ProductOptionRow row = row();
+    long net = Math.addExact(row.stock() - shortage(row), units);
+    long more = Math.max(0, net) - row.stock();
+    ProductOptionRow after = row.plus(more, context.now()).withShortage(Math.max(0, -net));
+    context.update(Table.PRODUCT_OPTIONS, row, after);
+    record(units, cause);
+    record(more - units, new Cause(null, SHORTAGE, 0));
+    return more;
+  }
+
+  private void record(long units, Cause cause) {
+    if (units != 0 || cause.shelfUnits != 0) {
+      Long shelfUnits = cause.shelfUnits == 0 ? null : cause.shelfUnits;
+      context.insert(
+          Table.STOCK_ADJUSTMENTS,
+          new StockAdjustmentRow(
+              context.nextId(),
+              optionId,
+              units,
+              context.now(),
+              cause.orderId,
+              cause.reason,
+              shelfUnits));
+    }
+  }
+
+  /**
+   * Returns whether a row only records a write-off for later counts, without changing the stock.
+   */
+  public static boolean isOnlyWriteOff(Row row) {
+    return row instanceof StockAdjustmentRow entry && entry.units() == 0 && entry.orderId() != null;
+  }
+}

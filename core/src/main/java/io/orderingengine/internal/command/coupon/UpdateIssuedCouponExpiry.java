@@ -1,0 +1,80 @@
+package io.orderingengine.internal.command.coupon;
+
+import io.orderingengine.internal.command.Command;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.spi.CouponRow;
+import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Table;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Applies a coupon's new end date to a batch of its issued coupons. Includes used coupons, because
+ * cancelling an order makes its coupon usable again.
+ *
+ * <p>Returns false without changes if the end date has changed again. The later change then updates
+ * all issued coupons.
+ *
+ * @param coupon the coupon with its new end date
+ * @param isLastBatch whether this is the last batch
+ */
+public record UpdateIssuedCouponExpiry(
+    CouponRow coupon, List<IssuedCouponRow> issued, boolean isLastBatch)
+    implements Command<Boolean> {
+  @Override
+  public String kind() {
+    return "expire-coupons";
+  }
+
+  @Override
+  public boolean needsFreshRows() {
+    return true;
+  }
+
+  @Override
+  public RowKeys keys() {
+    return RowKeys.builder()
+        .row(Table.COUPONS, coupon.id())
+        .rows(Table.ISSUED_COUPONS, RowIds.of(issued, IssuedCouponRow::id))
+        .build();
+  }
+
+  @Override
+  public Decision<Boolean> decide(DecisionContext context) {
+    CouponRow current = context.get(Table.COUPONS, coupon.id());
+    if (!Objects.equals(current.usableUntil(), coupon.usableUntil())
+        || !Objects.equals(current.earlierEnd(), coupon.earlierEnd())) {
+      return context.accept(false, 0);
+    }
+    if (isLastBatch) {
+      context.update(Table.COUPONS, current, current.ended());
+    } else {
+      context.guard(Table.COUPONS, current);
+    }
+    for (IssuedCouponRow known : issued) {
+      IssuedCouponRow row = context.get(Table.ISSUED_COUPONS, known.id());
+      Instant end = expiry(row, current);
+      if (!end.equals(row.expiredAt())) {
+        context.update(Table.ISSUED_COUPONS, row, row.expiringAt(end));
+      }
+    }
+    return context.accept(true, 0);
+  }
+
+  /**
+   * Returns an issued coupon's new expiry time, which is never after the coupon's end date. An
+   * issued coupon that an earlier end date cut short regains its full validity. Any other keeps its
+   * own expiry time.
+   */
+  private static Instant expiry(IssuedCouponRow issued, CouponRow coupon) {
+    Instant current = issued.expiredAt();
+    Instant whole = issued.createdAt().plus(coupon.validity());
+    boolean wasCut = RowConverter.isReached(coupon.earlierEnd(), current) && whole.isAfter(current);
+    return RowConverter.effectiveExpiry(wasCut ? whole : current, coupon);
+  }
+}

@@ -1,0 +1,102 @@
+package io.orderingengine.internal.command.ledger;
+
+import io.orderingengine.internal.command.ledger.RefundScheduler.Attempt;
+import io.orderingengine.internal.command.ledger.RefundScheduler.Lease;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Records refund attempts that did not succeed. An attempt may end after another sender has taken
+ * over the lease; the new lease is then left unchanged.
+ */
+public record FailedAttemptRecorder(PaymentLedger ledger) {
+  /** Records that no request was sent because listing the provider's events failed. */
+  public void listingFailed(Lease lease, String error) {
+    RefundRetryState attempts = ledger.refund(lease.refundId()).attempts();
+    attempts.countUnsent();
+    if (attempts.isHeldBy(lease)) {
+      attempts.endLease();
+    }
+    if (!attempts.isLeased(ledger.now())) {
+      attempts.backOff(error, ledger.now());
+    }
+  }
+
+  /**
+   * Records an attempt with an unknown outcome. Keeps the lease, because the provider may still be
+   * processing the request.
+   */
+  public void failed(Attempt attempt, String error) {
+    leasedRefund(attempt).ifPresent(refund -> refund.attempts().backOff(error, ledger.now()));
+  }
+
+  /**
+   * Records that the provider refused the request. The retry gets a new idempotency key, unless an
+   * earlier request with the current key may have succeeded.
+   */
+  public void refused(Attempt attempt, String error) {
+    leasedRefund(attempt)
+        .ifPresent(
+            refund -> {
+              endWithoutEffect(attempt, refund.attempts());
+              boolean needsNewKey = refund.isPending() && !refund.hasUnknownOutcome();
+              (needsNewKey ? ledger.renew(refund) : refund).attempts().backOff(error, ledger.now());
+            });
+  }
+
+  /**
+   * Records that the refund handler did not recognize the payment, and escalates the refund to an
+   * operator.
+   */
+  public void paymentUnknown(Attempt attempt, String error) {
+    leasedRefund(attempt)
+        .ifPresent(
+            refund -> {
+              endWithoutEffect(attempt, refund.attempts());
+              refund.attempts().giveUp(error);
+            });
+  }
+
+  private static void endWithoutEffect(Attempt attempt, RefundRetryState attempts) {
+    attempts.endLease();
+    if (!attempt.isRepeat()) {
+      attempts.resolve();
+    }
+  }
+
+  /**
+   * Returns whether the id returned by the refund handler belongs to a different refund. Recording
+   * such an id would not reduce the amount owed, so the refund would be sent again under a new key.
+   */
+  public boolean belongsToAnotherRefund(Attempt attempt, String providerId) {
+    ProviderRefund request = ledger.refund(attempt.lease().refundId());
+    ProviderRefund known = ledger.payment(request.paymentId()).refund(providerId).orElse(null);
+    return known != null
+        && (request.isPending() || request.hasUnknownOutcome())
+        && (known.amount() != request.amount() || !mayBeResultOf(known, attempt.unresolvedSince()));
+  }
+
+  /**
+   * Returns whether a recorded refund may be the result of the request sent at {@code requestedAt}.
+   * A webhook without the idempotency key can arrive before the provider's response.
+   */
+  private static boolean mayBeResultOf(ProviderRefund known, Instant requestedAt) {
+    Instant reportedAt = Objects.requireNonNull(known.progress().closedAt());
+    return requestedAt.equals(known.attempts().unresolvedSince())
+        || (!known.isResultOfRequest() && reportedAt.isAfter(requestedAt));
+  }
+
+  /**
+   * Escalates a refund to an operator because the handler returned the id of a different refund.
+   */
+  public void misidentified(Attempt attempt, String error) {
+    leasedRefund(attempt).ifPresent(refund -> refund.attempts().endLease());
+    ledger.refund(attempt.lease().refundId()).attempts().giveUp(error);
+  }
+
+  private Optional<ProviderRefund> leasedRefund(Attempt attempt) {
+    return Optional.of(ledger.refund(attempt.lease().refundId()))
+        .filter(refund -> refund.attempts().isHeldBy(attempt.lease()));
+  }
+}

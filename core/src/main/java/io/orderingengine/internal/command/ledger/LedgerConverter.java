@@ -1,0 +1,101 @@
+package io.orderingengine.internal.command.ledger;
+
+import io.orderingengine.internal.command.ledger.ProviderRefund.State;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RecordedPaymentEvent;
+import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.value.Money;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Converts ledger rows to the types of the public API. */
+public final class LedgerConverter {
+  private LedgerConverter() {}
+
+  /** Returns the ledger's payment events, oldest first. */
+  public static List<RecordedPaymentEvent> history(StoredLedger ledger) {
+    Stream<RecordedPaymentEvent> received =
+        ledger.payments().stream()
+            .filter(row -> row.received() > 0)
+            .map(row -> received(row, ledger));
+    Stream<RecordedPaymentEvent> others =
+        ledger.entries().stream()
+            .flatMap(
+                row -> LedgerEntryEncoding.decode(row, ledger.paymentId(row.reference())).stream())
+            .flatMap(LedgerConverter::events);
+    return Stream.concat(received, others)
+        .sorted(Comparator.comparing(RecordedPaymentEvent::recordedAt))
+        .toList();
+  }
+
+  private static RecordedPaymentEvent received(OutsidePaymentRow row, StoredLedger ledger) {
+    String id = ledger.paymentId(row.reference());
+    return new RecordedPaymentEvent(
+        PaymentEvent.received(id, Money.of(row.received())),
+        row.modifiedAt(),
+        /* isManual= */ false);
+  }
+
+  private static Stream<RecordedPaymentEvent> events(LedgerEntry entry) {
+    if (entry instanceof Reversal reversal) {
+      return Stream.concat(
+          event(entry, PaymentEvent.Type.REVERSED, reversal.eventId(), reversal.recordedAt()),
+          event(entry, PaymentEvent.Type.REINSTATED, reversal.eventId(), reversal.undoneAt()));
+    }
+    if (entry instanceof Reinstatement reinstatement) {
+      return event(
+          entry, PaymentEvent.Type.REINSTATED, reinstatement.eventId(), reinstatement.recordedAt());
+    }
+    var refund = (ProviderRefund) entry;
+    String id = LedgerEntryEncoding.eventId(refund);
+    return refund.is(State.SENT) || refund.is(State.FAILED)
+        ? Stream.concat(
+            event(entry, PaymentEvent.Type.REFUNDED, id, refund.progress().closedAt()),
+            event(entry, PaymentEvent.Type.REFUND_FAILED, id, refund.progress().voidedAt()))
+        : Stream.empty();
+  }
+
+  private static Stream<RecordedPaymentEvent> event(
+      LedgerEntry entry, PaymentEvent.Type type, String id, @Nullable Instant at) {
+    var event = new PaymentEvent(type, entry.paymentId(), id, Money.of(entry.amount()), null);
+    boolean isManual = entry instanceof ProviderRefund refund && refund.isManual();
+    return at == null ? Stream.empty() : Stream.of(new RecordedPaymentEvent(event, at, isManual));
+  }
+
+  /** Returns the pending refunds among an order's rows, oldest first. */
+  public static List<PendingRefund> pendingRefunds(List<RepaymentRow> entries, Instant now) {
+    return entries.stream()
+        .filter(row -> LedgerEntryEncoding.refund(row).isPending())
+        .map(row -> pendingRefund(row, now))
+        .sorted(Comparator.comparing(PendingRefund::createdAt))
+        .toList();
+  }
+
+  public static PendingRefund pendingRefund(RepaymentRow row, Instant now) {
+    ProviderRefund refund = LedgerEntryEncoding.refund(row);
+    return new PendingRefund(
+        refund.id(),
+        OrderId.of(row.orderId()),
+        refund.paymentId(),
+        Money.of(refund.amount()),
+        refund.reason(),
+        row.createdAt(),
+        status(refund, now),
+        refund.attempts().lastError());
+  }
+
+  private static PendingRefund.Status status(ProviderRefund refund, Instant now) {
+    if (RefundScheduler.isRunning(refund, now)) {
+      return PendingRefund.Status.SENDING;
+    }
+    return refund.attempts().isExhausted()
+        ? PendingRefund.Status.NEEDS_OPERATOR
+        : PendingRefund.Status.WAITING;
+  }
+}

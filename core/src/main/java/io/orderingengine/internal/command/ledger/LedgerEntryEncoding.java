@@ -1,0 +1,205 @@
+package io.orderingengine.internal.command.ledger;
+
+import io.orderingengine.internal.command.ledger.ProviderRefund.Progress;
+import io.orderingengine.internal.command.ledger.ProviderRefund.State;
+import io.orderingengine.order.RepaymentReason;
+import io.orderingengine.spi.RepaymentRow;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Encodes ledger entries as {@code repayment} rows. Engines on schema version 5 apply only two
+ * rules to these rows: a row is owed while {@code done_at} is null, and is subtracted from its
+ * payment while {@code failed_at} is null. Every encoding gives correct sums under those rules.
+ *
+ * <pre>
+ * entry                      kind             movement  done_at  failed_at
+ * pending refund             -                -         -        -
+ * sent refund                REFUND           id        set      -
+ * failed refund              REFUND           id        set      set
+ * withdrawn refund           -                -         set      set
+ * sent, unidentified refund  -                -         set      -
+ * replaced refund            REPLACED         -         set      set
+ * untyped event              -                id        set      set if it failed
+ * reversal                   REVERSAL         id        set      set if it was undone
+ * reversal, if offset        OFFSET_REVERSAL  id        set      set
+ * reinstatement              REINSTATEMENT    id        set      set
+ * none                       NET_REVERSAL     -         set      -
+ * </pre>
+ *
+ * <p>Those rules cannot express a partial or negative amount. After a reinstatement, the payment's
+ * reversals are therefore <em>offset</em>: they are no longer subtracted, and one {@code
+ * NET_REVERSAL} row holds the remainder. For example, a chargeback of 1,000 with 300 reinstated
+ * takes three rows. An outdated {@code NET_REVERSAL} becomes {@code REPLACED}. A {@code
+ * NET_REVERSAL} that a version 5 engine has marked as failed is decoded as a reinstatement.
+ */
+public final class LedgerEntryEncoding {
+  private static final String REFUND = "REFUND";
+  private static final String REPLACED = "REPLACED";
+  private static final String REVERSAL = "REVERSAL";
+  private static final String OFFSET_REVERSAL = "OFFSET_REVERSAL";
+  private static final String REINSTATEMENT = "REINSTATEMENT";
+  private static final String NET_REVERSAL = "NET_REVERSAL";
+
+  private LedgerEntryEncoding() {}
+
+  /**
+   * Decodes a row into its ledger entries. A reversal or reinstatement may first have been recorded
+   * as a refund, so its row also yields a {@code RECLASSIFIED} refund that preserves the
+   * idempotency key and the retry state.
+   */
+  public static List<LedgerEntry> decode(RepaymentRow row, String paymentId) {
+    ProviderRefund refund = refund(row, paymentId);
+    if (!refund.is(State.RECLASSIFIED)) {
+      return List.of(refund);
+    }
+    LedgerEntryId id = refund.entryId();
+    String eventId = eventId(refund);
+    Instant doneAt = Objects.requireNonNullElse(row.doneAt(), row.createdAt());
+    if (REVERSAL.equals(row.kind()) || OFFSET_REVERSAL.equals(row.kind())) {
+      Instant undoneAt = REVERSAL.equals(row.kind()) ? row.failedAt() : null;
+      return List.of(refund, new Reversal(id, paymentId, eventId, row.amount(), doneAt, undoneAt));
+    }
+    return row.failedAt() == null
+        ? List.of(refund)
+        : List.of(refund, new Reinstatement(id, paymentId, eventId, row.amount(), row.failedAt()));
+  }
+
+  /** Returns whether a row matches a known encoding and can be decoded. */
+  public static boolean isValid(RepaymentRow row) {
+    long matched = Objects.requireNonNullElse(row.matchedAmount(), 0L);
+    boolean isPending = row.kind() == null && row.movement() == null && row.failedAt() == null;
+    return (row.doneAt() != null || isPending)
+        && matched >= 0
+        && matched <= (row.movement() == null ? 0 : row.amount())
+        && fitsItsKind(row)
+        && Stream.of(RepaymentReason.values()).map(Enum::name).anyMatch(row.reason()::equals);
+  }
+
+  private static boolean fitsItsKind(RepaymentRow row) {
+    return row.kind() == null
+        || switch (row.kind()) {
+          case REFUND, REVERSAL -> row.movement() != null;
+          case OFFSET_REVERSAL, REINSTATEMENT -> row.movement() != null && row.failedAt() != null;
+          case REPLACED -> row.failedAt() != null && row.movement() == null;
+          case NET_REVERSAL -> row.movement() == null || row.failedAt() != null;
+          default -> false;
+        };
+  }
+
+  /** Returns whether a row may record a chargeback, including one that was later reinstated. */
+  public static boolean mayBeReversal(RepaymentRow row) {
+    return row.kind() == null ? row.movement() != null : row.kind().endsWith(REVERSAL);
+  }
+
+  /** Returns the event id of a refund in the payment history. */
+  static String eventId(ProviderRefund refund) {
+    return Objects.requireNonNullElse(refund.providerId(), "unidentified-" + refund.id());
+  }
+
+  /**
+   * Decodes a single row as a refund. A row of any other kind gets the state {@code RECLASSIFIED}.
+   */
+  public static ProviderRefund refund(RepaymentRow row) {
+    return refund(row, row.reference());
+  }
+
+  private static ProviderRefund refund(RepaymentRow row, String paymentId) {
+    boolean isUntyped = row.kind() == null && row.movement() != null;
+    return new ProviderRefund(
+        RepaymentRowBuilder.idOf(row),
+        paymentId,
+        row.amount(),
+        RepaymentReason.valueOf(row.reason()),
+        new Progress(state(row), row.movement(), row.doneAt(), row.failedAt()),
+        new RefundRetryState(
+            Objects.requireNonNullElse(row.attempts(), 0L),
+            row.attemptedAt(),
+            row.claimedUntil(),
+            row.retryAt(),
+            row.lastError()),
+        new RefundMatch(
+            Objects.requireNonNullElse(row.matchedAmount(), 0L), isUntyped, row.modifiedAt()));
+  }
+
+  private static State state(RepaymentRow row) {
+    if (row.kind() != null && !REFUND.equals(row.kind())) {
+      return REPLACED.equals(row.kind()) ? State.REPLACED : State.RECLASSIFIED;
+    }
+    if (row.doneAt() == null) {
+      return State.PENDING;
+    }
+    if (row.failedAt() == null) {
+      return State.SENT;
+    }
+    return row.movement() == null ? State.WITHDRAWN : State.FAILED;
+  }
+
+  /** Creates the row for a new entry. */
+  static RepaymentRowBuilder newRow(LedgerEntry entry, long orderId) {
+    RepaymentReason reason =
+        entry instanceof ProviderRefund refund
+            ? refund.reason()
+            : RepaymentReason.RETURNED_ELSEWHERE;
+    return new RepaymentRowBuilder(
+        entry.entryId(), orderId, reason.name(), entry.paymentId(), entry.amount());
+  }
+
+  /** Writes an entry's state to its row. */
+  static void encode(LedgerEntry entry, RepaymentRowBuilder row) {
+    if (entry instanceof ProviderRefund refund) {
+      encodeAttempts(refund, row);
+      if (!refund.is(State.RECLASSIFIED)) {
+        encodeProgress(refund, row);
+      }
+    } else if (entry instanceof Reversal reversal) {
+      row.kind = reversal.undoneAt() == null && row.failedAt != null ? OFFSET_REVERSAL : REVERSAL;
+      row.movement = reversal.eventId();
+      row.doneAt = reversal.recordedAt();
+    } else if (entry instanceof Reinstatement reinstatement && !NET_REVERSAL.equals(row.kind)) {
+      row.kind = REINSTATEMENT;
+      row.movement = reinstatement.eventId();
+      row.doneAt = Objects.requireNonNullElse(row.doneAt, reinstatement.recordedAt());
+      row.failedAt = reinstatement.recordedAt();
+    }
+  }
+
+  private static void encodeProgress(ProviderRefund refund, RepaymentRowBuilder row) {
+    boolean isTyped = refund.isReported() && !refund.match().isUntyped();
+    row.kind = refund.is(State.REPLACED) ? REPLACED : isTyped ? REFUND : null;
+    row.movement = refund.providerId();
+    row.doneAt = refund.progress().closedAt();
+    row.failedAt = refund.progress().voidedAt();
+  }
+
+  private static void encodeAttempts(ProviderRefund refund, RepaymentRowBuilder row) {
+    RefundRetryState attempts = refund.attempts();
+    row.attempts = attempts.count() == 0 ? null : attempts.count();
+    row.attemptedAt = attempts.unresolvedSince();
+    row.claimedUntil = attempts.leasedUntil();
+    row.retryAt = attempts.retryAt();
+    row.lastError = attempts.lastError();
+    row.matchedAmount = refund.match().amount() == 0 ? null : refund.match().amount();
+  }
+
+  static boolean countsAsReversal(RepaymentRowBuilder row) {
+    return row.failedAt == null && (REVERSAL.equals(row.kind) || NET_REVERSAL.equals(row.kind));
+  }
+
+  /** Marks a reversal row as offset, so that it is no longer subtracted from its payment. */
+  static void offset(RepaymentRowBuilder row, Instant now) {
+    row.kind = REVERSAL.equals(row.kind) ? OFFSET_REVERSAL : REPLACED;
+    row.failedAt = now;
+  }
+
+  static RepaymentRowBuilder netReversal(
+      LedgerEntryId id, long orderId, ProviderPayment payment, Instant now) {
+    String reason = RepaymentReason.RETURNED_ELSEWHERE.name();
+    var row = new RepaymentRowBuilder(id, orderId, reason, payment.id(), payment.netReversal());
+    row.kind = NET_REVERSAL;
+    row.doneAt = now;
+    return row;
+  }
+}

@@ -1,0 +1,244 @@
+package io.orderingengine.internal.command.ledger;
+
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.spi.OrderChangeRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.Table;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads a {@link PaymentLedger} from its rows and saves its changes. Payments are stored as {@code
+ * outside_payment} rows, and entries as {@code repayment} rows (see {@link LedgerEntryEncoding}).
+ * Used for one decision; not thread-safe.
+ */
+public final class LedgerPersistence {
+  /**
+   * The maximum size of a ledger. It is below the row limit of the store's queries, so a ledger is
+   * always read completely.
+   */
+  private static final int MAX_ROWS = 5_000;
+
+  private final @Nullable DecisionContext context;
+  private final OrderRows order;
+  private final StoredLedger source;
+  private final PaymentLedger ledger;
+  private final Map<String, OutsidePaymentRow> storedPayments = new HashMap<>();
+  private final Map<Long, RepaymentRow> storedEntries = new HashMap<>();
+  private final Map<Long, RepaymentRowBuilder> rows = new LinkedHashMap<>();
+  private @Nullable String assumedPayment;
+  private @Nullable LedgerEntryId newest;
+
+  /**
+   * Loads a ledger.
+   *
+   * @param context the decision context, or null for a read-only ledger
+   */
+  public LedgerPersistence(
+      OrderRows order, StoredLedger source, @Nullable DecisionContext context) {
+    this.source = source;
+    this.context = context;
+    this.order = order;
+    ledger = new PaymentLedger(this::newId, context == null ? Instant.EPOCH : context.now());
+    for (OutsidePaymentRow row : source.payments()) {
+      String id = source.paymentId(row.reference());
+      storedPayments.putIfAbsent(id, row);
+      ledger.open(id, row.received(), row.isRefused());
+    }
+    source.entries().stream()
+        .sorted(Comparator.comparing(RepaymentRowBuilder::idOf))
+        .forEach(this::load);
+  }
+
+  private void load(RepaymentRow row) {
+    storedEntries.put(row.id(), row);
+    rows.put(row.id(), new RepaymentRowBuilder(row));
+    ledger.entries().addAll(LedgerEntryEncoding.decode(row, source.paymentId(row.reference())));
+    newest = RepaymentRowBuilder.idOf(row);
+  }
+
+  public PaymentLedger ledger() {
+    return ledger;
+  }
+
+  /**
+   * Aligns the ledger with an order that was paid by a single payment. Another program may have
+   * written the order without ledger rows, and the missing rows must not cause a refund.
+   *
+   * @param paid the amount to assume as received if the payment has no row
+   * @param held the amount that the shop keeps after sending all pending refunds
+   */
+  public void assumePaid(String paymentId, long paid, long held) {
+    assumedPayment = paymentId;
+    ledger.open(paymentId, paid, false).assumeAvailable(held);
+  }
+
+  private DecisionContext context() {
+    return Objects.requireNonNull(context, "the ledger is read-only");
+  }
+
+  /**
+   * Returns an entry id that sorts after all existing entries, even if they were written by
+   * processes with other clocks or id ranges.
+   */
+  private LedgerEntryId newId() {
+    long id = context().nextId();
+    Instant at = Collections.max(List.of(ledger.now(), order.order().modifiedAt()));
+    if (newest != null && !at.isAfter(newest.createdAt())) {
+      at = newest.createdAt().plus(id < newest.value() ? 1 : 0, ChronoUnit.MICROS);
+    }
+    newest = new LedgerEntryId(id, context().keyOf(id), at);
+    return newest;
+  }
+
+  /** Encodes the ledger's entries into rows, without writing the rows. */
+  public void encode() {
+    for (LedgerEntry entry : ledger.entries()) {
+      LedgerEntryEncoding.encode(
+          entry,
+          rows.computeIfAbsent(
+              entry.id(), id -> LedgerEntryEncoding.newRow(entry, order.order().id())));
+    }
+    ledger.payments().forEach(this::offsetReversals);
+  }
+
+  private void offsetReversals(ProviderPayment payment) {
+    if (storedNetReversal(payment) != payment.netReversal()) {
+      countedReversals(payment).forEach(row -> LedgerEntryEncoding.offset(row, ledger.now()));
+      if (payment.netReversal() > 0) {
+        LedgerEntryId id = newId();
+        rows.put(
+            id.value(),
+            LedgerEntryEncoding.netReversal(id, order.order().id(), payment, ledger.now()));
+      }
+    }
+  }
+
+  /** Returns the sum of a payment's reversal rows that are neither offset nor undone. */
+  public long storedNetReversal(ProviderPayment payment) {
+    return countedReversals(payment).mapToLong(row -> row.amount).reduce(0, Math::addExact);
+  }
+
+  private Stream<RepaymentRowBuilder> countedReversals(ProviderPayment payment) {
+    return rows.values().stream()
+        .filter(LedgerEntryEncoding::countsAsReversal)
+        .filter(row -> source.paymentId(row.reference).equals(payment.id()));
+  }
+
+  /** Returns the current row of an entry. */
+  public RepaymentRow row(long id) {
+    encode();
+    return Objects.requireNonNull(rows.get(id)).build(ledger.now());
+  }
+
+  /** The kind of change that a command has made to a ledger. */
+  public enum Change {
+    NONE,
+    /** Only payments, pending refunds or retry state have changed. */
+    BOOKKEEPING,
+    /** A reported refund, reversal or reinstatement was added or changed. */
+    EVENTS
+  }
+
+  /** Writes the changed rows and returns the kind of change. */
+  public Change save() {
+    encode();
+    List<RepaymentRow> changed = changedRows();
+    List<ProviderPayment> payments = ledger.payments().stream().filter(this::hasChanged).toList();
+    if (changed.isEmpty() && payments.isEmpty()) {
+      return Change.NONE;
+    }
+    payments.forEach(this::save);
+    changed.forEach(this::save);
+    // Guard the unchanged payments, because a refused payment's total can rise without a new order
+    // version.
+    ledger.payments().stream()
+        .filter(payment -> !hasChanged(payment))
+        .flatMap(payment -> Stream.ofNullable(storedPayments.get(payment.id())))
+        .forEach(row -> context().guard(Table.OUTSIDE_PAYMENTS, row));
+    return changed.stream().anyMatch(row -> row.movement() != null)
+        ? Change.EVENTS
+        : Change.BOOKKEEPING;
+  }
+
+  private List<RepaymentRow> changedRows() {
+    List<RepaymentRow> changed = new ArrayList<>();
+    rows.forEach(
+        (id, row) -> {
+          RepaymentRow stored = storedEntries.get(id);
+          Instant modifiedAt = stored == null ? row.createdAt() : stored.modifiedAt();
+          if (!row.build(modifiedAt).equals(stored)) {
+            changed.add(row.build(Collections.max(List.of(ledger.now(), modifiedAt))));
+          }
+        });
+    return changed;
+  }
+
+  private boolean hasChanged(ProviderPayment payment) {
+    return payment.hasReceivedMore()
+        || !(storedPayments.containsKey(payment.id()) || payment.id().equals(assumedPayment));
+  }
+
+  private void save(ProviderPayment payment) {
+    Instant now = ledger.now();
+    OutsidePaymentRow stored = storedPayments.get(payment.id());
+    if (stored == null) {
+      requireRoom();
+      var row =
+          new OutsidePaymentRow(
+              context().nextId(),
+              order.order().id(),
+              payment.id(),
+              payment.received(),
+              payment.isRefused(),
+              now,
+              now);
+      context().insert(Table.OUTSIDE_PAYMENTS, row);
+    } else {
+      long more = payment.received() - stored.received();
+      context().update(Table.OUTSIDE_PAYMENTS, stored, stored.plus(more, now));
+      context()
+          .insert(
+              Table.ORDER_CHANGES,
+              new OrderChangeRow(
+                  context().nextId(),
+                  stored.orderId(),
+                  OrderChangeRow.Kind.PAYMENT_RAISED,
+                  more,
+                  payment.id(),
+                  now));
+    }
+  }
+
+  private void save(RepaymentRow row) {
+    RepaymentRow stored = storedEntries.get(row.id());
+    if (stored != null) {
+      context().update(Table.REPAYMENTS, stored, row);
+      return;
+    }
+    if (row.movement() != null) {
+      requireRoom();
+    }
+    context().insert(Table.REPAYMENTS, row);
+  }
+
+  /** Throws if the ledger exceeds {@link #MAX_ROWS}, so that it never grows too large to read. */
+  private void requireRoom() {
+    if (ledger.payments().size() + storedEntries.size() > MAX_ROWS) {
+      throw new IllegalStateException(
+          "order %s has more than %s payment events".formatted(order.order().id(), MAX_ROWS));
+    }
+  }
+}

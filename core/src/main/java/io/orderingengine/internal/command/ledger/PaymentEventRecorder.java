@@ -1,0 +1,131 @@
+package io.orderingengine.internal.command.ledger;
+
+import io.orderingengine.internal.command.ledger.ProviderRefund.State;
+import io.orderingengine.payment.ConflictingPaymentEvent;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Records payment events in a ledger. Events may arrive in any order and more than once. */
+public record PaymentEventRecorder(PaymentLedger ledger) {
+  /**
+   * Records an event, or returns a rejection if the event was already recorded with a different
+   * amount.
+   */
+  public @Nullable Rejection record(PaymentEvent event) {
+    ProviderPayment payment = ledger.payment(event.paymentId());
+    return switch (event.type()) {
+      case RECEIVED -> received(event);
+      case REFUNDED, REFUND_FAILED -> refunded(payment, event);
+      case REVERSED -> reversed(payment, event);
+      case REINSTATED -> reinstated(payment, event);
+    };
+  }
+
+  private @Nullable Rejection received(PaymentEvent event) {
+    if (event.amount().isPositive()) {
+      ledger.receive(event.paymentId(), event.amount().amount());
+    }
+    return null;
+  }
+
+  private @Nullable Rejection refunded(ProviderPayment payment, PaymentEvent event) {
+    ProviderRefund known = payment.refund(event.id()).orElse(null);
+    if (known != null && conflict(known, event) != null) {
+      return conflict(known, event);
+    }
+    ProviderRefund request = request(payment, event, known);
+    Instant requestedAt = request == null ? null : request.attempts().unresolvedSince();
+    ProviderRefund refund = known == null ? markSent(payment, event, request) : known;
+    refund.match().setUntyped(false);
+    if (request != null) {
+      resolve(request, refund);
+      new UnidentifiedRefundMatcher(ledger, payment).exclude(refund, requestedAt);
+    }
+    if (event.type() == PaymentEvent.Type.REFUND_FAILED) {
+      ledger.fail(refund);
+    }
+    return null;
+  }
+
+  /**
+   * Returns the engine's refund request that has the event's idempotency key, or null. A refund
+   * that already resolved a request is not matched to a second, pending request.
+   */
+  private static @Nullable ProviderRefund request(
+      ProviderPayment payment, PaymentEvent event, @Nullable ProviderRefund known) {
+    return payment
+        .refunds()
+        .filter(request -> request.key().equals(event.refundKey()))
+        .filter(request -> known == null || !known.isResultOfRequest() || !request.isPending())
+        .findAny()
+        .orElse(null);
+  }
+
+  /**
+   * Marks the engine's request as sent if it matches the event. Otherwise records a refund made
+   * outside the engine.
+   */
+  private ProviderRefund markSent(
+      ProviderPayment payment, PaymentEvent event, @Nullable ProviderRefund request) {
+    long amount = event.amount().amount();
+    if (request == null || !request.canBeReported() || request.amount() != amount) {
+      return new UnidentifiedRefundMatcher(ledger, payment).addReported(event.id(), amount);
+    }
+    request.markSent(event.id(), ledger.now());
+    return request;
+  }
+
+  /**
+   * Resolves a request once its resulting refund is identified. The refund may have been recorded
+   * earlier from an event without the idempotency key.
+   */
+  private void resolve(ProviderRefund request, ProviderRefund result) {
+    result.attempts().countAtLeast(Math.max(1, request.attempts().count()));
+    result.attempts().resolve();
+    request.attempts().resolve();
+    request.attempts().endLease();
+    if (request.isPending()) {
+      ledger.withdraw(request);
+      ledger.continueFrom(result.is(State.FAILED) ? result : request);
+    }
+  }
+
+  private @Nullable Rejection reversed(ProviderPayment payment, PaymentEvent event) {
+    LedgerEntry known =
+        payment
+            .reversal(event.id())
+            .map(LedgerEntry.class::cast)
+            .or(() -> new UntypedEventMatcher(ledger, payment).findReversal(event))
+            .orElse(null);
+    if (known != null) {
+      return conflict(known, event);
+    }
+    long amount = event.amount().amount();
+    ledger.add(new Reversal(ledger.newId(), payment.id(), event.id(), amount, ledger.now(), null));
+    return null;
+  }
+
+  private @Nullable Rejection reinstated(ProviderPayment payment, PaymentEvent event) {
+    LedgerEntry known =
+        payment
+            .reinstatement(event.id())
+            .map(LedgerEntry.class::cast)
+            .or(() -> new UntypedEventMatcher(ledger, payment).findReinstatement(event))
+            .orElse(null);
+    if (known != null) {
+      return conflict(known, event);
+    }
+    long amount = event.amount().amount();
+    ledger.add(new Reinstatement(ledger.newId(), payment.id(), event.id(), amount, ledger.now()));
+    return null;
+  }
+
+  private static @Nullable Rejection conflict(LedgerEntry known, PaymentEvent event) {
+    return known.amount() == event.amount().amount()
+        ? null
+        : new ConflictingPaymentEvent(event, Money.of(known.amount()));
+  }
+}

@@ -1,0 +1,86 @@
+package io.orderingengine.internal.command.ledger;
+
+import io.orderingengine.order.RepaymentReason;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adjusts a ledger's pending refunds so that they add up to the amount owed to the customer.
+ *
+ * @param isTracked false if the application sends refunds itself; new refunds are then recorded as
+ *     sent
+ */
+public record PendingRefundReconciler(PaymentLedger ledger, boolean isTracked) {
+  /**
+   * Withdraws and adds pending refunds to match {@code owed}. Refused payments are refunded in
+   * full. A payment's pending refunds never exceed its net amount.
+   *
+   * @param owed the amount by which the payments exceed what the shop is entitled to
+   * @param preferred the id of the payment to refund first, or null
+   */
+  public void settle(long owed, @Nullable String preferred, RepaymentReason reason) {
+    for (ProviderPayment payment : ledger.payments()) {
+      withdrawBeyond(Math.max(0, payment.held()), payment.refunds());
+      if (payment.isRefused() && payment.available() > 0) {
+        addPendingRefund(payment, payment.available(), RepaymentReason.UNUSABLE_PAYMENT);
+      }
+    }
+    Stream<ProviderRefund> ofOrder =
+        ledger.refunds().filter(refund -> !ledger.payment(refund.paymentId()).isRefused());
+    long missing = owed - withdrawBeyond(owed, ofOrder);
+    while (missing > 0) {
+      ProviderPayment payment = paymentToRefund(preferred);
+      long amount = Math.min(missing, payment.available());
+      addPendingRefund(payment, amount, reason);
+      missing -= amount;
+    }
+  }
+
+  private ProviderPayment paymentToRefund(@Nullable String preferred) {
+    return Optional.ofNullable(preferred)
+        .or(() -> Optional.ofNullable(ledger.predecessor()).map(ProviderRefund::paymentId))
+        .map(ledger::payment)
+        .filter(payment -> !payment.isRefused() && payment.available() > 0)
+        .orElseGet(ledger::largestPayment);
+  }
+
+  /**
+   * Withdraws pending refunds until their sum is at most {@code limit}, and returns the remaining
+   * sum. Withdraws the newest first, and refunds that may already have been sent last.
+   */
+  private long withdrawBeyond(long limit, Stream<ProviderRefund> refunds) {
+    List<ProviderRefund> pending =
+        refunds
+            .filter(ProviderRefund::isPending)
+            .sorted(
+                Comparator.comparing(
+                    refund -> !refund.hasUnknownOutcome() && !refund.isLeased(ledger.now())))
+            .toList();
+    long sum = ProviderPayment.sum(pending.stream());
+    for (int i = pending.size() - 1; sum > limit; i--) {
+      ledger.withdraw(pending.get(i));
+      sum -= pending.get(i).amount();
+    }
+    return sum;
+  }
+
+  /** Adds a pending refund. If it replaces a failed refund, it continues that refund's backoff. */
+  private void addPendingRefund(ProviderPayment payment, long amount, RepaymentReason cause) {
+    ProviderRefund earlier = ledger.predecessor();
+    RepaymentReason reason =
+        earlier == null || earlier.reason() == RepaymentReason.RETURNED_ELSEWHERE
+            ? cause
+            : earlier.reason();
+    ProviderRefund refund = ledger.addRefund(payment.id(), amount, reason);
+    if (!isTracked) {
+      refund.markSent(null, refund.entryId().createdAt());
+    } else if (earlier != null && earlier.isReported() && earlier.attempts().count() > 0) {
+      String error = "the provider reported that refund " + earlier.providerId() + " failed";
+      refund.attempts().countAtLeast(earlier.attempts().count());
+      refund.attempts().backOff(error, ledger.now());
+    }
+  }
+}

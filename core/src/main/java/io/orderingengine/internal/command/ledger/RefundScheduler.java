@@ -1,0 +1,242 @@
+package io.orderingengine.internal.command.ledger;
+
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.RefundInProgress;
+import io.orderingengine.payment.RefundNotPending;
+import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Rejection;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which of an order's pending refunds may be sent. A sender leases the order, records the
+ * events that the provider lists, begins an attempt, and records its {@linkplain
+ * FailedAttemptRecorder result}. Every unsuccessful attempt counts towards a limit, so each refund
+ * is eventually sent or escalated to an operator.
+ *
+ * <p>A request's outcome is unknown until the refund is recorded with its idempotency key, a later
+ * listing of the payment's events succeeds, or an operator has checked. Until then, no other refund
+ * of that payment is sent. If the requested amount is no longer owed, no refund of the whole order
+ * is sent.
+ */
+public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
+  private static final String UNKNOWN_OUTCOME = "the outcome of the request with the key ";
+
+  /**
+   * The exclusive, time-limited right to send an order's refunds. The lease is stored in the row of
+   * one refund.
+   */
+  public record Lease(long refundId, Instant until, List<String> paymentIds) {}
+
+  /**
+   * A refund request that may be sent under a lease.
+   *
+   * @param unresolvedSince the start time of the first request with this key whose outcome is
+   *     unknown
+   * @param isRepeat whether an earlier request with this key has an unknown outcome
+   */
+  public record Attempt(
+      Lease lease, RefundRequest request, Instant unresolvedSince, boolean isRepeat) {}
+
+  /**
+   * Returns whether a refund is due for an attempt. Does not check for leases on the order's other
+   * refunds.
+   */
+  public static boolean isReady(ProviderRefund refund, Instant now) {
+    return refund.isPending()
+        && !refund.attempts().isExhausted()
+        && !refund.isLeased(now)
+        && !refund.attempts().isBackingOff(now);
+  }
+
+  static boolean isRunning(ProviderRefund refund, Instant now) {
+    return refund.isLeased(now) && refund.attempts().retryAt() == null;
+  }
+
+  /** Acquires the order's lease if a refund is ready and no other sender holds the lease. */
+  public Optional<Lease> lease(Duration time) {
+    return next().map(refund -> lease(refund, time));
+  }
+
+  private Optional<ProviderRefund> next() {
+    return isLeased()
+        ? Optional.empty()
+        : ledger
+            .refunds()
+            .filter(refund -> isReady(refund, ledger.now()))
+            .min(Comparator.comparing(refund -> !refund.hasUnknownOutcome()));
+  }
+
+  private boolean isLeased() {
+    return ledger.refunds().anyMatch(refund -> refund.isLeased(ledger.now()));
+  }
+
+  private Lease lease(ProviderRefund refund, Duration time) {
+    Instant until = ledger.now().plus(time).truncatedTo(ChronoUnit.MICROS);
+    refund.attempts().lease(until);
+    List<String> paymentIds = ledger.payments().stream().map(ProviderPayment::id).toList();
+    return new Lease(refund.id(), until, paymentIds);
+  }
+
+  /**
+   * Begins the next attempt, or releases the lease if no refund can be sent.
+   *
+   * @param listed the ids of the payments whose events were all recorded under this lease
+   */
+  public Optional<Attempt> begin(
+      Lease lease, Set<String> listed, Duration keyLifetime, Duration time) {
+    RefundRetryState leased = ledger.refund(lease.refundId()).attempts();
+    if (!ledger.now().isBefore(lease.until())) {
+      new FailedAttemptRecorder(ledger)
+          .listingFailed(lease, "listing the events outlasted the lease");
+      return Optional.empty();
+    }
+    if (!leased.isHeldBy(lease)) {
+      return Optional.empty();
+    }
+    leased.endLease();
+    if (!isLeased()) {
+      markChecked(refund -> listed.contains(refund.paymentId()));
+    }
+    ProviderRefund next = next().orElse(null);
+    return next == null || deferIfBlocked(next, keyLifetime.minus(time))
+        ? Optional.empty()
+        : Optional.of(begin(next, time));
+  }
+
+  private Attempt begin(ProviderRefund refund, Duration time) {
+    boolean isRepeat = refund.hasUnknownOutcome();
+    Instant unresolvedSince = refund.attempts().begin(ledger.now());
+    var request =
+        new RefundRequest(
+            orderId, refund.paymentId(), Money.of(refund.amount()), refund.reason(), refund.key());
+    return new Attempt(lease(refund, time), request, unresolvedSince, isRepeat);
+  }
+
+  /**
+   * Clears the unknown outcome of the selected refunds, after their results were checked with the
+   * provider. A pending refund whose request may have produced a reported refund gets a new
+   * idempotency key, because the provider would only replay the old key.
+   */
+  private void markChecked(Predicate<ProviderRefund> isChecked) {
+    List<ProviderRefund> checked = ledger.refunds().filter(isChecked).toList();
+    List<ProviderRefund> answered =
+        checked.stream()
+            .filter(refund -> refund.isPending() && hasCandidateResult(refund))
+            .toList();
+    checked.forEach(refund -> refund.attempts().resolve());
+    answered.forEach(ledger::renew);
+  }
+
+  private boolean hasCandidateResult(ProviderRefund request) {
+    return ledger
+        .payment(request.paymentId())
+        .candidateResult(request.attempts().unresolvedSince())
+        .isPresent();
+  }
+
+  /**
+   * Returns whether {@code next} must wait because a request with an unknown outcome could cause a
+   * double refund. Also delays {@code next}, or escalates it if that request cannot be retried.
+   */
+  private boolean deferIfBlocked(ProviderRefund next, Duration keyLifetime) {
+    ProviderRefund unknown =
+        ledger
+            .refunds()
+            .filter(ProviderRefund::hasUnknownOutcome)
+            .filter(refund -> !refund.isPending() || refund.paymentId().equals(next.paymentId()))
+            .min(Comparator.comparing(ProviderRefund::isPending))
+            .orElse(null);
+    if (unknown == null) {
+      return false;
+    }
+    if (!isRepeatable(unknown, keyLifetime)) {
+      next.attempts().giveUp(describeUnknownOutcome(unknown));
+      return true;
+    }
+    next.attempts().waitFor(unknown.attempts());
+    return unknown != next;
+  }
+
+  private boolean isRepeatable(ProviderRefund refund, Duration keyLifetime) {
+    Duration age = Duration.between(refund.attempts().unresolvedSince(), ledger.now());
+    return refund.isPending() && !refund.attempts().isExhausted() && age.compareTo(keyLifetime) < 0;
+  }
+
+  private static String describeUnknownOutcome(ProviderRefund refund) {
+    String error = refund.attempts().lastError();
+    if (error != null && error.startsWith(UNKNOWN_OUTCOME + refund.key())) {
+      return error;
+    }
+    String advice = UNKNOWN_OUTCOME + refund.key() + " is unknown: look it up at the provider";
+    return error == null ? advice : advice + ". Its last error: " + error;
+  }
+
+  /**
+   * Resets the backoff of all pending refunds at an operator's request. Clears unknown outcomes
+   * only if the chosen refund needs an operator; otherwise a new attempt may have started after the
+   * operator checked with the provider.
+   */
+  public @Nullable Rejection retry(long refundId) {
+    ProviderRefund chosen = ledger.refund(refundId);
+    Rejection rejection = checkOperatorAction(chosen);
+    if (rejection != null) {
+      return rejection;
+    }
+    if (chosen.attempts().isExhausted() && !isLeased()) {
+      markChecked(refund -> refund.hasUnknownOutcome() && isCheckedWith(chosen, refund));
+    }
+    ledger
+        .refunds()
+        .filter(refund -> refund.isPending() || refund.hasUnknownOutcome())
+        .forEach(refund -> refund.attempts().restart());
+    return null;
+  }
+
+  /**
+   * Returns whether an operator who retries {@code chosen} has also checked {@code unknown}. The
+   * error shown for a refund mentions only the requests that block that refund.
+   */
+  private static boolean isCheckedWith(ProviderRefund chosen, ProviderRefund unknown) {
+    return !unknown.isPending() || unknown.paymentId().equals(chosen.paymentId());
+  }
+
+  /**
+   * Records that an operator has paid a refund manually. The payment counts as an attempt, so that
+   * it is never matched with a refund that the provider reports.
+   */
+  public @Nullable Rejection payManually(long refundId) {
+    ProviderRefund refund = ledger.refund(refundId);
+    if (refund.isManual()) {
+      return null;
+    }
+    Rejection rejection = checkOperatorAction(refund);
+    if (rejection == null) {
+      refund.markSent(refund.manualId(), ledger.now());
+      refund.attempts().countAtLeast(1);
+    }
+    return rejection;
+  }
+
+  private @Nullable Rejection checkOperatorAction(ProviderRefund chosen) {
+    if (!chosen.isPending()) {
+      return new RefundNotPending(chosen.id());
+    }
+    return ledger
+        .refunds()
+        .filter(refund -> isRunning(refund, ledger.now()))
+        .map(refund -> Objects.requireNonNull(refund.attempts().leasedUntil()))
+        .map(until -> new RefundInProgress(orderId, until))
+        .findFirst()
+        .orElse(null);
+  }
+}

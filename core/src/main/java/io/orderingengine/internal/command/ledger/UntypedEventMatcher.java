@@ -1,0 +1,86 @@
+package io.orderingengine.internal.command.ledger;
+
+import io.orderingengine.internal.command.ledger.ProviderRefund.State;
+import io.orderingengine.payment.PaymentEvent;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Matches a payment's reversals and reinstatements against untyped events: the amounts reported
+ * through the deprecated {@code returned} and {@code failed} methods. Those methods do not
+ * distinguish refunds from chargebacks, so the ledger treats an untyped event as a refund until a
+ * typed event with the same id arrives.
+ */
+record UntypedEventMatcher(PaymentLedger ledger, ProviderPayment payment) {
+  /**
+   * Returns the untyped entry that already records this reversal, and reclassifies the entry as a
+   * reversal if the amounts match.
+   */
+  Optional<LedgerEntry> findReversal(PaymentEvent event) {
+    ProviderRefund untyped = untyped(event.id()).orElse(null);
+    if (untyped == null) {
+      return Optional.empty();
+    }
+    if (untyped.is(State.FAILED) && untyped.amount() < event.amount().amount()) {
+      toReinstatement(untyped, event.id()); // a partial reinstatement was reported first
+      return Optional.empty();
+    }
+    if (untyped.amount() == event.amount().amount()) {
+      toReversal(untyped, event.id());
+    }
+    return Optional.of(untyped);
+  }
+
+  /**
+   * Returns the failed entry that already records this reinstatement. A failure always undoes the
+   * whole reversal, so a reinstatement with a different amount restores the reversal and returns
+   * empty.
+   */
+  Optional<LedgerEntry> findReinstatement(PaymentEvent event) {
+    long amount = event.amount().amount();
+    ProviderRefund untyped = untyped(event.id()).orElse(null);
+    if (untyped != null && untyped.is(State.FAILED) && untyped.amount() == amount) {
+      return Optional.of(untyped);
+    }
+    if (untyped != null) {
+      toReversal(untyped, event.id());
+    }
+    Reversal undone =
+        payment.reversal(event.id()).filter(reversal -> reversal.undoneAt() != null).orElse(null);
+    if (undone != null && undone.amount() != amount) {
+      ledger.entries().remove(undone);
+      ledger.add(
+          new Reversal(
+              undone.entryId(),
+              payment.id(),
+              event.id(),
+              undone.amount(),
+              undone.recordedAt(),
+              null));
+      return Optional.empty();
+    }
+    return Optional.ofNullable(undone);
+  }
+
+  private Optional<ProviderRefund> untyped(String eventId) {
+    return payment.refund(eventId).filter(refund -> refund.match().isUntyped());
+  }
+
+  private void toReversal(ProviderRefund untyped, String eventId) {
+    Instant recordedAt = Objects.requireNonNull(untyped.progress().closedAt());
+    Instant undoneAt = untyped.progress().voidedAt();
+    untyped.end(State.RECLASSIFIED, ledger.now());
+    ledger.add(
+        new Reversal(
+            untyped.entryId(), payment.id(), eventId, untyped.amount(), recordedAt, undoneAt));
+    new UnidentifiedRefundMatcher(ledger, payment).restore(untyped);
+  }
+
+  private void toReinstatement(ProviderRefund untyped, String eventId) {
+    Instant recordedAt = Objects.requireNonNull(untyped.progress().voidedAt());
+    untyped.end(State.RECLASSIFIED, ledger.now());
+    ledger.add(
+        new Reinstatement(untyped.entryId(), payment.id(), eventId, untyped.amount(), recordedAt));
+  }
+}

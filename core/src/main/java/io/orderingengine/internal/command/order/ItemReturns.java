@@ -1,0 +1,242 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
+import io.orderingengine.internal.command.catalog.StockEditor;
+import io.orderingengine.order.AmbiguousReturn;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.ReturnedItem.Origin;
+import io.orderingengine.order.TooManyReturned;
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Rejection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Processes the refunded or cancelled units of an order. Restocks or writes off the units, restores
+ * the customer's purchase limits, and subtracts the units from the best-seller counts.
+ */
+final class ItemReturns {
+  private final List<ReturnedItem> lines;
+  private final Map<Group, Units> groups = new LinkedHashMap<>();
+
+  private record Group(long option, @Nullable Origin origin) {
+    static final Comparator<Group> ORDER =
+        Comparator.comparingLong(Group::option)
+            .thenComparing(Group::origin, Comparator.nullsLast(Comparator.naturalOrder()));
+  }
+
+  /** A number of returned units, and how many of them are restocked. */
+  private record Units(long all, long toStock) {
+    Units plus(Units other) {
+      return new Units(all + other.all, toStock + other.toStock);
+    }
+
+    Units minus(Units other) {
+      return new Units(all - other.all, toStock - other.toStock);
+    }
+
+    Units atMost(long units) {
+      return new Units(Math.min(all, units), Math.min(toStock, units));
+    }
+  }
+
+  ItemReturns(List<ReturnedItem> lines) {
+    this.lines = lines;
+    for (ReturnedItem line : lines) {
+      var units = new Units(line.quantity(), line.restocked() ? line.quantity() : 0);
+      groups.merge(new Group(line.optionId().value(), line.origin()), units, Units::plus);
+    }
+  }
+
+  void describe(Fingerprint fingerprint) {
+    for (Group group : groups.keySet().stream().sorted(Group.ORDER).toList()) {
+      fingerprint.number(group.option).number(units(group).all).number(units(group).toStock);
+      if (group.origin != null) {
+        fingerprint.text(group.origin.name());
+      }
+    }
+    long kept =
+        lines.stream()
+            .mapToLong(line -> line.kept().amount())
+            .reduce(0, (sum, more) -> sum + Math.min(more, Long.MAX_VALUE - sum));
+    if (kept > 0) {
+      fingerprint.text("kept").number(kept);
+    }
+  }
+
+  private Units units(Group group) {
+    return Objects.requireNonNull(groups.get(group));
+  }
+
+  void addKeys(OrderRows order, RowKeys.Builder keys) {
+    Set<Long> options = groups.keySet().stream().map(Group::option).collect(Collectors.toSet());
+    addKeys(
+        order.items().stream().filter(item -> options.contains(item.productDetailId())).toList(),
+        keys);
+  }
+
+  /**
+   * Adds the keys of the options and purchase limit counters that a return of these items updates.
+   */
+  static void addKeys(List<OrderItemRow> items, RowKeys.Builder keys) {
+    keys.rows(Table.PRODUCT_OPTIONS, RowIds.of(items, OrderItemRow::productDetailId));
+    PurchaseLimits.addKeys(items, keys);
+  }
+
+  /**
+   * Marks the requested units as refunded, or returns a rejection. Lines with an explicit origin
+   * are processed first.
+   */
+  @Nullable Rejection refundUnits(OrderFacts order, DecisionContext context) {
+    Comparator<Group> withOriginFirst = Comparator.comparing(group -> group.origin == null);
+    for (Group group : groups.keySet().stream().sorted(withOriginFirst).toList()) {
+      Rejection rejection = check(order, group);
+      if (rejection != null) {
+        return rejection;
+      }
+      Units rest = units(group);
+      for (Origin origin : Origin.values()) {
+        if (group.origin == null || group.origin == origin) {
+          rest = refundUnits(order, new Group(group.option, origin), rest, context);
+        }
+      }
+    }
+    return null;
+  }
+
+  private @Nullable Rejection check(OrderFacts order, Group group) {
+    Units units = units(group);
+    long withCustomer =
+        group.origin == Origin.NEVER_SHIPPED
+            ? 0
+            : available(order, group.option, Origin.FROM_CUSTOMER);
+    long toShip =
+        group.origin == Origin.FROM_CUSTOMER
+            ? 0
+            : available(order, group.option, Origin.NEVER_SHIPPED);
+    OrderId orderId = OrderId.of(order.id());
+    ProductOptionId optionId = ProductOptionId.of(group.option);
+    if (units.all > withCustomer + toShip) {
+      return new TooManyReturned(orderId, optionId, units.all, withCustomer + toShip);
+    }
+    boolean areAllAlike =
+        units.all == withCustomer + toShip && (units.toStock == 0 || units.toStock == units.all);
+    return withCustomer == 0 || toShip == 0 || areAllAlike
+        ? null
+        : new AmbiguousReturn(orderId, optionId, withCustomer, toShip);
+  }
+
+  private static long available(OrderFacts order, long option, Origin origin) {
+    return itemsOf(order, option).stream().mapToLong(item -> available(order, item, origin)).sum();
+  }
+
+  private static long available(OrderFacts order, OrderItemRow item, Origin origin) {
+    long toShip = item.unitsToShip(order.shippedAt);
+    return origin == Origin.NEVER_SHIPPED ? toShip : unrefundedUnits(item) - toShip;
+  }
+
+  /** Returns the order's items for an option. An imported order may have more than one. */
+  private static List<OrderItemRow> itemsOf(OrderFacts order, long option) {
+    return order.items.stream().filter(item -> item.productDetailId() == option).toList();
+  }
+
+  /**
+   * Refunds up to {@code wanted} units of one option and origin, and returns the units not yet
+   * refunded.
+   */
+  private static Units refundUnits(
+      OrderFacts order, Group group, Units wanted, DecisionContext context) {
+    Origin origin = Objects.requireNonNull(group.origin);
+    Units rest = wanted;
+    for (OrderItemRow item : itemsOf(order, group.option)) {
+      Units units = rest.atMost(available(order, item, origin));
+      if (units.all > 0) {
+        rest = rest.minus(units);
+        OrderItemRow after = item.refund(units.all, units.toStock, context.now());
+        if (origin == Origin.FROM_CUSTOMER) {
+          after =
+              after.withShipping(
+                  item.shipped(), item.unitsReturned(order.shippedAt) + units.all, context.now());
+        }
+        order.replace(item, after, context);
+        var stock = new StockEditor(item.productDetailId(), context);
+        if (origin == Origin.FROM_CUSTOMER) {
+          stock.restock(units.toStock, units.toStock, order.id());
+        } else {
+          stock.writeOff(units.all - units.toStock, order.id());
+          stock.restock(units.toStock, 0, order.id());
+        }
+        reverseSale(item, units.all, stock);
+      }
+    }
+    return rest;
+  }
+
+  /**
+   * Returns the amount that the shop withholds from the refund. Each line's amount is capped at the
+   * value of its units.
+   */
+  long withheldAmount(List<OrderItemRow> items) {
+    Map<ProductOptionId, Long> counted = new HashMap<>();
+    long kept = 0;
+    for (ReturnedItem line : lines) {
+      long units = counted.merge(line.optionId(), line.quantity(), Long::sum);
+      long worth =
+          refundValue(items, line.optionId(), units)
+              - refundValue(items, line.optionId(), units - line.quantity());
+      kept += Math.min(worth, line.kept().amount());
+    }
+    return kept;
+  }
+
+  /** Returns the refund value of the next {@code units} unrefunded units of an option. */
+  private static long refundValue(List<OrderItemRow> items, ProductOptionId option, long units) {
+    long worth = 0;
+    long rest = units;
+    for (OrderItemRow item : items) {
+      long taken =
+          item.productDetailId() == option.value() ? Math.min(rest, unrefundedUnits(item)) : 0;
+      worth += item.refundFor(item.refunded() + taken) - item.refundFor(item.refunded());
+      rest -= taken;
+    }
+    return worth;
+  }
+
+  static long unrefundedUnits(OrderItemRow item) {
+    return item.quantity() - item.refunded();
+  }
+
+  /** Releases all units of a cancelled order that were not already refunded. */
+  static void releaseAll(OrderFacts order, OrderChangeOptions options, DecisionContext context) {
+    for (OrderItemRow item : order.items) {
+      long units = unrefundedUnits(item);
+      long reserved = order.rows.reserved(item);
+      var stock = new StockEditor(item.productDetailId(), context);
+      if (options.restocks()) {
+        stock.restock(units, units - reserved, order.id());
+      } else {
+        stock.discard(units, reserved, order.id(), options.reason());
+      }
+      reverseSale(item, units, stock);
+    }
+  }
+
+  private static void reverseSale(OrderItemRow item, long units, StockEditor stock) {
+    PurchaseLimits.restore(item, units, stock.context());
+    stock.context().countSold(stock.row().productId(), -units, item.createdAt());
+  }
+}

@@ -1,0 +1,191 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.check.Require;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.CloseRequest;
+import io.orderingengine.payment.PaymentOfAnotherOrder;
+import io.orderingengine.spi.OpenPaymentRow;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Rejection;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages an order's open payments: provider payments that have started and may still succeed. Each
+ * open payment has a check time, at which maintenance asks the provider to close it. The check time
+ * is the order's deadline, or immediately if nothing is due. Used for one decision; not
+ * thread-safe.
+ *
+ * <p>The order row stores the number of open payments. Orders without open payments therefore need
+ * no extra query, and opening a payment conflicts with a concurrent expiry without incrementing the
+ * order's version.
+ */
+public final class OpenPaymentTracker {
+  private static final int MAX_OPEN = 100;
+
+  /**
+   * The lease on a close request, longer than any provider call. If the process crashes, another
+   * process retries after the lease expires.
+   */
+  private static final Duration LEASE = Duration.ofMinutes(5);
+
+  /**
+   * The age after which an open payment stops delaying its order's expiry. No authorization or bank
+   * debit lasts this long.
+   */
+  private static final Duration MAX_AGE = Duration.ofDays(180);
+
+  private static final Duration MIN_BACKOFF = Duration.ofSeconds(10);
+  private static final Duration MAX_BACKOFF = Duration.ofHours(1);
+
+  private final OrderAggregate aggregate;
+  private final OrderFacts order;
+  private final DecisionContext context;
+  private final Map<String, OpenPaymentRow> open = new LinkedHashMap<>();
+
+  OpenPaymentTracker(OrderAggregate aggregate, List<OpenPaymentRow> rows, DecisionContext context) {
+    this.aggregate = aggregate;
+    this.context = context;
+    order = aggregate.facts();
+    rows.forEach(row -> open.put(row.reference(), row));
+  }
+
+  /**
+   * Records that a payment has started. The command's keys must include the payment id in both the
+   * open payments and the provider payments.
+   */
+  @Nullable Rejection open(String paymentId) {
+    OpenPaymentRow known = context.find(Table.OPEN_PAYMENTS.key(paymentId));
+    OrderId owner = known == null ? aggregate.otherOwner(paymentId) : OrderId.of(known.orderId());
+    if (owner != null && !owner.equals(aggregate.id())) {
+      return new PaymentOfAnotherOrder(paymentId, owner);
+    }
+    if (known != null || hasPaid(paymentId)) {
+      return null;
+    }
+    if (open.size() == MAX_OPEN) {
+      throw new IllegalStateException(
+          "order %s has %s open payments: close those that were replaced"
+              .formatted(order.id(), MAX_OPEN));
+    }
+    Instant now = context.now();
+    context.insert(
+        Table.OPEN_PAYMENTS,
+        new OpenPaymentRow(context.nextId(), order.id(), paymentId, checkAt(order), now, now));
+    order.openPayments++;
+    return null;
+  }
+
+  public void close(String paymentId) {
+    OpenPaymentRow row = open.remove(paymentId);
+    if (row != null) {
+      schedule(row, null);
+      order.openPayments--;
+    }
+  }
+
+  /**
+   * Leases a payment whose check time has passed, and returns the close request for the provider.
+   */
+  public Optional<CloseRequest> claim(String paymentId) {
+    OpenPaymentRow row = open.get(paymentId);
+    Instant now = context.now();
+    if (row == null || !RowConverter.isReached(row.checkAt(), now)) {
+      return Optional.empty();
+    }
+    if (checkAt(order).isAfter(now)) { // an engine on schema version 6 accepted the order unpaid
+      schedule(row, checkAt(order));
+      return Optional.empty();
+    }
+    schedule(row, now.plus(LEASE));
+    return Optional.of(new CloseRequest(aggregate.id(), paymentId, isWanted(row)));
+  }
+
+  private boolean isWanted(OpenPaymentRow row) {
+    return order.awaitsPayment() && !isTooOld(row);
+  }
+
+  private boolean isTooOld(OpenPaymentRow row) {
+    return RowConverter.isReached(row.createdAt().plus(MAX_AGE), context.now());
+  }
+
+  /**
+   * Schedules the next check of an authorized or processing payment, and postpones the order's
+   * deadline until then.
+   */
+  public void keepFor(String paymentId, Duration time) {
+    OpenPaymentRow row = open.get(paymentId);
+    if (row != null && isWanted(row)) {
+      aggregate.postpone(context.now().plus(time).truncatedTo(ChronoUnit.MICROS));
+    }
+    scheduleCheck(paymentId, time);
+  }
+
+  /** Schedules the next try after a failure. The pause grows with the time that has passed. */
+  public void backOff(String paymentId) {
+    Instant since = order.awaitsPayment() ? checkAt(order) : order.rows.order().modifiedAt();
+    Duration half = Duration.between(since, context.now()).dividedBy(2);
+    scheduleCheck(
+        paymentId,
+        Collections.min(List.of(MAX_BACKOFF, Collections.max(List.of(MIN_BACKOFF, half)))));
+  }
+
+  private void scheduleCheck(String paymentId, Duration time) {
+    OpenPaymentRow row = open.get(paymentId);
+    if (row != null && isTooOld(row) && !order.awaitsPayment()) {
+      close(paymentId);
+    } else if (row != null) {
+      schedule(row, context.now().plus(time).truncatedTo(ChronoUnit.MICROS));
+    }
+  }
+
+  /**
+   * Updates the open payments after a change to the order. Closes the payments that have paid the
+   * order, and reschedules the others if the check time has changed.
+   */
+  void onOrderChanged(OrderFacts before) {
+    for (OpenPaymentRow row : List.copyOf(open.values())) {
+      if (hasPaid(row.reference())) {
+        close(row.reference());
+      } else if (!checkAt(before).equals(checkAt(order))) {
+        schedule(row, checkAt(order));
+      }
+    }
+  }
+
+  private boolean hasPaid(String paymentId) {
+    return order.amountDue() == 0 && aggregate.ledger().payment(paymentId).received() > 0;
+  }
+
+  /**
+   * Returns when the order's open payments should be checked. An order that was accepted unpaid or
+   * is due again after a chargeback has no deadline, so its payments stay open.
+   */
+  private Instant checkAt(OrderFacts facts) {
+    if (facts.status == OrderStatus.CANCELLED || facts.amountDue() == 0) {
+      return context.now();
+    }
+    return facts.awaitsPayment() ? Objects.requireNonNull(facts.expiresAt()) : Require.LAST;
+  }
+
+  private void schedule(OpenPaymentRow known, @Nullable Instant checkAt) {
+    OpenPaymentRow row = context.get(Table.OPEN_PAYMENTS, known.id());
+    Instant modifiedAt = Collections.max(List.of(row.modifiedAt(), context.now()));
+    context.update(
+        Table.OPEN_PAYMENTS,
+        row,
+        new OpenPaymentRow(
+            row.id(), row.orderId(), row.reference(), checkAt, row.createdAt(), modifiedAt));
+  }
+}

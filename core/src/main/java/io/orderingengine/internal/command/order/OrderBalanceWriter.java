@@ -1,0 +1,40 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.Table;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Debits or credits a user's balance for an order, and writes the balance history entry. */
+record OrderBalanceWriter(BalanceRow balance, long orderId, DecisionContext context) {
+  static boolean fits(BalanceRow balance, long more) {
+    return more <= Long.MAX_VALUE - balance.balance();
+  }
+
+  void debit(long amount, @Nullable Long issuedCouponId) {
+    move(-amount, BalanceEntryType.USE, issuedCouponId);
+  }
+
+  void credit(long amount) {
+    move(amount, BalanceEntryType.REFUND, null);
+  }
+
+  private void move(long amount, BalanceEntryType type, @Nullable Long issuedCouponId) {
+    Instant now = context.now();
+    context.update(Table.BALANCES, balance, balance.plus(amount, now));
+    context.insert(
+        Table.BALANCE_HISTORIES,
+        new BalanceHistoryRow(
+            context.nextId(),
+            balance.id(),
+            issuedCouponId,
+            amount,
+            type,
+            now,
+            orderId,
+            /* reason= */ null));
+  }
+}

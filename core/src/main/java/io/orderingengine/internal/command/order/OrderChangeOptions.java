@@ -1,0 +1,39 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.check.Require;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The modifiers, such as {@code ifVersion} and {@code withReason}, that apply to an order command.
+ *
+ * @param version the version that the order must have, or null for any version
+ * @param reason the reason to store with the change, or null
+ * @param restocks whether a cancellation puts the units back into stock
+ */
+public record OrderChangeOptions(
+    @Nullable Long version, @Nullable String reason, boolean restocks) {
+  public static final OrderChangeOptions NONE = new OrderChangeOptions(null, null, true);
+
+  public OrderChangeOptions ifVersion(long required) {
+    return new OrderChangeOptions(Require.positive("version", required), reason, restocks);
+  }
+
+  public OrderChangeOptions withReason(String text) {
+    return new OrderChangeOptions(version, Require.text("reason", text, Require.TEXT), restocks);
+  }
+
+  /**
+   * Throws if {@code ifVersion} was set. Used by calls that do not change exactly one existing
+   * order.
+   */
+  public void requireNoVersion(String call) {
+    if (version != null) {
+      throw new IllegalStateException(
+          call + " does not change one existing order: call it without ifVersion");
+    }
+  }
+
+  public OrderChangeOptions withoutRestocking() {
+    return new OrderChangeOptions(version, reason, false);
+  }
+}

@@ -1,0 +1,163 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Payment;
+import io.orderingengine.order.Refund;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.order.ShipmentItem;
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.PaymentRow;
+import io.orderingengine.spi.RefundRow;
+import io.orderingengine.spi.ShipmentItemRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Converts order, refund and shipment rows to the types of the public API. */
+public final class OrderConverter {
+  private OrderConverter() {}
+
+  /**
+   * Converts stored orders. Reads the shop's refund tracking setting only if an order has a {@code
+   * toReturn()} amount.
+   */
+  public static List<Order> orders(
+      List<OrderFacts> stored, RefundTrackingMode tracking, StoreQueries queries) {
+    Instant since =
+        stored.stream().anyMatch(order -> toReturn(order) > 0)
+            ? tracking.hiddenSince(queries)
+            : Instant.MAX;
+    return stored.stream()
+        .map(order -> order(order, !order.rows.payment().modifiedAt().isBefore(since)))
+        .toList();
+  }
+
+  public static Order order(OrderRows stored, RefundTrackingMode tracking, StoreQueries queries) {
+    return orders(List.of(OrderFacts.read(stored, queries)), tracking, queries).get(0);
+  }
+
+  static Order order(OrderFacts order, boolean hidesToReturn) {
+    OrderRow row = order.rows.order();
+    PaymentRow payment = order.rows.payment();
+    OrderItem[] items = new OrderItem[order.items.size()];
+    Arrays.setAll(items, i -> item(order.items.get(i), order));
+    return new Order(
+        OrderId.of(row.id()),
+        UserId.of(row.userId()),
+        RowConverter.issuedCouponId(order.issuedCouponId),
+        order.status,
+        Money.of(row.totalAmount()),
+        Money.of(row.discountAmount()),
+        Money.of(row.paymentAmount()),
+        row.externalId(),
+        order.expiresAt(),
+        row.version(),
+        row.createdAt(),
+        row.modifiedAt(),
+        List.of(items),
+        new Payment(
+            payment.id(),
+            payment.status(),
+            Money.of(payment.amount()),
+            payment.paidAt(),
+            payment.reference()),
+        order.shippedAt,
+        money(row.feeAmount()),
+        Money.of(order.balancePart + order.settled),
+        Money.of(
+            order.withheld == 0
+                ? order.otherRefunds
+                : order.refunded() - order.valueOfReturnedUnits()),
+        Money.of(order.amountDue()),
+        Money.of(hidesToReturn ? 0 : toReturn(order)),
+        order.state(),
+        Money.of(order.refunded()),
+        Money.of(order.takenFromBalance()),
+        Money.of(order.held));
+  }
+
+  private static long toReturn(OrderFacts order) {
+    return order.status == OrderStatus.CANCELLED && order.paymentId != null
+        ? order.providerPart() - order.providerRefunds()
+        : 0;
+  }
+
+  private static OrderItem item(OrderItemRow row, OrderFacts order) {
+    return new OrderItem(
+        row.id(),
+        ProductOptionId.of(row.productDetailId()),
+        Money.of(row.unitPrice()),
+        row.quantity(),
+        Money.of(row.discountShare()),
+        row.refunded(),
+        Money.of(row.refundFor(row.refunded())),
+        row.name(),
+        money(row.charge()),
+        row.unitsShipped(order.shippedAt),
+        order.rows.reserved(row));
+  }
+
+  /** Groups shipment item rows into shipments, oldest first. */
+  public static List<Shipment> shipments(List<ShipmentItemRow> rows) {
+    return rows.stream()
+        .collect(
+            Collectors.groupingBy(
+                ShipmentItemRow::shipmentId, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(OrderConverter::shipment)
+        .sorted(Comparator.comparing(Shipment::createdAt))
+        .toList();
+  }
+
+  private static Shipment shipment(List<ShipmentItemRow> rows) {
+    ShipmentItemRow first = rows.get(0);
+    List<ShipmentItem> items =
+        rows.stream()
+            .map(row -> new ShipmentItem(ProductOptionId.of(row.productDetailId()), row.quantity()))
+            .toList();
+    return new Shipment(
+        first.shipmentId(),
+        OrderId.of(first.orderId()),
+        items,
+        first.reference(),
+        first.createdAt(),
+        first.voidedAt());
+  }
+
+  static Refund refund(RefundRow row, PaymentRow payment, boolean hidesToReturn) {
+    Money deducted = money(row.deductedAmount());
+    Money paidBack = Money.of(row.amount()).minus(deducted);
+    String paymentId = deducted.isPositive() && !paidBack.isPositive() ? null : payment.reference();
+    Money toBalance =
+        paymentId == null ? paidBack : money(row.balanceAmount()).plus(money(row.releasedAmount()));
+    return new Refund(
+        row.id(),
+        OrderId.of(row.orderId()),
+        Money.of(row.amount()),
+        paymentId,
+        row.createdAt(),
+        toBalance,
+        deducted,
+        hidesToReturn ? Money.ZERO : paidBack.minus(toBalance),
+        money(row.returnedAmount()));
+  }
+
+  private static Money money(@Nullable Long amount) {
+    return amount == null ? Money.ZERO : Money.of(amount);
+  }
+}

@@ -1,0 +1,65 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.internal.command.ledger.PaymentLedger;
+import io.orderingengine.internal.command.ledger.PendingRefundReconciler;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.RepaymentReason;
+
+/**
+ * Reconciles an order with its payments after every operation. Marks the order as paid if its
+ * payments cover it, and refunds any excess.
+ *
+ * @param isTracked whether the engine sends the resulting refunds
+ */
+record OrderSettlement(OrderAggregate aggregate, boolean isTracked) {
+  void settle() {
+    markPaidIfCovered(aggregate.facts(), aggregate.ledger());
+    aggregate.facts().updateMaxDueAgain(aggregate.ledger());
+    refundExcess(aggregate.facts(), aggregate.ledger());
+  }
+
+  private void markPaidIfCovered(OrderFacts order, PaymentLedger ledger) {
+    long part = order.providerPart();
+    if (order.status == OrderStatus.PLACED && (part == 0 || ledger.heldOnReceipt() >= part)) {
+      order.status = OrderStatus.PAID;
+      order.paidAt = ledger.now();
+      order.paymentId = part == 0 ? null : payingPayment(ledger);
+    }
+  }
+
+  private String payingPayment(PaymentLedger ledger) {
+    String reported = aggregate.reportedPayment();
+    return reported == null || ledger.payment(reported).isRefused()
+        ? ledger.largestPayment().id()
+        : reported;
+  }
+
+  /**
+   * Refunds any excess. Money that the balance paid to cover a chargeback is refunded first, then
+   * provider payments.
+   */
+  private void refundExcess(OrderFacts order, PaymentLedger ledger) {
+    order.settled = Math.min(order.settled, order.maxDueAgain);
+    long held = ledger.held();
+    long excess =
+        Math.max(0, Math.addExact(Math.subtractExact(held, order.entitled()), order.settled));
+    long owed = Math.max(0, excess - order.settled);
+    order.settled -= excess - owed;
+    order.held = held - owed;
+    // Refunds of partial payments are always tracked, because no API result asks the application to
+    // send them.
+    boolean isPartial = order.paymentId == null && aggregate.factsBefore().held > 0;
+    String preferred = ledger.hasReceivedMore() ? aggregate.reportedPayment() : null;
+    new PendingRefundReconciler(ledger, isTracked || isPartial)
+        .settle(owed, preferred, reason(order, ledger));
+  }
+
+  private RepaymentReason reason(OrderFacts order, PaymentLedger ledger) {
+    if (aggregate.change().isRefund()) {
+      return RepaymentReason.REFUND;
+    }
+    return order.status == OrderStatus.CANCELLED && !ledger.hasReceivedMore()
+        ? RepaymentReason.CANCELLATION
+        : RepaymentReason.UNUSABLE_PAYMENT;
+  }
+}

@@ -1,0 +1,234 @@
+package io.orderingengine.internal.command.order;
+
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.catalog.StockEditor;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.ShipmentNotFound;
+import io.orderingengine.order.ShipmentNotVoidable;
+import io.orderingengine.order.TooManyShipped;
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.ShipmentItemRow;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Rejection;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates and voids the shipments of one order. Not thread-safe.
+ *
+ * <p>An order that is shipped whole, without listing items, stores only {@code shipped_at}; see
+ * {@link OrderRows#shipmentItems}. This is also the format of earlier versions. Any other shipment
+ * has one row per item, and each order item stores its total shipped units.
+ */
+final class OrderShipments {
+  private final OrderFacts order;
+  private final List<ShipmentItemRow> lines;
+  private final DecisionContext context;
+  private final List<ShipmentItemRow> changed = new ArrayList<>();
+
+  OrderShipments(OrderFacts order, List<ShipmentItemRow> lines, DecisionContext context) {
+    this.order = order;
+    this.lines = lines;
+    this.context = context;
+  }
+
+  /** Returns the rows of the shipment that the current command has created or voided. */
+  List<ShipmentItemRow> changed() {
+    return changed;
+  }
+
+  /** Returns the time of the earliest shipment that was not voided, or null. */
+  @Nullable Instant firstShippedAt() {
+    return lines.stream()
+        .filter(line -> line.voidedAt() == null)
+        .map(ShipmentItemRow::createdAt)
+        .min(Comparator.naturalOrder())
+        .orElse(order.shippedAt);
+  }
+
+  /** Ships all remaining units. */
+  void shipRest() {
+    if (order.rows.hasShipmentItems()) {
+      add(unshippedByOption(), null);
+    }
+    markShipped();
+  }
+
+  @Nullable Rejection ship(NewShipment shipment) {
+    Map<Long, Long> left = unshippedByOption();
+    Map<Long, Long> wanted = shipment.items().isEmpty() ? left : byOption(shipment);
+    for (Map.Entry<Long, Long> units : wanted.entrySet()) {
+      long remaining = left.getOrDefault(units.getKey(), 0L);
+      if (units.getValue() > remaining) {
+        return new TooManyShipped(
+            OrderId.of(order.id()),
+            ProductOptionId.of(units.getKey()),
+            units.getValue(),
+            remaining);
+      }
+    }
+    add(wanted, shipment.reference());
+    completeIfNothingRemains();
+    return null;
+  }
+
+  static Map<Long, Long> byOption(NewShipment shipment) {
+    Map<Long, Long> units = new TreeMap<>();
+    shipment
+        .items()
+        .forEach(item -> units.merge(item.optionId().value(), item.quantity(), Long::sum));
+    return units;
+  }
+
+  /**
+   * Returns the unshipped units by option id. An imported order may have several items per option.
+   */
+  private Map<Long, Long> unshippedByOption() {
+    Map<Long, Long> units = new HashMap<>();
+    order.items.forEach(
+        item -> units.merge(item.productDetailId(), item.unitsToShip(order.shippedAt), Long::sum));
+    return units;
+  }
+
+  /**
+   * Inserts a shipment with the given units per option. The id of its first row becomes the
+   * shipment id.
+   */
+  private void add(Map<Long, Long> wanted, @Nullable String reference) {
+    Map<Long, Long> rest = new HashMap<>(wanted);
+    for (OrderItemRow item : order.items) {
+      long units = Math.min(rest.getOrDefault(item.productDetailId(), 0L), item.unitsToShip(null));
+      if (units > 0) {
+        rest.merge(item.productDetailId(), -units, Long::sum);
+        long id = context.nextId();
+        long shipmentId = changed.isEmpty() ? id : changed.get(0).id();
+        var line =
+            new ShipmentItemRow(
+                id,
+                shipmentId,
+                order.id(),
+                item.id(),
+                item.productDetailId(),
+                units,
+                reference,
+                context.now(),
+                /* voidedAt= */ null);
+        context.insert(Table.SHIPMENT_ITEMS, line);
+        changed.add(line);
+        setShipped(item, item.unitsShipped(null) + units, item.unitsReturned(null));
+      }
+    }
+  }
+
+  /** Marks a partly shipped order as shipped once all its units are shipped or refunded. */
+  void completeIfNothingRemains() {
+    if (order.shippedAt == null
+        && order.items.stream().allMatch(item -> item.unitsToShip(null) == 0)
+        && order.items.stream().anyMatch(item -> item.unitsShipped(null) > 0)) {
+      markShipped();
+    }
+  }
+
+  /**
+   * Sets {@code shipped_at}. Items that were refunded before shipping get an explicit {@code
+   * returned} count of zero, because their refunds would otherwise be read as customer returns.
+   */
+  private void markShipped() {
+    for (OrderItemRow item : order.items) {
+      if (item.refunded() > 0 && item.returned() == null) {
+        order.replace(item, item.withShipping(item.shipped(), 0L, context.now()), context);
+      }
+    }
+    order.shippedAt = context.now();
+  }
+
+  /** Voids a shipment. {@link #changed} stays empty if the shipment was already voided. */
+  @Nullable Rejection voidShipment(long id) {
+    OrderId orderId = OrderId.of(order.id());
+    if (lines.stream().noneMatch(line -> line.shipmentId() == id)) {
+      return new ShipmentNotFound(orderId, id);
+    }
+    List<ShipmentItemRow> voided =
+        lines.stream().filter(line -> line.shipmentId() == id && line.voidedAt() == null).toList();
+    if (voided.isEmpty()) {
+      return null;
+    }
+    if (order.status == OrderStatus.CANCELLED || voided.stream().anyMatch(this::wasReturned)) {
+      return new ShipmentNotVoidable(orderId, id, order.status);
+    }
+    storeAllLines(id);
+    voided.forEach(this::putBack);
+    changed.addAll(voided);
+    return null;
+  }
+
+  /**
+   * Returns whether some units of this shipment line must have been returned, because the item has
+   * more returned units than its other shipments contain.
+   */
+  private boolean wasReturned(ShipmentItemRow line) {
+    OrderItemRow item = item(line);
+    return item.unitsShipped(order.shippedAt) - line.quantity()
+        < item.unitsReturned(order.shippedAt);
+  }
+
+  /**
+   * Marks a shipment's rows as voided and clears {@code shipped_at}. A shipment that was recorded
+   * only by {@code shipped_at} is first stored as rows.
+   */
+  private void storeAllLines(long voidedId) {
+    for (ShipmentItemRow line : lines) {
+      Instant voidedAt =
+          line.shipmentId() == voidedId && line.voidedAt() == null
+              ? context.now()
+              : line.voidedAt();
+      var after =
+          new ShipmentItemRow(
+              line.id() == 0 ? context.nextId() : line.id(),
+              line.shipmentId(),
+              line.orderId(),
+              line.orderItemId(),
+              line.productDetailId(),
+              line.quantity(),
+              line.reference(),
+              line.createdAt(),
+              voidedAt);
+      if (line.id() == 0) {
+        context.insert(Table.SHIPMENT_ITEMS, after);
+        OrderItemRow item = item(line);
+        setShipped(item, item.unitsShipped(order.shippedAt), item.unitsReturned(order.shippedAt));
+      } else if (!after.equals(line)) {
+        context.update(Table.SHIPMENT_ITEMS, line, after);
+      }
+    }
+    order.shippedAt = null;
+  }
+
+  private void putBack(ShipmentItemRow line) {
+    OrderItemRow item = item(line);
+    setShipped(item, item.unitsShipped(null) - line.quantity(), item.unitsReturned(null));
+    new StockEditor(line.productDetailId(), context)
+        .reserveAgain(line.quantity(), line.createdAt());
+  }
+
+  private void setShipped(OrderItemRow item, long shipped, long returned) {
+    order.replace(item, item.withShipping(shipped, returned, context.now()), context);
+  }
+
+  private OrderItemRow item(ShipmentItemRow line) {
+    return order.items.stream()
+        .filter(item -> item.id() == line.orderItemId())
+        .findAny()
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,103 @@
+package io.orderingengine.internal.command.user;
+
+import io.orderingengine.balance.Balance;
+import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.balance.InsufficientBalance;
+import io.orderingengine.event.EventType;
+import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.command.DecisionContext;
+import io.orderingengine.internal.command.Fingerprint;
+import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.user.UserId;
+import io.orderingengine.user.UserNotFound;
+import io.orderingengine.value.AmountOutOfRange;
+import io.orderingengine.value.Money;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tops up or withdraws from a user's balance.
+ *
+ * @param reason the reason for the balance history, or null
+ */
+public record ChangeBalance(
+    UserId userId, Money amount, Direction direction, @Nullable String reason)
+    implements IdempotentCommand<Balance> {
+  /** Whether money is added or withdrawn. */
+  public enum Direction {
+    IN("top-up", BalanceEntryType.TOP_UP, EventType.BALANCE_TOPPED_UP),
+    OUT("withdraw", BalanceEntryType.WITHDRAWAL, EventType.BALANCE_WITHDRAWN);
+
+    private final String kind;
+    private final BalanceEntryType entry;
+    private final EventType event;
+
+    Direction(String kind, BalanceEntryType entry, EventType event) {
+      this.kind = kind;
+      this.entry = entry;
+      this.event = event;
+    }
+  }
+
+  @Override
+  public String kind() {
+    return direction.kind;
+  }
+
+  @Override
+  public long scope() {
+    return userId.value();
+  }
+
+  @Override
+  public void describe(Fingerprint fingerprint) {
+    fingerprint.number(amount.amount());
+  }
+
+  @Override
+  public RowKeys keys() {
+    return RowKeys.builder().row(Table.BALANCES, userId.value()).build();
+  }
+
+  @Override
+  public Decision<Balance> decide(DecisionContext context) {
+    BalanceRow balance = context.find(Table.BALANCES, userId.value());
+    if (balance == null) {
+      return Decision.reject(new UserNotFound(userId));
+    }
+    long moved = direction == Direction.IN ? amount.amount() : -amount.amount();
+    if (moved < 0 && balance.balance() < -moved) {
+      return Decision.reject(new InsufficientBalance(userId, amount, Money.of(balance.balance())));
+    }
+    if (moved > 0 && balance.balance() > Long.MAX_VALUE - moved) {
+      return Decision.reject(new AmountOutOfRange("balance", amount));
+    }
+    long id = balance.id();
+    Instant now = context.now();
+    context.update(Table.BALANCES, balance, balance.plus(moved, now));
+    context.insert(
+        Table.BALANCE_HISTORIES,
+        new BalanceHistoryRow(
+            context.nextId(),
+            id,
+            /* issuedCouponId= */ null,
+            moved,
+            direction.entry,
+            now,
+            /* orderId= */ null,
+            reason));
+    context.emit(direction.event, id, id, amount.amount());
+    return context.acceptAndRead(this, id);
+  }
+
+  @Override
+  public Balance read(StoreQueries queries, long resultId, Instant now) {
+    return RowConverter.balance(requireVisible(queries.find(Table.BALANCES, resultId)));
+  }
+}

@@ -1,0 +1,66 @@
+package io.orderingengine.internal.history;
+
+import static io.orderingengine.order.OrderHistoryType.COUPON_RETURNED;
+import static io.orderingengine.order.OrderHistoryType.OTHER_CHANGE;
+
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderReason;
+import io.orderingengine.spi.OrderReasonRow;
+import java.util.List;
+
+/**
+ * Attaches each stored reason to the history step that the same command wrote. A reason without
+ * such a step becomes a separate step.
+ */
+final class HistoryReasons {
+  private HistoryReasons() {}
+
+  /**
+   * Attaches the reasons. A command writes its reason last, so a reason's id is greater than its
+   * step's id.
+   *
+   * @param steps the steps in recording order, which this method preserves
+   */
+  static void add(List<OrderReasonRow> reasons, List<HistoryStep> steps) {
+    for (OrderReasonRow reason : reasons) {
+      HistoryStep step =
+          steps.stream()
+              .filter(each -> each.reason == null && each.id < reason.id())
+              .filter(each -> each.time.equals(reason.createdAt()) && kindOf(each) == reason.kind())
+              .reduce(
+                  (first, second) ->
+                      first.id == second.id || isSentByEngine(second) ? first : second)
+              .orElse(null);
+      if (step == null) {
+        OrderHistoryType type =
+            reason.kind() == OrderReason.Change.COUPON_RETURNED ? COUPON_RETURNED : OTHER_CHANGE;
+        step = new HistoryStep(type, reason.createdAt(), reason.id());
+        steps.add(step);
+      }
+      step.reason = reason.reason();
+    }
+    steps.sort(HistoryStep.RECORDED_FIRST);
+  }
+
+  /**
+   * Returns whether the step is the sending of an owed refund. Such a step has the id of the
+   * pending refund's row, so it can look like part of the command that created the row.
+   */
+  private static boolean isSentByEngine(HistoryStep step) {
+    return step.wasOwed && step.is(OrderHistoryType.REFUND_SENT);
+  }
+
+  private static OrderReason.Change kindOf(HistoryStep step) {
+    return switch (step.type) {
+      case PLACED -> OrderReason.Change.PLACED;
+      case COUPON_CHANGED -> OrderReason.Change.COUPON_CHANGED;
+      case COUPON_RETURNED -> OrderReason.Change.COUPON_RETURNED;
+      case ACCEPTED -> OrderReason.Change.ACCEPTED;
+      case SHIPPED -> OrderReason.Change.SHIPPED;
+      case SHIPMENT_VOIDED -> OrderReason.Change.SHIPMENT_VOIDED;
+      case REFUNDED -> OrderReason.Change.REFUNDED;
+      case CANCELLED, EXPIRED -> OrderReason.Change.CANCELLED;
+      default -> OrderReason.Change.PAYMENT;
+    };
+  }
+}

@@ -1,0 +1,209 @@
+package io.orderingengine.internal.history;
+
+import static io.orderingengine.order.OrderHistoryType.COUPON_CHANGED;
+import static io.orderingengine.order.OrderHistoryType.PAID;
+import static io.orderingengine.order.OrderHistoryType.PAYMENT_RECEIVED;
+import static io.orderingengine.order.OrderHistoryType.PLACED;
+import static io.orderingengine.order.OrderHistoryType.REFUND_PAID_MANUALLY;
+import static io.orderingengine.order.OrderHistoryType.REFUND_SENT;
+import static io.orderingengine.order.OrderHistoryType.UNEXPLAINED;
+
+import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.value.Money;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replays an order's steps and produces a history entry with the amounts after each step.
+ * Single-use; not thread-safe.
+ *
+ * <pre>
+ * from providers = min(net amount of the payments, price - refunds - from balance)
+ * </pre>
+ *
+ * <p>This is the rule of {@code OrderSettlement}: any excess is immediately owed to the customer.
+ * Pending refunds therefore do not affect the history, and orders from before refund tracking get
+ * the same entries.
+ *
+ * <p>Steps are applied in order of time and id. A step is deferred while its preconditions are not
+ * met, because clocks differ between processes and webhooks arrive out of order.
+ */
+final class HistoryReplay {
+  private final OrderFacts facts;
+  private final List<HistoryStep> remaining;
+  private final Map<String, ReplayedPayment> payments;
+  private final List<OrderHistoryEntry> entries = new ArrayList<>();
+
+  /**
+   * When the order became paid. Null if it was never paid, or once the replay has applied the
+   * payment.
+   */
+  private @Nullable Instant paidAt;
+
+  /** The payment amount minus the refunds replayed so far. */
+  private long price;
+
+  private long fromBalance;
+  private long fromProviders;
+
+  /** Returns the history of an order, oldest first. */
+  static List<OrderHistoryEntry> of(HistoryRows source) {
+    return new HistoryReplay(source).run();
+  }
+
+  private HistoryReplay(HistoryRows source) {
+    facts = new OrderFacts(source.rows());
+    paidAt = source.rows().payment().paidAt();
+    var ledger = new LedgerHistorySteps(source, facts);
+    payments = ledger.payments;
+    remaining =
+        new BalanceHistorySteps(source, facts)
+            .addTo(
+                Stream.concat(new OrderHistorySteps(source, facts).all(), ledger.steps.stream()));
+    HistoryReasons.add(source.reasons(), remaining);
+  }
+
+  private List<OrderHistoryEntry> run() {
+    while (!remaining.isEmpty() || paidAt != null) {
+      HistoryStep next = remaining.stream().filter(this::isPossible).findFirst().orElse(null);
+      if (paidAt != null
+          && isPayable()
+          && (next == null || next.time.isAfter(paidAt) || isPaidWithoutPayment())) {
+        apply(new HistoryStep(PAID, paidAt, 0));
+      } else {
+        next = next == null ? remaining.get(0) : next;
+        remaining.remove(next);
+        apply(next);
+      }
+    }
+    finish();
+    return entries;
+  }
+
+  private boolean isPossible(HistoryStep step) {
+    if (entries.isEmpty()) {
+      return step.is(PLACED);
+    }
+    boolean isTooEarly =
+        (paidAt != null && (step.followsPayment || (mayPay(step) && !isPayable())))
+            || price + step.priceChange < 0
+            || fromBalance + step.balanceChange < 0
+            || remaining.stream().anyMatch(step::follows);
+    return !isTooEarly
+        && (!step.followsReceipt() || (payment(step).isReceived() && !awaitsItsCause(step)));
+  }
+
+  private boolean mayPay(HistoryStep step) {
+    return step.is(PAYMENT_RECEIVED) && step.time.equals(paidAt);
+  }
+
+  /**
+   * Returns whether the replay can mark the order as paid: the payment is not yet applied, and no
+   * step that must precede it is dated after it because of clock skew.
+   */
+  private boolean isPayable() {
+    return paidAt != null
+        && remaining.stream()
+            .noneMatch(step -> step.precedesPayment() && step.time.isAfter(paidAt));
+  }
+
+  /**
+   * Returns whether a refund step must wait for the step that made the refund owed. A command
+   * writes the refund's row before its own row, so the refund sorts first.
+   */
+  private boolean awaitsItsCause(HistoryStep step) {
+    return step.wasOwed
+        && !payment(step).isRefused()
+        && excess() < step.sent
+        && remaining.stream()
+            .anyMatch(
+                other -> other.time.equals(step.time) && !other.wasOwed && other.id != step.id);
+  }
+
+  private ReplayedPayment payment(HistoryStep step) {
+    return Objects.requireNonNull(payments.get(step.paymentId));
+  }
+
+  private boolean isPaidWithoutPayment() {
+    return !entries.isEmpty() && isCoveredAt(lastTime());
+  }
+
+  private boolean isCoveredAt(Instant time) {
+    return isPayable() && !time.isBefore(paidAt) && (entitled() == 0 || excess() >= 0);
+  }
+
+  private long entitled() {
+    return Math.max(0, price - fromBalance);
+  }
+
+  /**
+   * Returns the net amount of the payments minus what the shop is entitled to; negative for a
+   * shortfall.
+   */
+  private long excess() {
+    return payments.values().stream().mapToLong(ReplayedPayment::held).sum() - entitled();
+  }
+
+  private void apply(HistoryStep step) {
+    price += step.priceChange;
+    fromBalance += step.balanceChange;
+    if (step.paymentId != null) {
+      payment(step).apply(step);
+    }
+    boolean pays = step.is(PAID) || (step.is(PAYMENT_RECEIVED) && isCoveredAt(step.time));
+    payments.values().forEach(payment -> payment.send(Math.max(0, excess())));
+    paidAt = pays ? null : paidAt;
+    add(pays ? PAID : step.type, step, entitled() + Math.min(0, excess()));
+  }
+
+  private void add(OrderHistoryType type, HistoryStep step, long held) {
+    long providerChange = held - fromProviders;
+    fromProviders = held;
+    long amount = step.is(COUPON_CHANGED) ? price : step.amount;
+    entries.add(
+        new OrderHistoryEntry(
+            type,
+            entries.isEmpty() || step.time.isAfter(lastTime()) ? step.time : lastTime(),
+            Money.of(
+                step.isCancellation() ? Math.max(0, -step.balanceChange - providerChange) : amount),
+            Money.of(step.balanceChange),
+            Money.of(providerChange),
+            step.units,
+            step.is(REFUND_PAID_MANUALLY) ? null : step.paymentId,
+            step.reference,
+            step.reason));
+  }
+
+  private Instant lastTime() {
+    return entries.get(entries.size() - 1).time();
+  }
+
+  /**
+   * Adds entries for refunds that were never owed, such as imported refunds, and an {@code
+   * UNEXPLAINED} entry for any remaining difference.
+   */
+  private void finish() {
+    payments.forEach(
+        (id, payment) -> {
+          var step = new HistoryStep(REFUND_SENT, lastTime(), 0).amount(payment.sentWhenOwed);
+          step.paymentId = id;
+          step.sent = payment.sentWhenOwed;
+          payment.sentWhenOwed = 0;
+          if (step.sent > 0) {
+            apply(step);
+          }
+        });
+    if (fromBalance != facts.takenFromBalance() || fromProviders != facts.held()) {
+      var step = new HistoryStep(UNEXPLAINED, facts.rows().order().modifiedAt(), 0);
+      step.balanceChange = facts.takenFromBalance() - fromBalance;
+      add(UNEXPLAINED, step, facts.held());
+    }
+  }
+}

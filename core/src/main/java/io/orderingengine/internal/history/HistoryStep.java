@@ -1,0 +1,113 @@
+package io.orderingengine.internal.history;
+
+import static io.orderingengine.order.OrderHistoryType.ACCEPTED;
+import static io.orderingengine.order.OrderHistoryType.CANCELLED;
+import static io.orderingengine.order.OrderHistoryType.COUPON_CHANGED;
+import static io.orderingengine.order.OrderHistoryType.COUPON_RETURNED;
+import static io.orderingengine.order.OrderHistoryType.EXPIRED;
+import static io.orderingengine.order.OrderHistoryType.PAYMENT_RECEIVED;
+import static io.orderingengine.order.OrderHistoryType.REFUNDED;
+import static io.orderingengine.order.OrderHistoryType.REFUND_FAILED;
+import static io.orderingengine.order.OrderHistoryType.SHIPMENT_VOIDED;
+import static io.orderingengine.order.OrderHistoryType.SHIPPED;
+
+import io.orderingengine.order.OrderHistoryType;
+import java.time.Instant;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One event in an order's history and its effect on the order's amounts. {@link HistoryReplay}
+ * converts steps to history entries. Not thread-safe.
+ */
+final class HistoryStep {
+  /**
+   * Orders steps by time, then by id. Ids break ties because each process assigns them in ascending
+   * order.
+   */
+  static final Comparator<HistoryStep> RECORDED_FIRST =
+      Comparator.<HistoryStep, Instant>comparing(step -> step.time)
+          .thenComparingLong(step -> step.id);
+
+  final OrderHistoryType type;
+  final Instant time;
+
+  /** The id of the step's row, or 0 if it has none. */
+  final long id;
+
+  long amount;
+  long units;
+  @Nullable String paymentId;
+  @Nullable String reference;
+  @Nullable String reason;
+
+  /** The change in the total that the customer must pay. */
+  long priceChange;
+
+  /** The change in the amount paid from the balance; negative for a credit. */
+  long balanceChange;
+
+  /**
+   * The part of a provider refund that was not already recorded as an unidentified refund; negative
+   * if the refund failed.
+   */
+  long sent;
+
+  /** Whether the step must come after the order's payment. */
+  boolean followsPayment;
+
+  /**
+   * Whether the step is a refund that the order owed when the refund was created, unlike a refund
+   * made directly at the provider.
+   */
+  boolean wasOwed;
+
+  HistoryStep(OrderHistoryType type, Instant time, long id) {
+    this.type = type;
+    this.time = time;
+    this.id = id;
+  }
+
+  HistoryStep amount(long value) {
+    amount = value;
+    return this;
+  }
+
+  HistoryStep units(long value) {
+    units = value;
+    return this;
+  }
+
+  boolean is(OrderHistoryType other) {
+    return type == other;
+  }
+
+  boolean isCancellation() {
+    return is(CANCELLED) || is(EXPIRED);
+  }
+
+  boolean precedesPayment() {
+    return is(COUPON_CHANGED) || is(ACCEPTED);
+  }
+
+  /** Returns whether this step must come after {@code other}, regardless of their timestamps. */
+  boolean follows(HistoryStep other) {
+    return switch (other.type) {
+      case COUPON_CHANGED -> is(ACCEPTED) || isCancellation();
+      case ACCEPTED -> is(SHIPPED) || is(REFUNDED) || isCancellation();
+      case SHIPPED ->
+          (is(SHIPMENT_VOIDED) && id == other.id) || is(COUPON_RETURNED) || isCancellation();
+      case SHIPMENT_VOIDED, REFUNDED -> isCancellation();
+      case REFUND_SENT -> is(REFUND_FAILED) && id == other.id;
+      default -> false;
+    };
+  }
+
+  /**
+   * Returns whether the step is a refund, chargeback or other event that must come after its
+   * payment's receipt.
+   */
+  boolean followsReceipt() {
+    return paymentId != null && !is(PAYMENT_RECEIVED);
+  }
+}

@@ -1,0 +1,137 @@
+package io.orderingengine.internal.history;
+
+import static io.orderingengine.order.OrderHistoryType.CHARGED_BACK;
+import static io.orderingengine.order.OrderHistoryType.PAYMENT_RECEIVED;
+import static io.orderingengine.order.OrderHistoryType.REFUND_FAILED;
+import static io.orderingengine.order.OrderHistoryType.REFUND_PAID_MANUALLY;
+import static io.orderingengine.order.OrderHistoryType.REFUND_SENT;
+import static io.orderingengine.order.OrderHistoryType.REINSTATED;
+
+import io.orderingengine.check.CanIgnoreReturnValue;
+import io.orderingengine.internal.command.ledger.LedgerEntry;
+import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
+import io.orderingengine.internal.command.ledger.ProviderRefund;
+import io.orderingengine.internal.command.ledger.Reinstatement;
+import io.orderingengine.internal.command.ledger.Reversal;
+import io.orderingengine.internal.command.ledger.StoredLedger;
+import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.RepaymentReason;
+import io.orderingengine.spi.OrderChangeRow;
+import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.PaymentRow;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the history steps of an order's provider payments from its ledger. Not thread-safe. */
+final class LedgerHistorySteps {
+  final List<HistoryStep> steps = new ArrayList<>();
+
+  /** The initial replay state of each received payment, by payment id. */
+  final Map<String, ReplayedPayment> payments = new LinkedHashMap<>();
+
+  private final HistoryRows source;
+
+  LedgerHistorySteps(HistoryRows source, OrderFacts facts) {
+    this.source = source;
+    StoredLedger ledger = source.prefetched().ledger();
+    ledger.payments().stream()
+        .filter(row -> row.received() > 0)
+        .forEach(row -> addPayment(ledger.paymentId(row.reference()), row));
+    PaymentRow payment = source.rows().payment();
+    if (ledger.payments().isEmpty() && payment.reference() != null && payment.paidAt() != null) {
+      payments.put(payment.reference(), new ReplayedPayment(false));
+      addReceipt(payment.reference(), payment.paidAt(), 0, facts.providerPart());
+    }
+    ledger.entries().stream()
+        .flatMap(row -> LedgerEntryEncoding.decode(row, ledger.paymentId(row.reference())).stream())
+        .filter(entry -> payments.containsKey(entry.paymentId()))
+        .forEach(this::addEntry);
+  }
+
+  private void addPayment(String id, OutsidePaymentRow row) {
+    if (payments.putIfAbsent(id, new ReplayedPayment(row.isRefused())) != null) {
+      return;
+    }
+    List<OrderChangeRow> raises =
+        source
+            .changes(OrderChangeRow.Kind.PAYMENT_RAISED)
+            .filter(raise -> id.equals(raise.reference()))
+            .toList();
+    long first = row.received() - raises.stream().mapToLong(OrderChangeRow::amount).sum();
+    addReceipt(id, raises.isEmpty() ? timeOfTotal(row) : row.createdAt(), row.id(), first);
+    raises.forEach(raise -> addReceipt(id, raise.createdAt(), raise.id(), raise.amount()));
+  }
+
+  /**
+   * Returns the receipt time of a payment whose increases were not stored, as in earlier versions.
+   * If the total rose after the order was paid, returns the order's payment time.
+   */
+  private Instant timeOfTotal(OutsidePaymentRow row) {
+    Instant paidAt = source.rows().payment().paidAt();
+    return paidAt != null && !row.createdAt().isAfter(paidAt) && row.modifiedAt().isAfter(paidAt)
+        ? paidAt
+        : row.modifiedAt();
+  }
+
+  private void addReceipt(String paymentId, Instant time, long id, long amount) {
+    if (amount > 0) {
+      var step = new HistoryStep(PAYMENT_RECEIVED, time, id);
+      step.paymentId = paymentId;
+      steps.add(step.amount(amount));
+    }
+  }
+
+  private void addEntry(LedgerEntry entry) {
+    if (entry instanceof Reversal reversal) {
+      add(CHARGED_BACK, reversal.recordedAt(), entry, reversal.eventId());
+      if (reversal.undoneAt() != null) {
+        add(REINSTATED, reversal.undoneAt(), entry, reversal.eventId());
+      }
+    } else if (entry instanceof Reinstatement reinstatement) {
+      add(REINSTATED, reinstatement.recordedAt(), entry, reinstatement.eventId());
+    } else if (entry instanceof ProviderRefund refund
+        && (refund.is(ProviderRefund.State.SENT) || refund.is(ProviderRefund.State.FAILED))) {
+      addRefund(refund, Objects.requireNonNull(payments.get(refund.paymentId())));
+    }
+  }
+
+  /**
+   * Adds the steps of a sent or failed refund. A refund made without refund tracking gets no step,
+   * because it counts as sent as soon as it is owed.
+   */
+  private void addRefund(ProviderRefund refund, ReplayedPayment payment) {
+    Instant sentAt = Objects.requireNonNull(refund.progress().closedAt());
+    if (!refund.isReported() && !sentAt.isAfter(refund.entryId().createdAt())) {
+      payment.sentWhenOwed += refund.amount();
+      return;
+    }
+    payment.sentWhenOwed += refund.match().amount();
+    HistoryStep sent =
+        refund.isManual()
+            ? add(REFUND_PAID_MANUALLY, sentAt, refund, null)
+            : add(REFUND_SENT, sentAt, refund, refund.providerId());
+    sent.sent = refund.amount() - refund.match().amount();
+    sent.wasOwed = refund.reason() != RepaymentReason.RETURNED_ELSEWHERE;
+    Instant failedAt = refund.progress().voidedAt();
+    if (failedAt != null) {
+      HistoryStep failed = add(REFUND_FAILED, failedAt, refund, refund.providerId());
+      failed.sent = -refund.amount();
+    }
+  }
+
+  @CanIgnoreReturnValue
+  private HistoryStep add(
+      OrderHistoryType type, Instant time, LedgerEntry entry, @Nullable String reference) {
+    var step = new HistoryStep(type, time, entry.id());
+    step.paymentId = entry.paymentId();
+    step.reference = reference;
+    steps.add(step.amount(entry.amount()));
+    return step;
+  }
+}

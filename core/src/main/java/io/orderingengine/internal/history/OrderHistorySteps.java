@@ -1,0 +1,189 @@
+package io.orderingengine.internal.history;
+
+import static io.orderingengine.order.OrderHistoryType.ACCEPTED;
+import static io.orderingengine.order.OrderHistoryType.CANCELLED;
+import static io.orderingengine.order.OrderHistoryType.COUPON_CHANGED;
+import static io.orderingengine.order.OrderHistoryType.COUPON_RETURNED;
+import static io.orderingengine.order.OrderHistoryType.EXPIRED;
+import static io.orderingengine.order.OrderHistoryType.PLACED;
+import static io.orderingengine.order.OrderHistoryType.REFUNDED;
+import static io.orderingengine.order.OrderHistoryType.SHIPMENT_VOIDED;
+import static io.orderingengine.order.OrderHistoryType.SHIPPED;
+
+import io.orderingengine.internal.command.order.OrderConverter;
+import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderReason;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.order.ShipmentItem;
+import io.orderingengine.spi.OrderChangeRow;
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderReasonRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.RefundRow;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** Derives the history steps that changed an order's price, units or status. */
+record OrderHistorySteps(HistoryRows source, OrderFacts facts) {
+  Stream<HistoryStep> all() {
+    return Stream.of(
+            Stream.of(placed()), couponSteps(), accepted(), shipments(), refunds(), cancellation())
+        .flatMap(steps -> steps);
+  }
+
+  private OrderRow order() {
+    return source.rows().order();
+  }
+
+  /**
+   * Returns the first step. It is dated no later than the payment, because an imported order's
+   * creation time may be after its payment time.
+   */
+  private HistoryStep placed() {
+    Instant paidAt = source.rows().payment().paidAt();
+    Instant createdAt = order().createdAt();
+    var step =
+        new HistoryStep(
+            PLACED, paidAt != null && paidAt.isBefore(createdAt) ? paidAt : createdAt, -1);
+    step.priceChange =
+        order().paymentAmount()
+            - source
+                .changes(OrderChangeRow.Kind.COUPON_CHANGED)
+                .mapToLong(OrderChangeRow::amount)
+                .sum();
+    return step.amount(step.priceChange).units(sum(OrderItemRow::quantity));
+  }
+
+  private long sum(ToLongFunction<OrderItemRow> units) {
+    return source.rows().items().stream().mapToLong(units).sum();
+  }
+
+  private Stream<HistoryStep> couponSteps() {
+    Stream<HistoryStep> changed =
+        source
+            .changes(OrderChangeRow.Kind.COUPON_CHANGED)
+            .map(
+                row -> {
+                  var step = new HistoryStep(COUPON_CHANGED, row.createdAt(), row.id());
+                  step.priceChange = row.amount();
+                  return step;
+                });
+    return Stream.concat(
+        changed,
+        source
+            .changes(OrderChangeRow.Kind.COUPON_RETURNED)
+            .map(row -> new HistoryStep(COUPON_RETURNED, row.createdAt(), row.id())));
+  }
+
+  private Stream<HistoryStep> accepted() {
+    return Stream.ofNullable(order().acceptedAt())
+        .map(time -> new HistoryStep(ACCEPTED, time, idOf(OrderChangeRow.Kind.ACCEPTED)));
+  }
+
+  private long idOf(OrderChangeRow.Kind kind) {
+    return source.changes(kind).mapToLong(OrderChangeRow::id).findFirst().orElse(0);
+  }
+
+  private Stream<HistoryStep> shipments() {
+    return OrderConverter.shipments(
+            source.rows().shipmentItems(id -> source.prefetched().shipmentItems()))
+        .stream()
+        .flatMap(
+            shipment ->
+                Stream.concat(
+                    Stream.of(step(SHIPPED, shipment.createdAt(), shipment)),
+                    Stream.ofNullable(shipment.voidedAt())
+                        .map(time -> step(SHIPMENT_VOIDED, time, shipment))));
+  }
+
+  /**
+   * Creates the step for a shipment. A whole-order shipment has the order's id, so its step sorts
+   * by the id of the change row instead.
+   */
+  private HistoryStep step(OrderHistoryType type, Instant time, Shipment shipment) {
+    long id = shipment.id() == order().id() ? idOf(OrderChangeRow.Kind.SHIPPED) : shipment.id();
+    var step = new HistoryStep(type, time, id);
+    step.reference = shipment.reference();
+    step.followsPayment = order().acceptedAt() == null;
+    return step.units(shipment.items().stream().mapToLong(ShipmentItem::quantity).sum());
+  }
+
+  private Stream<HistoryStep> refunds() {
+    return source.refunds().stream().flatMap(this::steps);
+  }
+
+  /**
+   * Returns the steps of a refund. A refund that exceeds the amount due is split into two steps,
+   * because the order becomes paid between them.
+   */
+  private Stream<HistoryStep> steps(RefundRow row) {
+    long deducted = Objects.requireNonNullElse(row.deductedAmount(), 0L);
+    if (deducted > 0 && deducted < row.amount()) {
+      return Stream.of(
+          refund(row, deducted, false).units(unitsOf(row)),
+          refund(row, row.amount() - deducted, true));
+    }
+    boolean followsPayment = deducted == 0 && (row.amount() > 0 || order().acceptedAt() == null);
+    return Stream.of(refund(row, row.amount(), followsPayment).units(unitsOf(row)));
+  }
+
+  private static HistoryStep refund(RefundRow row, long amount, boolean followsPayment) {
+    var step = new HistoryStep(REFUNDED, row.createdAt(), row.id());
+    step.priceChange = -amount;
+    step.followsPayment = followsPayment;
+    return step.amount(amount);
+  }
+
+  /**
+   * Returns a refund's units. If this is the only refund without stored units, it gets all units
+   * that the other refunds do not account for; if there are several, returns 0.
+   */
+  private long unitsOf(RefundRow refund) {
+    if (refund.units() != null) {
+      return refund.units();
+    }
+    List<Long> known =
+        source.refunds().stream().map(RefundRow::units).filter(Objects::nonNull).toList();
+    return known.size() == source.refunds().size() - 1
+        ? sum(OrderItemRow::refunded) - known.stream().mapToLong(units -> units).sum()
+        : 0;
+  }
+
+  /**
+   * Infers the cancellation time, which is normally the last modification of the payment row.
+   * Cancelling a fully refunded order does not modify that row, so the order's modification time is
+   * used instead.
+   */
+  private Instant timeOfCancellation() {
+    Instant time = source.rows().payment().modifiedAt();
+    boolean wasRefunded =
+        facts.refunded() == order().paymentAmount()
+            && source.refunds().stream().anyMatch(refund -> !refund.createdAt().isBefore(time));
+    return wasRefunded ? order().modifiedAt() : time;
+  }
+
+  private Stream<HistoryStep> cancellation() {
+    if (facts.status() != OrderStatus.CANCELLED) {
+      return Stream.empty();
+    }
+    Instant time =
+        Stream.concat(
+                source.changes(OrderChangeRow.Kind.CANCELLED).map(OrderChangeRow::createdAt),
+                source.reasons().stream()
+                    .filter(reason -> reason.kind() == OrderReason.Change.CANCELLED)
+                    .map(OrderReasonRow::createdAt))
+            .findFirst()
+            .orElseGet(this::timeOfCancellation);
+    var step =
+        new HistoryStep(
+            order().isExpired() ? EXPIRED : CANCELLED, time, idOf(OrderChangeRow.Kind.CANCELLED));
+    step.priceChange = facts.refunded() - order().paymentAmount();
+    step.followsPayment = true;
+    return Stream.of(step.units(sum(item -> item.quantity() - item.refunded())));
+  }
+}

@@ -1,0 +1,42 @@
+package io.orderingengine.internal.legacy;
+
+import io.orderingengine.internal.command.ledger.ProviderRefund;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A refund request that the application sends itself, through the deprecated {@code whileSending}.
+ *
+ * @param claimedUntil the end of the claim to restore if the request fails, or null
+ */
+record LegacyRefundAttempt(Instant until, @Nullable Instant claimedUntil) {
+  /**
+   * Leases a pending refund for the request, which blocks operator actions. Returns empty if the
+   * refund is not pending.
+   */
+  static Optional<LegacyRefundAttempt> begin(ProviderRefund refund, Instant now, Duration time) {
+    if (!refund.isPending()) {
+      return Optional.empty();
+    }
+    Instant claim = refund.isLeased(now) ? refund.attempts().leasedUntil() : null;
+    Instant end = now.plus(time).truncatedTo(ChronoUnit.MICROS);
+    Instant until = claim != null && claim.isAfter(end) ? claim : end;
+    refund.attempts().lease(until);
+    return Optional.of(new LegacyRefundAttempt(until, claim));
+  }
+
+  /**
+   * Releases the lease after a failed request. Does nothing and returns false if another request
+   * has since taken the lease.
+   */
+  boolean end(ProviderRefund refund) {
+    boolean isCurrent = until.equals(refund.attempts().leasedUntil());
+    if (isCurrent) {
+      refund.attempts().claim(claimedUntil);
+    }
+    return isCurrent;
+  }
+}

@@ -1,0 +1,78 @@
+package io.orderingengine.internal.sales;
+
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.SalesRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the units that a commit sells or returns, for the best-seller ranking. Inserts one or two
+ * new rows per group commit, because per-product counters would be the most contended rows in the
+ * store.
+ */
+public final class SalesRecorder {
+  private static final Instant FOREVER = Instant.parse("9999-12-31T00:00:00Z");
+
+  /** The maximum time by which another process's clock may lag behind. */
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
+
+  private final Instant started;
+
+  /**
+   * When sales recording began: at this engine's start, or the epoch if the store already had sales
+   * rows. Returns of earlier orders are ignored.
+   */
+  private final AtomicReference<@Nullable Instant> since = new AtomicReference<>();
+
+  public SalesRecorder(Instant started) {
+    this.started = started;
+  }
+
+  /** Merges a commit's sales rows by the 15-minute period in which their orders were placed. */
+  public Changes merge(Changes changes, StoreQueries queries, LongSupplier ids) {
+    List<SalesRow> counts = changes.inserts(Table.SALES);
+    Instant begin = since(changes, queries);
+    Map<Instant, List<SalesRow>> quarters =
+        counts.stream()
+            .filter(count -> !count.createdAt().isBefore(begin))
+            .collect(
+                Collectors.groupingBy(
+                    count -> SalesRow.periodOf(count.createdAt()),
+                    TreeMap::new,
+                    Collectors.toList()));
+    Changes merged = changes.withoutInserts(Table.SALES);
+    for (Map.Entry<Instant, List<SalesRow>> quarter : quarters.entrySet()) {
+      for (String units : SalesTally.of(quarter.getValue()).texts()) {
+        merged = merged.with(Table.SALES, new SalesRow(ids.getAsLong(), units, quarter.getKey()));
+      }
+    }
+    return merged;
+  }
+
+  private Instant since(Changes changes, StoreQueries queries) {
+    if (since.get() == null) {
+      boolean isFirst = queries.sales(Instant.EPOCH, FOREVER, 1).isEmpty();
+      since.compareAndSet(null, isFirst ? started.minus(MAX_CLOCK_SKEW) : Instant.EPOCH);
+    }
+    // Move the start back if a new order predates it, which happens if the clock was set back.
+    Instant earliest =
+        changes.inserts(Table.ORDER_ITEMS).stream()
+            .map(OrderItemRow::createdAt)
+            .min(Comparator.naturalOrder())
+            .orElse(started);
+    return Objects.requireNonNull(
+        since.accumulateAndGet(earliest, (one, other) -> other.isBefore(one) ? other : one));
+  }
+}
