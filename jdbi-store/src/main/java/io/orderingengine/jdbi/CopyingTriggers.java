@@ -10,8 +10,9 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Finds the triggers that would fail after an upgrade has changed the number of a table's columns.
- * The upgrade itself would succeed, but every later write that fires such a trigger would fail.
+ * Finds triggers that copy a table's columns by position, and so would fail once an upgrade adds or
+ * drops a column. The upgrade itself would succeed, but every later write that fires such a trigger
+ * would fail.
  *
  * @param added the columns that the upgrade adds
  * @param dropped the columns that the upgrade drops
@@ -26,7 +27,10 @@ record CopyingTriggers(
       "SELECT LOWER(column_name) FROM information_schema.columns"
           + " WHERE LOWER(table_schema) = LOWER(?) AND LOWER(table_name) = ?";
 
-  /** Returns why an object would fail, if it is such a trigger. */
+  /**
+   * Returns why the upgrade would break {@code trigger}, or empty if the trigger is unaffected or
+   * the object is not a trigger.
+   */
   Optional<String> harm(Definition trigger, List<Definition> all) {
     if (!trigger.object().kind().equals(SchemaObject.TRIGGER)) {
       return Optional.empty();
@@ -74,7 +78,10 @@ record CopyingTriggers(
     return columns.areInserted(target -> false) || columns.areFilled() || columns.areAssigned();
   }
 
-  /** Returns whether the application has already added a table's new columns to its own table. */
+  /**
+   * Returns whether the application has already added the new columns of {@code table} to its own
+   * table {@code target}. Returns false if the upgrade drops a column of {@code table}.
+   */
   private boolean hasRoom(List<String> target, String table) {
     int last = target.size() - 1;
     List<String> columns =

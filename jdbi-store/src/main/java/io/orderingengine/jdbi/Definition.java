@@ -12,8 +12,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The names in the SQL text of a view or another object. Only PostgreSQL tracks which columns an
- * object uses, and not for routines. Case, quotes, comments and string literals are ignored.
+ * The tokenized SQL text of a view, trigger or other schema object, used to find the tables and
+ * columns that the object references. The text must be parsed because only PostgreSQL tracks column
+ * dependencies, and not for routines. Case, quotes, comments and string literals are ignored.
  */
 final class Definition {
   private static final String WORD = "\"[^\"]*+\"|`[^`]*+`|[\\p{L}\\p{N}_$]++";
@@ -29,7 +30,10 @@ final class Definition {
 
   private final SchemaObject object;
 
-  /** Parentheses, keywords and names. A qualified name has several parts. */
+  /**
+   * The parentheses, keywords and names in the SQL text. Each token is a list, because a qualified
+   * name has several parts.
+   */
   private final List<List<String>> tokens;
 
   private final List<List<String>> punctuatedTokens;
@@ -59,12 +63,12 @@ final class Definition {
     return object;
   }
 
-  /** Returns the statements of the text, including their asterisks and commas. */
+  /** Returns the statements in the SQL text, with asterisks and commas retained. */
   List<Phrase> statements() {
     return Phrase.parse(punctuatedTokens.iterator()).split(";");
   }
 
-  /** Returns whether the object is a part of a table, such as an index or a trigger. */
+  /** Returns whether this object is defined on the table, as an index or a trigger is. */
   boolean belongsTo(String schema, String table) {
     return isIn(schema) && plain(object.table()).equals(table);
   }
@@ -73,7 +77,7 @@ final class Definition {
     return plain(object.schema()).equals(plain(schema));
   }
 
-  /** Returns whether the text names a table or a view. */
+  /** Returns whether the SQL text references the given table or view. */
   boolean mentions(String schema, String table) {
     return tokens.stream().anyMatch(token -> isTable(token, schema, table));
   }
@@ -83,7 +87,10 @@ final class Definition {
         || (token.equals(List.of(plain(table))) && isIn(schema));
   }
 
-  /** Returns whether the text uses a column of a table. An alias of the same name is no use. */
+  /**
+   * Returns whether the SQL text references the column. An alias with the column's name does not
+   * count.
+   */
   boolean usesColumn(String schema, String table, String column) {
     Set<String> qualifiers = qualifiers(schema, table);
     boolean needsQualifier = object.kind().equals(SchemaObject.TRIGGER) && !mentions(schema, table);
@@ -105,7 +112,10 @@ final class Definition {
     return index > 0 && tokens.get(index - 1).equals(AS);
   }
 
-  /** Returns the names that may stand for a table; none if the object does not use the table. */
+  /**
+   * Returns the table's name and aliases in the SQL text, or an empty set if the object does not
+   * use the table.
+   */
   private Set<String> qualifiers(String schema, String table) {
     Set<String> names = new HashSet<>();
     if (belongsTo(schema, table)) {
@@ -125,7 +135,10 @@ final class Definition {
     return names;
   }
 
-  /** Returns whether one SELECT reads a table, and uses a column name without a qualifier. */
+  /**
+   * Returns whether a single SELECT both reads the table and references {@code column} without a
+   * table qualifier.
+   */
   boolean hasUnqualified(String column, String schema, String table) {
     for (List<List<String>> select : selects()) {
       boolean readsTable = select.stream().anyMatch(token -> isTable(token, schema, table));

@@ -21,13 +21,14 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Finds the application's views, triggers and other objects that an upgrade would break, or that
- * would make it fail halfway. Only PostgreSQL can roll a failed script back.
+ * Checks before an upgrade that none of the application's views, triggers or other objects would
+ * break, or would make the upgrade fail halfway. The check runs first because only PostgreSQL can
+ * roll back a failed script.
  *
- * <p>An object is harmed if it uses a column that a pending script drops, or a harmed view. H2 also
- * fails to replace a table that a synonym or another table's check refers to, and to add a column
- * that makes a name in a view ambiguous. {@link CopyingTriggers} finds the triggers that a new
- * column harms.
+ * <p>An object is affected if it uses a column that a pending script drops, or uses an affected
+ * view. In addition, H2 cannot replace a table that a synonym or another table's check constraint
+ * references, and cannot add a column that makes a name in a view ambiguous. {@link
+ * CopyingTriggers} finds the triggers that a new column breaks.
  */
 final class DependentObjects {
   private final StoreTables tables;
@@ -56,9 +57,9 @@ final class DependentObjects {
   }
 
   /**
-   * Checks that the scripts after a version harm no object.
+   * Checks that the scripts newer than {@code version} break no dependent object.
    *
-   * @throws SchemaException with each harmed object and the reason
+   * @throws SchemaException listing each affected object and the reason
    */
   static void requireUnharmed(Handle handle, StoreTables tables, List<Script> scripts, int version)
       throws SQLException {
@@ -97,7 +98,10 @@ final class DependentObjects {
     return harmed;
   }
 
-  /** Returns whether a script has created the object: a check, or a part of a dropped column. */
+  /**
+   * Returns whether a migration script created the object: either one of the store's check
+   * constraints, or the check or generation expression of a dropped column.
+   */
   private boolean isOurs(SchemaObject object) {
     String name = object.name().toLowerCase(Locale.ROOT).split(" on ", 2)[0];
     boolean mayBePart = Set.of(SchemaObject.CHECK, SchemaObject.COLUMN).contains(object.kind());
@@ -117,7 +121,10 @@ final class DependentObjects {
     return definition.usesColumn(schema, tables.name(column.table()), column.name());
   }
 
-  /** Returns whether the object is a check of this column alone, which every database drops. */
+  /**
+   * Returns whether the object is a check constraint on only this column. Every database drops such
+   * a constraint together with the column.
+   */
   private boolean goesWithColumn(Definition definition, TableColumn column) {
     return definition.object().kind().equals(SchemaObject.CHECK)
         && existing.stream().noneMatch(other -> !other.equals(column) && uses(definition, other));

@@ -28,8 +28,8 @@ public enum Dialect {
   }
 
   /**
-   * Returns the dialect of the database behind a connection. MariaDB's driver may be told to call
-   * every server MySQL.
+   * Detects the dialect of a connection. The product name alone is not enough, because MariaDB's
+   * driver can be configured to report every server as MySQL.
    */
   static Dialect of(Connection connection) throws SQLException {
     DatabaseMetaData data = connection.getMetaData();

@@ -17,28 +17,37 @@ import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import org.jdbi.v3.core.Handle;
 
-/** Creates the tables, or upgrades them while the shop is open. Used once, by one thread. */
+/**
+ * Creates the store's tables, or upgrades them while the application is running. Each instance is
+ * used once, by one thread.
+ */
 final class Installation {
   /**
-   * How long a change waits for a table that is in use. Whoever uses the table after us waits as
-   * long as we do.
+   * The lock timeout for altering a table during an online upgrade. It is short because all later
+   * statements on the table queue behind the waiting ALTER.
    */
   private static final Duration GLANCE = Duration.ofMillis(300);
 
   /**
-   * The wait in the second attempt, and in a closed shop: PostgreSQL cancels an automatic VACUUM
-   * once it has blocked a statement for 1 s.
+   * The lock timeout for the second attempt, and for offline upgrades. It exceeds 1 s, after which
+   * PostgreSQL cancels an autovacuum that blocks a statement.
    */
   private static final Duration VACUUM = Duration.ofMillis(1_200);
 
-  /** The network timeout. One statement may convert all orders of a shop. */
+  /**
+   * The network timeout during a migration. It is long because a single statement may convert every
+   * order.
+   */
   private static final Duration LONGEST_STATEMENT = Duration.ofDays(1);
 
   private static final int ATTEMPTS = 20;
   private static final int REFUSALS = 4;
   private static final long PAUSE = Duration.ofMillis(200).toNanos();
 
-  /** Before an upgrade of older tables, the shop is closed. */
+  /**
+   * The oldest schema version that can be upgraded online. For older versions, the application is
+   * stopped first.
+   */
   private static final int OPEN_FROM = 5;
 
   private final StoreTables tables;
@@ -50,10 +59,10 @@ final class Installation {
   private final UpgradeLog log;
 
   /**
-   * Creates an installation.
+   * Creates a migrator.
    *
    * @param scripts all scripts, oldest first
-   * @param sessions opens sessions with a lock timeout
+   * @param sessions returns a session factory for a given lock timeout
    */
   Installation(
       StoreTables tables,
@@ -69,7 +78,7 @@ final class Installation {
     log = new UpgradeLog(tables.prefix());
   }
 
-  /** Runs the scripts that the tables have not had. */
+  /** Runs the pending migration scripts. */
   void run() {
     if (patiently(attempt -> recordedVersion()) >= versions.newest()) {
       return;
@@ -97,9 +106,9 @@ final class Installation {
   }
 
   /**
-   * Creates the tables of the first version if there are none, or else checks that they can be
-   * upgraded. Returns the version before that. If the database has no lock, all processes run the
-   * same repeatable statements and retry after conflicts.
+   * Creates the version 1 tables if no tables exist, or else checks that the existing tables can be
+   * upgraded. Returns the version found, which is 0 if there were no tables. If the database has no
+   * migration lock, all processes run the same idempotent statements and retry after conflicts.
    */
   private int createOrInspect(Handle handle, Undo undo) throws SQLException {
     int version = versions.readOrRestore(handle);
@@ -111,7 +120,10 @@ final class Installation {
     return version;
   }
 
-  /** Changes one table at a time, so that nobody waits for more than one. */
+  /**
+   * Runs a script one table at a time, so that no transaction is blocked for longer than one
+   * table's change.
+   */
   private void upgrade(Script script, boolean isShopOpen) {
     List<String> parts = script.parts(tables.prefix(), foreignKeys);
     for (int i = 0; i < parts.size(); i++) {
@@ -122,11 +134,11 @@ final class Installation {
               exclusively(
                   isShopOpen && attempt != 2 ? GLANCE : VACUUM,
                   (handle, undo) -> change(handle, undo, script.version(), part)));
-      LockSupport.parkNanos(isShopOpen ? PAUSE : 0); // for those who have waited
+      LockSupport.parkNanos(isShopOpen ? PAUSE : 0); // lets blocked transactions proceed
     }
   }
 
-  /** Runs a part of a script, unless another process has finished the upgrade to this version. */
+  /** Runs one part of a script, unless another process has already upgraded to {@code version}. */
   private int change(Handle handle, Undo undo, int version, String part) throws SQLException {
     undo.add(tables.database().waitBriefly(handle));
     if (versions.read(handle) >= version) {
@@ -137,15 +149,15 @@ final class Installation {
   }
 
   /**
-   * Runs the statements of a script up to the first that fails. Drivers go on with the rest of a
-   * batch, and some databases commit each change of tables: the last statement would note a version
-   * whose tables are not there.
+   * Runs a script's statements one by one, and stops at the first failure. A JDBC batch is unsafe
+   * here: drivers continue after a failure and some databases commit each DDL statement, so the
+   * last statement could record a version whose tables do not exist.
    */
   private int execute(Handle handle, String script) throws SQLException {
     List<String> statements = handle.createScript(script).getStatements();
     try (Statement statement = handle.getConnection().createStatement()) {
       if (tables.database().cancelsQueries()) {
-        statement.setQueryTimeout(0); // a pool may have set a default
+        statement.setQueryTimeout(0); // overrides the pool's default
       }
       for (int i = 0; i < statements.size(); i++) {
         log.statement(i + 1, statements.size(), statements.get(i));
@@ -155,17 +167,17 @@ final class Installation {
     return statements.size();
   }
 
-  /** Work that may change the settings of its session. */
+  /** A migration step. It registers any changes to session settings with {@code undo}. */
   @FunctionalInterface
   private interface Step {
     int run(Handle handle, Undo undo) throws SQLException;
   }
 
   /**
-   * Runs a step in a transaction that locks out the installations of other processes, without the
-   * timeouts that the application has chosen for short statements.
+   * Runs a step in a transaction that holds the migration lock. The application's network and
+   * statement timeouts are disabled, because they are meant for short statements.
    *
-   * @param wait the lock timeout for tables
+   * @param wait the timeout for table locks
    */
   private int exclusively(Duration wait, Step step) {
     return sessions
@@ -188,11 +200,12 @@ final class Installation {
   }
 
   /**
-   * Repeats work after conflicts and timeouts, with growing pauses. A statement may also be refused
-   * because another process has just made the same change; then it soon finds nothing to do. If it
-   * is refused for good, the first reason counts: later ones may be its consequences.
+   * Runs {@code work}, and retries with backoff after conflicts and timeouts. Other database errors
+   * are retried only a few times: they may mean that another process has just made the same change,
+   * in which case a retry finds nothing to do. If such errors persist, the first is thrown, because
+   * later errors may be its consequences.
    *
-   * @param work gets the number of the attempt, from 1
+   * @param work receives the attempt number, starting at 1
    */
   private int patiently(IntUnaryOperator work) {
     DatabaseException refusal = null;

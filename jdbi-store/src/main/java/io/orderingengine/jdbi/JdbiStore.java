@@ -82,9 +82,9 @@ public final class JdbiStore implements OrderingStore {
   /**
    * Creates a store.
    *
-   * @param connections those of the pool at most, or 0 if that is not known
-   * @param host the transactions of the host that commands join, or null
-   * @param closing gives back the connections of the pool
+   * @param connections the pool's maximum size, or 0 if unknown
+   * @param host runs commands in the application's transactions; null if joining is not configured
+   * @param closing returns the reserved connections to the pool
    */
   JdbiStore(
       Transactions transactions,

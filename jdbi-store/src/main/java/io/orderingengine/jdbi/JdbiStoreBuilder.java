@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 /** Configures a {@link JdbiStore}. Not thread-safe. */
 public final class JdbiStoreBuilder {
   /**
-   * The lock timeout in the engine's own transactions. After it, a command lets others continue and
-   * tries again.
+   * The default lock timeout in the engine's own transactions. When it elapses, the blocked command
+   * is retried later, so that other commands can proceed.
    */
   private static final Duration OWN_LOCK = Duration.ofMillis(250);
 

@@ -8,10 +8,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A piece of SQL text: either one token, or a sequence in which each pair of parentheses is one
- * element. Positions outside a sequence hold an empty phrase.
+ * A parsed fragment of SQL text: either a single token or a sequence of fragments. A parenthesized
+ * group is one element of its sequence. An out-of-range index yields an empty fragment.
  *
- * @param name the parts of a token; empty for a sequence
+ * @param name the dot-separated parts of a token; empty for a sequence
  */
 record Phrase(List<String> name, List<Phrase> elements) {
   private static final Phrase EMPTY = of(List.of());
@@ -20,7 +20,7 @@ record Phrase(List<String> name, List<Phrase> elements) {
     return new Phrase(List.of(), elements);
   }
 
-  /** Reads tokens up to the end, or up to an unmatched closing parenthesis. */
+  /** Parses tokens until the input ends or an unmatched closing parenthesis is reached. */
   static Phrase parse(Iterator<List<String>> tokens) {
     List<Phrase> elements = new ArrayList<>();
     while (tokens.hasNext()) {
@@ -33,7 +33,7 @@ record Phrase(List<String> name, List<Phrase> elements) {
     return of(elements);
   }
 
-  /** Returns whether this is one of some keywords or punctuation marks. */
+  /** Returns whether this fragment is a single token that equals one of {@code words}. */
   boolean is(String... words) {
     return name.size() == 1 && Set.of(words).contains(name.get(0));
   }
@@ -50,17 +50,17 @@ record Phrase(List<String> name, List<Phrase> elements) {
     return of(elements.stream().skip(count).toList());
   }
 
-  /** Drops the leading elements that are among the words. */
+  /** Returns this sequence without its leading elements that equal one of {@code words}. */
   Phrase skip(String... words) {
     return of(elements.stream().dropWhile(each -> each.is(words)).toList());
   }
 
-  /** Returns the elements before the first of the words. */
+  /** Returns the elements before the first occurrence of any of {@code words}. */
   Phrase before(String... words) {
     return of(elements.stream().takeWhile(each -> !each.is(words)).toList());
   }
 
-  /** Returns the rest of the sequence after each occurrence of one of the words. */
+  /** Returns the rest of the sequence after each occurrence of any of {@code words}. */
   Stream<Phrase> after(String... words) {
     return IntStream.range(0, elements.size())
         .filter(i -> get(i).is(words))
@@ -73,7 +73,7 @@ record Phrase(List<String> name, List<Phrase> elements) {
         .toList();
   }
 
-  /** Returns this sequence and all sequences within it. */
+  /** Returns this sequence and all nested sequences. */
   Stream<Phrase> sequences() {
     return Stream.concat(
         Stream.of(this), elements.stream().filter(Phrase::isSequence).flatMap(Phrase::sequences));

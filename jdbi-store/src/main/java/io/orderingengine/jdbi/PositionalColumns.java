@@ -7,10 +7,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the statements of a trigger or routine that match all columns of one table by position, and
- * therefore fail when the number of columns changes.
+ * Finds statements in a trigger or routine that use a table's columns by position, and therefore
+ * fail when the number of columns changes.
  *
- * <p>An asterisk counts only as a whole item of the list that is inserted. So {@code count(*)},
+ * <p>An asterisk counts only if it is a whole item of the inserted list, so {@code count(*)},
  * {@code to_jsonb(NEW.*)} and {@code EXISTS (SELECT * ...)} are harmless.
  */
 final class PositionalColumns {
@@ -25,10 +25,13 @@ final class PositionalColumns {
   private final String table;
   private final List<Phrase> statements;
 
-  /** The transition tables and common table expressions that have all columns of the table. */
+  /**
+   * The names of transition tables and common table expressions that contain all of the table's
+   * columns.
+   */
   private final Set<List<String>> copies = new HashSet<>();
 
-  /** The variables that hold a row of the table. */
+  /** The names of variables that hold a row of the table. */
   private final Set<List<String>> rows = new HashSet<>();
 
   PositionalColumns(Definition definition, String schema, String table) {
@@ -44,7 +47,8 @@ final class PositionalColumns {
   }
 
   /**
-   * Adds the names in {@code x AS (SELECT * ...)}, {@code x table%ROWTYPE} and {@code x := NEW}.
+   * Collects each name {@code x} that is declared as {@code x AS (SELECT * ...)}, {@code x
+   * table%ROWTYPE} or {@code x := NEW}.
    */
   private void addNames(Phrase statement) {
     for (int i = 0; i < statement.elements().size(); i++) {
@@ -60,7 +64,10 @@ final class PositionalColumns {
     copies.remove(List.<String>of());
   }
 
-  /** Returns whether a variable is declared as a record, which takes the type of its value. */
+  /**
+   * Returns whether the variable is declared as RECORD, and so takes the row type of the assigned
+   * value.
+   */
   private boolean isRecord(List<String> name) {
     return statements.stream()
         .map(statement -> statement.skip("begin", "declare"))
@@ -68,9 +75,10 @@ final class PositionalColumns {
   }
 
   /**
-   * Returns whether a statement inserts all columns of the table into another table.
+   * Returns whether a statement inserts all columns of the table into another table, and would fail
+   * after the upgrade.
    *
-   * @param hasRoom whether the table with a given name can take the new columns too
+   * @param hasRoom tests whether the named target table already has the new columns
    */
   boolean areInserted(Predicate<List<String>> hasRoom) {
     return inserts()
@@ -79,7 +87,7 @@ final class PositionalColumns {
         .anyMatch(insert -> hasColumnList(insert) || !hasRoom.test(insert.get(0).name()));
   }
 
-  /** Returns whether a statement inserts single values into the table without a column list. */
+  /** Returns whether a statement inserts individual values into the table without a column list. */
   boolean areFilled() {
     return inserts()
         .filter(insert -> isTable(insert.get(0)) && !hasColumnList(insert))
@@ -92,7 +100,7 @@ final class PositionalColumns {
         .anyMatch(select -> select.after("into").findAny().isPresent() && listsAll(select));
   }
 
-  /** Returns each INSERT and REPLACE, beginning at the name of its table. */
+  /** Returns each INSERT and REPLACE statement, starting at the name of the target table. */
   private Stream<Phrase> inserts() {
     return after("insert", "replace")
         .map(rest -> rest.skip(INSERT_MODIFIERS))
@@ -115,7 +123,10 @@ final class PositionalColumns {
         || (query.get(0).isSequence() && selectsAll(query.get(0)));
   }
 
-  /** Returns whether a list of values, which a FROM clause may follow, expands the table. */
+  /**
+   * Returns whether a select list or VALUES list expands to all columns of the table. The list may
+   * be followed by a FROM clause.
+   */
   private boolean listsAll(Phrase list) {
     Phrase select = list.before(SET_OPERATORS).skip("all", "distinct");
     List<Phrase> sources =
@@ -128,7 +139,10 @@ final class PositionalColumns {
         .anyMatch(item -> expands(item, sources));
   }
 
-  /** Recognizes {@code *}, {@code x.*} and {@code (x).*}. */
+  /**
+   * Returns whether {@code item} is a {@code *}, {@code x.*} or {@code (x).*} that expands to the
+   * table's columns.
+   */
   private boolean expands(Phrase item, List<Phrase> sources) {
     List<String> name = item.get(0).name();
     if (item.get(0).is("*")) {

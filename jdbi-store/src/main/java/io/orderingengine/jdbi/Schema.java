@@ -33,7 +33,9 @@ import org.jspecify.annotations.Nullable;
  * if you set the placeholder {@code prefix} to the table prefix.
  */
 public final class Schema {
-  /** How long to wait for a lock, except for changes of tables in use. */
+  /**
+   * The lock timeout for schema operations. Altering a table that is in use has a shorter timeout.
+   */
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final DataSource dataSource;
@@ -85,7 +87,7 @@ public final class Schema {
     return new Schema(dataSource, dialect, prefix, scripts, false);
   }
 
-  /** Returns the same tables with other migration scripts. */
+  /** Returns a copy that uses the given migration scripts. */
   Schema scripts(Function<Database, List<Script>> scripts) {
     return new Schema(dataSource, dialect, prefix, scripts, foreignKeys);
   }
@@ -156,7 +158,7 @@ public final class Schema {
             });
   }
 
-  /** Returns the tables, after checking their version and the settings of the database. */
+  /** Checks the schema version and the database's settings, and returns the store's tables. */
   StoreTables check() {
     StoreTables found = tables();
     Database checked =

@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A migration script of the schema.
+ * A schema migration script.
  *
- * @param version the version of the schema that it creates, from 1
+ * @param version the schema version that the script creates, starting at 1
  * @param name the file name
  */
 record Script(int version, String name, String text) {
@@ -54,7 +54,7 @@ record Script(int version, String name, String text) {
     }
   }
 
-  /** Returns its parts, each of which can run again. Blank lines separate them. */
+  /** Splits the script at blank lines. Each resulting part is idempotent. */
   List<String> parts(Prefix prefix, boolean foreignKeys) {
     return Pattern.compile("\\n\\s*\\n")
         .splitAsStream(sql(prefix, foreignKeys))
@@ -76,7 +76,9 @@ record Script(int version, String name, String text) {
     return columns(ALTER_TABLE, DROPPED);
   }
 
-  /** Returns the names of the checks that the script creates, without the prefix. */
+  /**
+   * Returns the names of the check constraints that the script creates, without the table prefix.
+   */
   Stream<String> checks() {
     return CHECK.matcher(text).results().map(check -> check.group(1));
   }
@@ -93,7 +95,7 @@ record Script(int version, String name, String text) {
                     .map(name -> new TableColumn(table.group(1), name.group(1))));
   }
 
-  /** Returns the statements that begin with a keyword and concern the table of versions. */
+  /** Returns the statements on the {@code schema_version} table that begin with {@code keyword}. */
   List<String> versionStatements(String keyword, Prefix prefix) {
     return Pattern.compile("(?m)^" + keyword + "[A-Z ]+" + prefix.table("schema_version") + "[^;]*")
         .matcher(sql(prefix, true))

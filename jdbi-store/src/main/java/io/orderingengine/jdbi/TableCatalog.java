@@ -20,8 +20,9 @@ import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 
 /**
- * The tables with one prefix, as described by the database. Maps the table and name of each column,
- * key, index and check to its definition. Names are in lower case and without the prefix.
+ * The structure of a store's tables, according to the database's metadata. Each entry maps a
+ * column, key, index or check constraint to its definition. Names are in lower case and without the
+ * table prefix.
  */
 record TableCatalog(SortedMap<String, String> entries) {
   private static final String IN = ": ";
@@ -30,7 +31,10 @@ record TableCatalog(SortedMap<String, String> entries) {
   private static final String FOREIGN_KEY = IN + "foreign key ";
   private static final String DATETIME = "2026-03-01 12:00:00.";
 
-  /** Returns the catalog that the newest script produces, which is stored next to the script. */
+  /**
+   * Returns the expected catalog of the newest schema version, from {@code catalog.txt} next to the
+   * scripts.
+   */
   static TableCatalog expected(Database database, boolean foreignKeys) {
     SortedMap<String, String> entries = new TreeMap<>();
     Script.resource(database.folder() + "/catalog.txt")
@@ -63,7 +67,7 @@ record TableCatalog(SortedMap<String, String> entries) {
         .tables(tables.name(name)).stream().map(Reading::lower).anyMatch(tables.name(name)::equals);
   }
 
-  /** Returns the columns that the connection's schema has in some tables. */
+  /** Returns the existing columns of the named tables in the connection's schema. */
   static Set<TableColumn> columns(Handle handle, StoreTables tables, Set<String> names)
       throws SQLException {
     var reading = new Reading(handle, tables);
@@ -76,7 +80,10 @@ record TableCatalog(SortedMap<String, String> entries) {
         .collect(toSet());
   }
 
-  /** Returns what is missing or different in the actual tables. Additions to them are ignored. */
+  /**
+   * Describes each entry of this catalog that is missing or different in {@code actual}. Extra
+   * entries in {@code actual} are ignored.
+   */
   List<String> differences(TableCatalog actual) {
     Set<String> differences = new LinkedHashSet<>();
     Set<String> tables = actual.entries.keySet().stream().map(TableCatalog::table).collect(toSet());
@@ -111,7 +118,10 @@ record TableCatalog(SortedMap<String, String> entries) {
     private final Database database;
     private final Prefix prefix;
 
-    /** Not null, which would stand for all catalogs or schemas. */
+    /**
+     * The JDBC catalog name. Like {@code schema}, it is never null, because JDBC treats null as a
+     * wildcard.
+     */
     private final String catalog;
 
     private final String schema;
@@ -136,7 +146,7 @@ record TableCatalog(SortedMap<String, String> entries) {
       return new TableCatalog(entries);
     }
 
-    /** Returns our tables whose names match a pattern in lower case. */
+    /** Returns the names of the store's tables that match a lower-case LIKE pattern. */
     List<String> tables(String pattern) {
       return handle
           .queryMetadata(
@@ -154,9 +164,10 @@ record TableCatalog(SortedMap<String, String> entries) {
     }
 
     /**
-     * Returns whether a result belongs to the schema. The driver treats {@code _} in a schema's
-     * name as a wildcard, and not every session has an escape for it. Where schemas are catalogs,
-     * the driver searches only one.
+     * Returns whether a metadata row belongs to the connection's schema. The driver may return rows
+     * of other schemas, because it treats {@code _} in a schema name as a wildcard, and not every
+     * session supports escaping. Drivers that report schemas as catalogs search only the given
+     * catalog.
      */
     private boolean isInSchema(ResultSet found) throws SQLException {
       String other = found.getString("TABLE_SCHEM");
@@ -190,15 +201,19 @@ record TableCatalog(SortedMap<String, String> entries) {
       return all;
     }
 
-    /** Returns the type's name. The URL determines what MariaDB's driver calls booleans. */
+    /**
+     * Returns the column's type name. Boolean types are normalized, because MariaDB's driver
+     * reports a name that depends on the JDBC URL.
+     */
     private static String type(ResultSet column) throws SQLException {
       String type = lower(column.getString("TYPE_NAME"));
       return type.equals("tinyint") || type.equals("bit") ? "boolean" : type;
     }
 
     /**
-     * Returns the length or precision. For a datetime, MariaDB's driver reports the length of its
-     * text.
+     * Returns the column's length or precision in parentheses, or "" if the type has neither. For a
+     * datetime, MariaDB's driver reports the length of the formatted value, from which the
+     * precision is derived.
      */
     private static String size(String type, ResultSet column) throws SQLException {
       if (type.contains("timestamp")) {
@@ -222,7 +237,7 @@ record TableCatalog(SortedMap<String, String> entries) {
       }
     }
 
-    /** Reads the indexes, which are identified by their columns: their names do not matter. */
+    /** Reads a table's indexes. Indexes are identified by their columns, not by their names. */
     private void indexes(String table) {
       Map<String, Map<Integer, String>> columns = new TreeMap<>();
       Set<String> unique = new HashSet<>();
@@ -276,7 +291,10 @@ record TableCatalog(SortedMap<String, String> entries) {
                       plain(check.get(2))));
     }
 
-    /** Removes the casts, parentheses and escapes that databases add to a condition. */
+    /**
+     * Removes the casts, parentheses and escapes that databases add to a check constraint's
+     * condition.
+     */
     private static String plain(String clause) {
       return lower(clause)
           .replaceAll("cast\\((\\d+) as bigint\\)", "$1")

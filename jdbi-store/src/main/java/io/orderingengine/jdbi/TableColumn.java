@@ -1,6 +1,6 @@
 package io.orderingengine.jdbi;
 
-/** A column of one of the store's tables. Names are in lower case and without the prefix. */
+/** A table name and a column name, both in lower case and without the table prefix. */
 record TableColumn(String table, String name) {
   @Override
   public String toString() {

@@ -9,15 +9,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Logs the progress of an upgrade. The creation of new tables, which runs the same scripts, is
- * logged only at the level DEBUG. Used by one thread.
+ * Logs the progress of a schema upgrade. A fresh installation runs the same scripts, but is logged
+ * only at DEBUG level. Not thread-safe.
  */
 final class UpgradeLog {
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
 
   private final Prefix prefix;
 
-  /** Matches a statement's action and table, also in the text that MySQL's scripts prepare. */
+  /**
+   * Matches a statement's verb and table name, even inside the strings that MySQL's scripts pass to
+   * PREPARE.
+   */
   private final Pattern action;
 
   private final long start = System.nanoTime();
@@ -34,12 +37,12 @@ final class UpgradeLog {
     log("from version " + from + " to " + to);
   }
 
-  /** Sets the position that the next statements are logged with. */
+  /** Sets the version and part number that appear in subsequent log messages. */
   void part(int version, int part, int parts) {
     position = "version " + version + (parts == 1 ? "" : ", part " + part + " of " + parts);
   }
 
-  /** Logs a statement before it runs, so that the last line names the statement that is running. */
+  /** Logs a statement before it runs, so that the last log line shows the statement in progress. */
   void statement(int number, int statements, String sql) {
     Matcher found = action.matcher(sql);
     if (found.find()) {

@@ -13,11 +13,12 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
 /**
- * The table of versions, which records the scripts that have run.
+ * The {@code schema_version} table, which records the migration scripts that have run.
  *
- * <p>Test cleaners truncate this table along with all others. Running the scripts again would fail
- * on PostgreSQL, and elsewhere convert any remaining payments a second time. So the rows are
- * restored from the columns of the other tables, which differ in each version.
+ * <p>Test cleanup tools truncate this table along with all others. Running the scripts again would
+ * fail on PostgreSQL, and on other databases would convert any remaining payments twice. Missing
+ * rows are therefore restored. The version is inferred from the columns of the other tables, which
+ * differ between versions.
  *
  * @param scripts all scripts, oldest first
  */
@@ -33,10 +34,10 @@ record Versions(StoreTables tables, List<Script> scripts) {
   }
 
   /**
-   * Returns the recorded version, or 0 if there is none. A version that only adds something is
-   * stored as a negative number, because it allows a rolling upgrade.
+   * Returns the recorded schema version, or 0 if there is none. A purely additive version is stored
+   * as a negative number, so that older libraries keep working during a rolling upgrade.
    *
-   * @throws SchemaException if the tables have a version that this library cannot use
+   * @throws SchemaException if the schema is too new for this library
    */
   int read(Handle handle) throws SQLException {
     if (!hasTable(handle)) {
@@ -57,10 +58,10 @@ record Versions(StoreTables tables, List<Script> scripts) {
   }
 
   /**
-   * Returns the version of the tables, after recording it if its row is missing. Returns 0 if the
-   * first script has not run to its end.
+   * Returns the schema version, and restores the version rows if they are missing. Returns 0 if the
+   * first script has not completed.
    *
-   * @throws SchemaException if the tables hold data, and their columns match no version
+   * @throws SchemaException if the tables hold data and their columns match no version
    */
   int readOrRestore(Handle handle) throws SQLException {
     int recorded = read(handle);
@@ -79,7 +80,10 @@ record Versions(StoreTables tables, List<Script> scripts) {
     return version;
   }
 
-  /** Returns the existing columns that a script has added. The others are the application's. */
+  /**
+   * Returns the existing columns that a migration script created, excluding columns added by the
+   * application.
+   */
   private Set<TableColumn> knownColumns(Handle handle) throws SQLException {
     Set<TableColumn> known = scripts.stream().flatMap(Versions::newColumns).collect(toSet());
     Set<String> names = known.stream().map(TableColumn::table).collect(toSet());
@@ -103,7 +107,10 @@ record Versions(StoreTables tables, List<Script> scripts) {
     return columns;
   }
 
-  /** Returns the last version whose columns all exist. Scripts may run again on empty tables. */
+  /**
+   * Returns the newest version whose columns all exist. An inexact match is accepted only if the
+   * tables are empty, because scripts can safely run again on empty tables.
+   */
   private int versionOf(Handle handle, Set<TableColumn> found) {
     int version = newest();
     while (version > 0 && !found.containsAll(columnsOf(version))) {
@@ -140,7 +147,10 @@ record Versions(StoreTables tables, List<Script> scripts) {
         .anyMatch(sql -> handle.createQuery(sql).mapTo(long.class).one() > 0);
   }
 
-  /** Inserts the highest version first, so that no other process ever reads a lower one. */
+  /**
+   * Inserts the version rows, highest first, so that a concurrent process never reads a version
+   * that is too low.
+   */
   private void restore(Handle handle, int version) throws SQLException {
     if (!hasTable(handle)) {
       scripts.get(0).versionStatements("CREATE", tables.prefix()).forEach(handle::execute);

@@ -20,27 +20,35 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** The differences between the supported databases. Thread-safe. */
+/**
+ * The behavior that differs between the supported databases: startup checks, schema metadata,
+ * sessions, transactions and locking. {@code SqlSyntax} generates the SQL text, {@code
+ * SqlErrorClassifier} interprets errors, and {@link Migrations} supports schema upgrades.
+ * Implementations are thread-safe.
+ */
 public interface Database {
-  /** Returns the folder with the database's scripts. */
+  /** Returns the name of the resource folder that contains this database's migration scripts. */
   String folder();
 
   /**
-   * Checks the version and settings of the database behind a connection.
+   * Checks the server's version and settings.
    *
-   * @return the database, configured for what the connection supports
-   * @throws IllegalStateException if the store could not keep its guarantees; the message says how
-   *     to fix it
+   * @return an instance that is configured for the features of the server and driver
+   * @throws IllegalStateException if the store could not keep its guarantees; the message explains
+   *     the fix
    */
   Database check(Handle handle) throws SQLException;
 
   /**
-   * Logs a warning if the server may lose transactions after it has acknowledged them, or may not
-   * see those of other servers.
+   * Logs a warning if the server may lose acknowledged commits, or may not see commits made on
+   * other cluster nodes.
    */
   default void warn(Handle handle) {}
 
-  /** Logs a warning if this is so only in transactions of the host. */
+  /**
+   * Logs a warning about settings that are unsafe only when commands join the application's
+   * transactions.
+   */
   default void warnHost(Handle handle) {}
 
   /** Returns the connection's schema, or null if it has none. */
@@ -50,7 +58,7 @@ public interface Database {
 
   /**
    * Returns a query for the table, name and condition of every check constraint in a schema,
-   * whoever owns it.
+   * regardless of the table's owner.
    */
   String checks();
 
@@ -61,150 +69,172 @@ public interface Database {
   }
 
   /**
-   * Makes changes of tables give up soon in this session, if others use the table, and returns what
-   * undoes that. For databases where the lock timeout of a transaction is not enough.
+   * Configures the session so that DDL statements time out quickly on a table that is in use.
+   * Needed only where the transaction's lock timeout does not apply to DDL.
+   *
+   * @return an action that restores the session
    */
   default Settings waitBriefly(Handle handle) throws SQLException {
     return () -> {};
   }
 
-  /** Converts a time to a JDBC parameter. */
+  /** Converts a timestamp to a JDBC parameter value. */
   default Object argument(Instant time) {
     return time.atOffset(ZoneOffset.UTC);
   }
 
-  /** Converts a text to a JDBC parameter, for {@link #text()}. */
+  /** Converts a string to the JDBC parameter value that {@link #text()} expects. */
   default String argument(String text) {
     return text;
   }
 
-  /** Returns the expression for a text that is a JDBC parameter. */
+  /** Returns the SQL expression for a string parameter. */
   default String text() {
     return "?";
   }
 
-  /** Returns the condition that a column matches the regular expression of a JDBC parameter. */
+  /**
+   * Returns a condition that matches {@code column} against a regular expression, which is passed
+   * as a JDBC parameter.
+   */
   default String matches(String column) {
     return column + " REGEXP " + text();
   }
 
-  /** Returns the expression that selects a column, for {@link #text} and {@link #time} to read. */
+  /**
+   * Returns the select-list expression for a column, in the form that {@link #text(ResultSet, int)}
+   * and {@link #time} expect.
+   */
   default String selected(SqlType type, String column) {
     return column;
   }
 
-  /** Reads a text from a column of the current row. */
+  /** Reads a string column of the current row. */
   default @Nullable String text(ResultSet results, int column) throws SQLException {
     return results.getString(column);
   }
 
-  /** Reads a time from a column of the current row. */
+  /** Reads a timestamp column of the current row. */
   default @Nullable Instant time(ResultSet results, int column) throws SQLException {
     OffsetDateTime time = results.getObject(column, OffsetDateTime.class);
     return time == null ? null : time.toInstant();
   }
 
-  /** Returns whether an insert keeps others from updating the rows that it references. */
+  /**
+   * Returns whether an INSERT locks the rows that its foreign keys reference, and so blocks updates
+   * of those rows.
+   */
   default boolean insertsLockReferencedRows() {
     return false;
   }
 
   /**
-   * Returns whether the driver may be configured to count only rows that an update has really
-   * changed.
+   * Returns whether the driver can be configured to report an update's changed rows instead of its
+   * matched rows.
    */
   default boolean mayCountOnlyChangedRows() {
     return false;
   }
 
-  /** Returns the clause that limits a SELECT to a number of rows, which is its parameter. */
+  /** Returns the clause that limits a SELECT's row count. The limit is a JDBC parameter. */
   default String first() {
     return " FETCH FIRST ? ROWS ONLY";
   }
 
-  /** Returns the clause that makes a SELECT lock its rows as an update would. */
+  /** Returns the clause that makes a SELECT take the same row locks as an UPDATE. */
   default String lock() {
     return " FOR UPDATE";
   }
 
   /**
-   * Returns the statements that insert a row with the next value of the identity column {@code id},
-   * and read that value.
+   * Returns the statements that insert a row with a generated {@code id}, and pass that id to
+   * {@code number}.
    */
   default List<SqlStatement> next(String table, EachRow number) {
     String sql = "INSERT INTO " + table + " (id) VALUES (DEFAULT) RETURNING id";
     return List.of(Select.of(sql, number));
   }
 
-  /** Returns the statements that move the identity column {@code id} past a number, never back. */
+  /**
+   * Returns the statements that advance the identity column {@code id} past {@code number}. The
+   * counter never moves backwards.
+   */
   List<SqlStatement> skip(String table, long number);
 
-  /** Returns the statements that let the identity column {@code id} go on with a number. */
+  /**
+   * Returns the statements that make {@code number} the next value of the identity column {@code
+   * id}.
+   */
   default List<SqlStatement> restart(String table, long number) {
     return List.of(new Simple("ALTER TABLE " + table + " ALTER COLUMN id RESTART WITH " + number));
   }
 
   /**
-   * Returns a query for the value of an expression. If the database or the store caches statements,
-   * its text is the same for all ranges.
+   * Returns a query that evaluates an expression over an id range. If the database or the store
+   * caches statements, the SQL text is the same for all ranges.
    *
-   * @param expression has {@code %1$s} and {@code %2$s} for the ends of the range
+   * @param expression a format string with {@code %1$s} and {@code %2$s} for the first and last id
    */
   Select<?> select(String expression, IdRange range, EachRow value);
 
-  /** Returns an INSERT of one row per item. */
+  /** Returns an INSERT that adds one row per batch item. */
   String insert(String table, List<? extends SqlColumn<?>> columns);
 
   /**
-   * Returns an UPDATE of the row {@code t} that each item {@code d} identifies by its first column.
+   * Returns an UPDATE that changes one row (alias {@code t}) per batch item (alias {@code d}). The
+   * first column identifies the row.
    *
-   * @param set the assignments; no column of {@code d} has the name of one of {@code t}
+   * @param set the assignments; their columns of {@code d} must be named differently from the
+   *     columns of {@code t}
    * @param guard the condition on {@code t} and {@code d} that every row must meet
    */
   String update(String table, List<? extends SqlColumn<?>> columns, String set, String guard);
 
-  /** Returns a DELETE of the rows that the items identify. */
+  /** Returns a DELETE for the rows that match the batch items. */
   default String delete(String table, List<? extends SqlColumn<?>> columns) {
     return "DELETE" + from(table, "", columns);
   }
 
   /**
-   * Returns the FROM clause for the rows {@code t} that the items identify. More conditions may
-   * follow.
+   * Returns a FROM clause for the rows (alias {@code t}) that match the batch items. Callers may
+   * append further conditions with AND.
    *
-   * @param join the joins to other tables, or ""
+   * @param join joins to other tables, or ""
    */
   default String from(String table, String join, List<? extends SqlColumn<?>> columns) {
     return ArrayEncoding.from(table, join, columns);
   }
 
   /**
-   * Returns the join of another table in a FROM clause.
+   * Returns a clause that joins another table.
    *
-   * @param alias the alias of the table
-   * @param column the column that must equal the key
-   * @param key a column of an earlier table, with its alias
+   * @param alias the alias of the joined table
+   * @param column the joined table's column that must equal {@code key}
+   * @param key a column of an earlier table, qualified with its alias
    */
   default String join(String table, String alias, String column, String key) {
     return " JOIN %s AS %s ON %2$s.%s = %s".formatted(table, alias, column, key);
   }
 
-  /** Returns the expression for a column of an item. */
+  /** Returns the SQL expression for a column of the current batch item. */
   default String item(SqlColumn<?> column) {
     return "d." + column.name();
   }
 
-  /** Returns a comparison of two values in which null equals null. */
+  /** Returns a null-safe equality condition. */
   default String equal(String one, String other) {
     return one + " IS NOT DISTINCT FROM " + other;
   }
 
-  /** Returns a condition to append to every SELECT, so that it does not return stale results. */
+  /**
+   * Returns a condition that bypasses the database's query result cache, or "" if none is needed.
+   * Every SELECT appends the condition, so that results are never stale.
+   */
   default String fresh() {
     return "";
   }
 
-  /** Returns a SELECT that also sees what other servers of a cluster have committed. */
+  /** Returns {@code select}, modified if necessary to see the commits of other cluster nodes. */
   default String latest(String select) {
     return select;
   }
@@ -214,54 +244,60 @@ public interface Database {
     return beginRead(timeouts);
   }
 
-  /** Returns the statements that end such a transaction. */
+  /** Returns the statements that end a transaction begun with {@link #beginSnapshot}. */
   default List<Simple> endSnapshot() {
     return List.of(Simple.ROLLBACK);
   }
 
   /**
-   * Returns the statements that begin a read transaction, with one snapshot where that costs
-   * nothing.
+   * Returns the statements that begin a read transaction. The transaction uses a single snapshot if
+   * the database provides one at no extra cost.
    */
   List<Simple> beginRead(Timeouts timeouts);
 
   /**
-   * Returns the statements that begin a write transaction. It waits for locks for at most the lock
-   * timeout. It has no statement timeout, which could strike after the server has committed.
+   * Returns the statements that begin a write transaction. The transaction has a lock timeout but
+   * no statement timeout, because a statement timeout could fire after the server has committed.
    */
   List<Simple> beginCommit(Timeouts timeouts);
 
-  /** Sends the statements, in one round trip if the database can. */
+  /** Executes the statements, in one round trip if the database supports that. */
   void send(Connection connection, Timeouts timeouts, List<? extends SqlStatement> statements)
       throws SQLException;
 
   /**
-   * Returns how a step can join an open transaction of the host.
+   * Returns the settings for running one step of a command in the application's open transaction.
    *
    * @param isLockingQuery whether the step is a query that locks its rows
    */
   JoinSettings join(Handle handle, boolean isLockingQuery) throws SQLException;
 
   /**
-   * Returns a statement with which a joined step waits for its turn to update a hot row, or null if
-   * waiting for the row itself is as cheap.
+   * Returns a statement that queues a joined transaction behind the other writers of a hot row, or
+   * null if waiting for the row lock is just as cheap.
    */
   default @Nullable Select<?> queueFor(String table, long id) {
     return null;
   }
 
   /**
-   * Discards the work of the host's transaction. If the database can, it also refuses writes until
-   * the host ends the transaction.
+   * Discards the work of the application's transaction. Where the database supports it, further
+   * writes fail until the application ends the transaction.
    */
   void abort(Statement statement) throws SQLException;
 
-  /** Returns whether {@link JoinSettings.Reads#SNAPSHOT_UNLESS_LOCKING} is possible. */
+  /**
+   * Returns whether locking reads can see past a transaction's snapshot; see {@link
+   * JoinSettings.Reads#SNAPSHOT_UNLESS_LOCKING}.
+   */
   default boolean hasLockingReads() {
     return false;
   }
 
-  /** Returns the text to send for a query that locks its rows. */
+  /**
+   * Returns a locking {@code select}, modified if necessary to lock rows that have changed since
+   * the transaction's snapshot.
+   */
   default String locking(String select) {
     return select;
   }
@@ -274,15 +310,14 @@ public interface Database {
     return WriteLock.NONE;
   }
 
-  /**
-   * Returns whether the driver can cancel a query in the server after a time, without changing the
-   * session.
-   */
+  /** Returns whether a JDBC query timeout can be set without changing the session's settings. */
   default boolean cancelsQueries() {
     return true;
   }
 
-  /** Returns the grouping of commits that was fastest in benchmarks, on servers of any size. */
+  /**
+   * Returns the group commit settings that were fastest in benchmarks, regardless of server size.
+   */
   default Grouping grouping() {
     return Grouping.between(2, 32, 2_000);
   }
@@ -293,22 +328,22 @@ public interface Database {
    */
   Settings settings(Connection connection, Timeouts timeouts) throws SQLException;
 
-  /** Returns the message for an error, with its cause if that is known. */
+  /** Returns the exception message for an error, including the likely cause if known. */
   default String message(SQLException e) {
     return e.getMessage() + " (SQL state " + e.getSQLState() + ")";
   }
 
-  /** Classifies an error that is no {@linkplain SqlErrorKind#isGuard failed guard}. */
+  /** Classifies an error. Callers handle {@linkplain SqlErrorKind#isGuard failed guards} first. */
   SqlErrorKind errorKind(SQLException e);
 
   /**
-   * Returns whether an error proves that nothing was committed, although COMMIT was sent together
-   * with the failed statement. Constraint violations, values out of range, deadlocks and lock
-   * timeouts do.
+   * Returns whether the error proves that nothing was committed, even though COMMIT was sent in the
+   * same round trip. This holds for constraint violations, out-of-range values, deadlocks and lock
+   * timeouts.
    */
   boolean isRefusal(SQLException e);
 
-  /** The original settings of a connection. */
+  /** A connection's original settings, saved so that they can be restored. */
   @FunctionalInterface
   interface Settings {
     void restore() throws SQLException;

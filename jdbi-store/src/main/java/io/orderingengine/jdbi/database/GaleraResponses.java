@@ -12,15 +12,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a response belongs to the statements that were just sent. On a Galera cluster, a
- * connection can fall out of step with its responses, and an earlier response would then
- * acknowledge a commit that has failed. So each round trip ends by selecting a new number. If that
- * number does not arrive, the connection counts as broken: the store closes it, and the commit
- * marker determines the outcome. Thread-safe.
+ * connection's responses can get out of sync with its requests, and an earlier response could then
+ * acknowledge a failed commit. Each round trip therefore ends by selecting a unique token. If the
+ * token does not come back, the store closes the connection as broken, and the commit marker
+ * determines the outcome. Thread-safe.
  */
 final class GaleraResponses {
   private static final AtomicLong NUMBERS = new AtomicLong();
 
-  /** Does not wait for the cluster: a timeout after the COMMIT would look like a refused commit. */
+  /**
+   * Selects the token without waiting for cluster synchronization, because a timeout after the
+   * COMMIT would look like a failed commit.
+   */
   private static final String ECHO = "SET STATEMENT wsrep_sync_wait=0 FOR SELECT '%s'";
 
   private GaleraResponses() {}

@@ -6,9 +6,12 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
 
-/** Migrations on H2. */
+/** Schema migration support for H2. */
 final class H2Migrations extends Migrations {
-  /** Triggers and routines are Java code, and H2 hides the query of a materialized view. */
+  /**
+   * The queries for objects that may depend on a column. Triggers and routines are omitted because
+   * they are Java code, and materialized views because H2 does not expose their SQL.
+   */
   private static final List<String> OBJECTS =
       List.of(
           "SELECT 'view', TABLE_SCHEMA, TABLE_NAME, NULL, VIEW_DEFINITION FROM INFORMATION_SCHEMA.VIEWS",
@@ -28,7 +31,7 @@ final class H2Migrations extends Migrations {
 
   private static final int INTERNAL_ERROR = 50_000;
 
-  /** The old information schema has other names for the columns of the settings. */
+  /** Selects all columns, because H2's legacy information schema names them differently. */
   private static final String SETTINGS = "SELECT * FROM INFORMATION_SCHEMA.SETTINGS";
 
   @Override
@@ -48,8 +51,9 @@ final class H2Migrations extends Migrations {
   }
 
   /**
-   * Adds a temporary index for the part that sums the refunds of each order. H2 joins only with
-   * nested loops, and without foreign keys it would read all refunds for each payment.
+   * Adds a temporary index for the script part that sums each order's refunds. H2 supports only
+   * nested-loop joins, so in a schema without foreign keys it would scan all refunds for each
+   * payment.
    */
   @Override
   public void prepare(Handle handle, Prefix prefix, String part, Undo undo) {
@@ -69,7 +73,10 @@ final class H2Migrations extends Migrations {
     return objects;
   }
 
-  /** Returns none if H2 2.3 or 2.4 has a materialized view, because it then cannot list columns. */
+  /**
+   * Returns the schema's generated columns. Returns an empty list if the database has a
+   * materialized view, because H2 2.3 and 2.4 then fail to list columns.
+   */
   private static List<SchemaObject> generatedColumns(Handle handle, String schema) {
     try {
       return query(handle, GENERATED_COLUMNS, schema);

@@ -17,7 +17,10 @@ final class H2Settings {
   private static final Set<String> NULLS_ARE_EQUAL = Set.of("MSSQLServer", "Derby");
   private static final String ASYNC = "async:";
 
-  /** The prefixes of a file's path: file systems, some with a size. */
+  /**
+   * Matches the file system prefixes of an H2 path, such as {@code async:}. Some prefixes include a
+   * size.
+   */
   private static final Pattern FILE_SYSTEMS = Pattern.compile("^([A-Za-z]{2,}:|\\d+:)+");
 
   private static final Pattern SERVER = Pattern.compile("jdbc:h2:(tcp|ssl):");
@@ -31,7 +34,7 @@ final class H2Settings {
   private H2Settings(Handle handle) throws SQLException {
     url = handle.getConnection().getMetaData().getURL();
     path = handle.createQuery("CALL DATABASE_PATH()").mapTo(String.class).findFirst().orElse(null);
-    // By position: the two columns have other names in the old information schema.
+    // Reads by position, because the legacy information schema names the columns differently.
     handle
         .createQuery("SELECT * FROM INFORMATION_SCHEMA.SETTINGS")
         .map((row, context) -> settings.put(row.getString(1), row.getString(2)))
@@ -39,10 +42,10 @@ final class H2Settings {
   }
 
   /**
-   * Checks the settings.
+   * Checks the version and settings.
    *
-   * @return the database's file, or null if it is in memory
-   * @throws IllegalStateException if a setting is wrong, with the URL to use instead
+   * @return the path of the database file, or null for an in-memory database
+   * @throws IllegalStateException if a setting is unsafe; the message contains a corrected URL
    */
   static @Nullable String check(Handle handle) throws SQLException {
     var settings = new H2Settings(handle);
@@ -102,7 +105,9 @@ final class H2Settings {
     }
   }
 
-  /** Requires a setting to be off, which H2 reports as 0 or leaves out. */
+  /**
+   * Records a problem unless the setting is off. H2 may report a disabled setting as 0, or omit it.
+   */
   private void require(String name, String off, String why) {
     String value = setting(name, off);
     if (!value.equals(off) && !value.equals("0")) {

@@ -27,10 +27,7 @@ import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The common part of MariaDB and MySQL: InnoDB tables, times in UTC, and items sent as a JSON
- * literal.
- */
+/** The behavior shared by MariaDB and MySQL, which both use InnoDB tables. */
 abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   private static final String LOCK_TIMEOUT = "innodb_lock_wait_timeout";
 
@@ -40,12 +37,6 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   private final Map<SqlErrorKind, Set<Integer>> errorKinds;
   private final Set<Integer> refusals;
 
-  /**
-   * Creates a database.
-   *
-   * @param collation the collation of the tables
-   * @param refusals the errors that prove that nothing was committed
-   */
   InnoDb(String collation, Map<SqlErrorKind, Set<Integer>> errorKinds, Set<Integer> refusals) {
     json = new JsonEncoding(collation);
     this.errorKinds = errorKinds;
@@ -71,14 +62,14 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
                 + " innodb_flush_log_at_trx_commit to 1");
   }
 
-  /** Checks the settings that both databases have. */
+  /** Checks the settings that MariaDB and MySQL have in common. */
   static void checkCommon(ServerSettings settings) {
     settings.refuse(
         "SELECT @@sql_select_limit FROM DUAL WHERE @@sql_select_limit < 18446744073709551615",
         "reads would miss rows: remove sql_select_limit from the session's settings");
   }
 
-  /** A second is the least that it can wait for a table. */
+  /** Sets the table lock timeout to one second, the smallest usable value. */
   @Override
   public Settings waitBriefly(Handle handle) {
     long found = handle.createQuery("SELECT @@lock_wait_timeout").mapTo(long.class).one();
@@ -86,7 +77,10 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
     return () -> handle.execute("SET lock_wait_timeout = " + found);
   }
 
-  /** Asks the server, because drivers can be told that a database is a catalog or a schema. */
+  /**
+   * Queries the server for the current database, because drivers can be configured to report it as
+   * either a catalog or a schema.
+   */
   @Override
   public @Nullable String schema(Handle handle) {
     return handle.createQuery("SELECT DATABASE()").mapTo(String.class).findFirst().orElse(null);
@@ -122,7 +116,7 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
     return ByteEncoding.time(results, column);
   }
 
-  /** Restores the session's LAST_INSERT_ID(), which the host may still need. */
+  /** Preserves the session's {@code LAST_INSERT_ID()}, which the application may still need. */
   @Override
   public List<SqlStatement> next(String table, EachRow number) {
     return List.of(
@@ -132,7 +126,7 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
         new Simple("SET last_insert_id = @ordering_id, @ordering_id = NULL"));
   }
 
-  /** Writes the numbers into the text: only constants are sure to be looked up in an index. */
+  /** Inlines the range as literals, because only constants guarantee an index lookup. */
   @Override
   public Select<?> select(String expression, IdRange range, EachRow value) {
     return Select.of("SELECT " + expression.formatted(range.first(), range.last()), value);
@@ -143,7 +137,10 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
     return List.of(new Simple("INSERT IGNORE INTO " + table + " (id) VALUES (" + number + ")"));
   }
 
-  /** Inserts the number before it, because an ALTER would commit at once. */
+  /**
+   * Inserts a row with id {@code number - 1}, because ALTER TABLE would commit the transaction
+   * implicitly.
+   */
   @Override
   public List<SqlStatement> restart(String table, long number) {
     return skip(table, number - 1);
@@ -178,8 +175,8 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   /**
-   * Returns the items {@code d} joined to the rows {@code t} that they identify, in this order.
-   * Left to itself, the planner may scan a small table and lock unrelated rows.
+   * Joins the batch items {@code d} to their rows {@code t}. The join order is forced, because the
+   * planner might otherwise scan a small table and lock unrelated rows.
    */
   private String join(
       String table,
@@ -221,8 +218,9 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   /**
-   * Rolls back first: when a compound statement fails, its transaction stays open and would become
-   * part of this one.
+   * Returns the statements that begin a transaction. They start with a ROLLBACK, because a failed
+   * compound statement leaves its transaction open, and that work would become part of the new
+   * transaction.
    */
   private static List<Simple> begin(String isolation, String start) {
     return List.of(
@@ -232,14 +230,14 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   /**
-   * Returns whether all statements are simple. Those never wait, and may set timeouts that have to
-   * last, so they are sent without timeouts.
+   * Returns whether all statements are {@link Simple}. Such statements are sent without per-call
+   * timeouts, because they never wait and may themselves set timeouts that must persist.
    */
   static boolean areSimple(List<? extends SqlStatement> statements) {
     return statements.stream().allMatch(Simple.class::isInstance);
   }
 
-  /** Returns the statement's text with its items as literals. */
+  /** Returns the statement's SQL with its batch items inlined as literals. */
   static String text(SqlStatement statement) {
     if (statement instanceof Insert<?> insert) {
       return insert.sql().replace("?", LiteralEncoding.rows(insert));
@@ -261,7 +259,7 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
     }
   }
 
-  /** Rounds up to whole seconds, the unit of the lock timeout. */
+  /** Rounds up to whole seconds, the unit of InnoDB's lock timeout. */
   static long seconds(Duration time) {
     return time.plusMillis(999).toSeconds();
   }
@@ -277,12 +275,11 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   /**
-   * After a transaction is lost, a read-only one takes its place until the host ends it. Queries
-   * are sent without their own timeout, so the session's is set if they wait for locks, as all do
-   * at SERIALIZABLE.
+   * Sets the session's lock timeout only if a query may wait for locks, as locking queries and all
+   * queries at SERIALIZABLE do. Unlike writes, queries are sent without a timeout of their own.
    *
-   * <p>Waits are not sliced: InnoDB detects deadlocks at once, a rollback to a savepoint frees no
-   * locks, and the step would lose its place in the queue.
+   * <p>Lock waits are not split into slices: InnoDB detects deadlocks immediately, a rollback to a
+   * savepoint releases no locks, and the step would lose its place in the lock queue.
    */
   @Override
   public JoinSettings join(Handle handle, boolean isLockingQuery) throws SQLException {

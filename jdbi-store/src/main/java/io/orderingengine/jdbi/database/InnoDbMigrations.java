@@ -8,9 +8,12 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
 
-/** Migrations on MariaDB and MySQL. */
+/** Schema migration support for MariaDB and MySQL. */
 final class InnoDbMigrations extends Migrations {
-  /** An index that is not unique is omitted: it only loses the column. */
+  /**
+   * The queries for objects that may depend on a column. Non-unique indexes are omitted, because
+   * the server simply removes a dropped column from them.
+   */
   private static final List<String> OBJECTS =
       List.of(
           "SELECT 'view', TABLE_SCHEMA, TABLE_NAME, NULL, VIEW_DEFINITION FROM INFORMATION_SCHEMA.VIEWS"
@@ -50,7 +53,10 @@ final class InnoDbMigrations extends Migrations {
     this.isMariaDb = isMariaDb;
   }
 
-  /** Lifts the statement timeout. On MySQL, it only limits the SELECT that waits for the lock. */
+  /**
+   * Disables the statement timeout. MySQL applies that timeout only to SELECTs, so there it matters
+   * only for the wait for the migration lock.
+   */
   @Override
   public void liftTimeouts(Handle handle, Undo undo) throws SQLException {
     String setting = isMariaDb ? "max_statement_time" : "max_execution_time";
@@ -61,7 +67,8 @@ final class InnoDbMigrations extends Migrations {
   }
 
   /**
-   * Runs a statement without a query timeout, for which MariaDB's driver sets the same variable.
+   * Runs a statement without a JDBC query timeout, because MariaDB's driver implements that timeout
+   * by setting {@code max_statement_time}.
    */
   private static void execute(Handle handle, String sql) throws SQLException {
     try (Statement statement = handle.getConnection().createStatement()) {
@@ -71,8 +78,8 @@ final class InnoDbMigrations extends Migrations {
   }
 
   /**
-   * Takes a named lock. Some clusters have none; there, all processes run the same repeatable
-   * statements.
+   * Acquires a named lock with {@code GET_LOCK}. On clusters that do not support named locks, all
+   * processes run the same idempotent statements.
    */
   @Override
   public void lock(Handle handle, Prefix prefix, Undo undo) {

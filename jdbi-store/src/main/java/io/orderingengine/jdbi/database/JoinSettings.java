@@ -9,13 +9,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a step of a command runs in a transaction of the host.
+ * The database-specific settings for running one step of a command in the application's
+ * transaction.
  *
- * @param reads may take a round trip, unless the database has locking reads
- * @param before returns the statements that set the timeouts, after the savepoint
- * @param after restores them, before the savepoint is released
- * @param afterUndo restores them after a rollback
- * @param slices null if a step should wait for a lock without interruption
+ * @param reads returns what the transaction's reads see; may take a round trip, unless the database
+ *     supports locking reads
+ * @param before returns the statements that set the timeouts, run after the savepoint is created
+ * @param after the statements that restore the timeouts, run before the savepoint is released
+ * @param afterUndo the statements that restore the timeouts after a rollback
+ * @param slices how to split a lock wait, or null to wait without interruption
  */
 public record JoinSettings(
     Supplier<Reads> reads,
@@ -23,15 +25,15 @@ public record JoinSettings(
     List<Simple> after,
     List<Simple> afterUndo,
     @Nullable WaitSlices slices) {
-  /** Which rows the transaction's reads see. */
+  /** The row versions that a transaction's reads see. */
   public enum Reads {
     LATEST,
-    /** Those of a snapshot. A row that has changed since cannot be updated. */
+    /** Reads see a snapshot. A row that has changed since the snapshot cannot be updated. */
     SNAPSHOT,
-    /** Those of a snapshot, but locking reads and updates see the latest. */
+    /** Plain reads see a snapshot, but locking reads and updates see the latest committed rows. */
     SNAPSHOT_UNLESS_LOCKING;
 
-    /** Returns the usual meaning of an isolation level of {@link Connection}. */
+    /** Returns the usual visibility for a JDBC isolation level. */
     static Reads at(int isolation) {
       return switch (isolation) {
         case Connection.TRANSACTION_READ_UNCOMMITTED ->
@@ -45,18 +47,19 @@ public record JoinSettings(
   }
 
   /**
-   * Divides the wait for a lock. After each slice, the step is rolled back and sent again, which
-   * frees the rows that it had locked for those who wait for them.
+   * Splits a lock wait into short slices. After each slice, the step is rolled back and retried,
+   * which releases its row locks to waiting transactions.
    *
-   * @param deadlockCheck null if the database detects a deadlock within a slice
+   * @param deadlockCheck null if the database detects a deadlock within one slice
    */
   public record WaitSlices(Duration length, @Nullable DeadlockCheck deadlockCheck) {}
 
   /**
-   * Lets the database detect a deadlock that ordinary slices are too short for.
+   * Lengthens a slice when a deadlock is possible, because normal slices end before the database's
+   * deadlock detection runs.
    *
-   * @param blocksOthers a query for whether other transactions wait for this one
-   * @param slice the length of the next slice if they do
+   * @param blocksOthers a query for whether other transactions are waiting for this transaction
+   * @param slice the length of the next slice if the query returns true
    */
   public record DeadlockCheck(String blocksOthers, Duration slice) {}
 }

@@ -16,10 +16,10 @@ import java.util.Set;
 import org.jdbi.v3.core.Handle;
 
 /**
- * MariaDB 10.11 or newer, with its own driver. Several statements are sent as one compound
- * statement, which works without {@code allowMultiQueries} in the URL. Items are part of the text:
- * with {@code useServerPrepStmts}, the driver was seen to hang after a compound statement that had
- * failed half-way.
+ * Support for MariaDB 10.11 or newer, with MariaDB's own driver. Several statements are sent as one
+ * compound statement, which does not require {@code allowMultiQueries}. Values are inlined in the
+ * SQL text, because with {@code useServerPrepStmts} the driver was seen to hang after a compound
+ * statement failed halfway.
  */
 public final class MariaDb extends InnoDb {
   private static final String FOREIGN_KEYS =
@@ -30,10 +30,6 @@ public final class MariaDb extends InnoDb {
   private static final int OLDEST_MAJOR = 10;
   private static final int OLDEST_MINOR = 11;
 
-  /**
-   * In this order: deadlock, row changed since it was read; server shutting down or read-only,
-   * connection killed; duplicate key, number out of range; lock timeout, statement timeout.
-   */
   private static final Map<SqlErrorKind, Set<Integer>> ERROR_KINDS =
       Map.of(
           SqlErrorKind.SERIALIZATION_FAILURE, Set.of(1213, 1020),
@@ -41,21 +37,20 @@ public final class MariaDb extends InnoDb {
           SqlErrorKind.GUARD_FAILED, Set.of(1062, 1264, 1690),
           SqlErrorKind.TIMEOUT, Set.of(1205, 1969));
 
-  /**
-   * Deadlock, lock timeout, value out of range or too long; violated keys, checks and foreign keys;
-   * read-only server or transaction.
-   */
   private static final Set<Integer> REFUSALS =
       Set.of(1213, 1205, 1264, 1690, 1406, 1062, 4025, 1451, 1452, 1290, 1792);
 
-  /** Finds a Galera cluster. Not every server has these variables. */
+  /**
+   * Returns a row if the server is a Galera node. It queries the information schema because not
+   * every server defines {@code wsrep_on}.
+   */
   private static final String CLUSTER =
       "SELECT SESSION_VALUE FROM INFORMATION_SCHEMA.SYSTEM_VARIABLES"
           + " WHERE VARIABLE_NAME = 'WSREP_ON' AND SESSION_VALUE = 'ON'";
 
   /**
-   * Makes a Galera node wait until it has applied what others had committed before. It would read
-   * old rows otherwise.
+   * Makes a Galera node apply the earlier commits of other nodes before it reads, so that it does
+   * not return stale rows.
    */
   private static final String SYNC = "wsrep_sync_wait=1";
 
@@ -64,15 +59,16 @@ public final class MariaDb extends InnoDb {
           + " WHERE VARIABLE_NAME = 'INNODB_SNAPSHOT_ISOLATION'";
 
   /**
-   * Lets a statement lock a row that has changed since the host's snapshot. From 11.6.2 on, the
-   * server would roll the transaction back by default. The store's guards detect such changes.
+   * Lets a statement lock a row that has changed since the snapshot of the application's
+   * transaction. By default, MariaDB 11.6.2 and later would roll the transaction back. The store's
+   * guards detect such changes instead.
    */
   private static final String LOCK_LATEST = "innodb_snapshot_isolation=OFF";
 
   private final boolean isCluster;
   private final boolean hasSnapshotIsolation;
 
-  /** Creates a MariaDB database whose settings are not known yet. */
+  /** Creates an instance that has not inspected the server's settings yet. */
   public MariaDb() {
     this(false, false);
   }
@@ -113,7 +109,10 @@ public final class MariaDb extends InnoDb {
     return new MariaDb(settings.has(CLUSTER), settings.has(SNAPSHOT_ISOLATION));
   }
 
-  /** In a transaction that is already open, a node does not wait for others. */
+  /**
+   * Warns if {@code wsrep_sync_wait} is off on a Galera node, because the store cannot make the
+   * node synchronize inside a transaction that is already open.
+   */
   @Override
   public void warnHost(Handle handle) {
     if (isCluster) {
@@ -135,7 +134,7 @@ public final class MariaDb extends InnoDb {
     return hasSnapshotIsolation ? "SET STATEMENT " + LOCK_LATEST + " FOR " + select : select;
   }
 
-  /** Compares bytes, because MariaDB 10.11 reads all characters of four bytes as question marks. */
+  /** Matches on bytes, because MariaDB 10.11 treats all four-byte characters as question marks. */
   @Override
   public String matches(String column) {
     return "BINARY " + column + " REGEXP UNHEX(?)";
@@ -147,7 +146,10 @@ public final class MariaDb extends InnoDb {
         + " FROM INFORMATION_SCHEMA.CHECK_CONSTRAINTS WHERE CONSTRAINT_SCHEMA = ?";
   }
 
-  /** The driver's own query opens every table on the server, which can take seconds. */
+  /**
+   * Queries the information schema directly, because the driver's own query opens every table on
+   * the server and can take seconds.
+   */
   @Override
   public ResultSet foreignKeys(Connection connection, String catalog, String schema, String table)
       throws SQLException {
@@ -201,7 +203,10 @@ public final class MariaDb extends InnoDb {
     return text.append("END").toString();
   }
 
-  /** Returns the prefix that sets the timeouts for this statement only, not for the session. */
+  /**
+   * Returns a {@code SET STATEMENT} prefix that sets the timeouts for one statement, without
+   * changing the session.
+   */
   private String within(Timeouts timeouts, boolean commits) {
     double seconds = commits ? 0 : timeouts.answer().toMillis() / 1_000.0;
     return "SET STATEMENT max_statement_time="

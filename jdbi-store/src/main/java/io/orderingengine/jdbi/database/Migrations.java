@@ -9,10 +9,10 @@ import java.util.Deque;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 
-/** The differences between the databases in running migration scripts. Thread-safe. */
+/** The database-specific parts of running migration scripts. Thread-safe. */
 public abstract sealed class Migrations
     permits H2Migrations, InnoDbMigrations, PostgreSqlMigrations {
-  /** How long one attempt waits for the migration of another process. */
+  /** How long one attempt waits for another process to release the migration lock. */
   static final Duration OTHER_PROCESS = Duration.ofMinutes(9);
 
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
@@ -33,32 +33,35 @@ public abstract sealed class Migrations
     throw new IllegalArgumentException("no migrations for " + database.getClass().getName());
   }
 
-  /** Lifts the session's limits on how long a statement or a transaction may run. */
+  /** Disables the session's statement and transaction timeouts. */
   public abstract void liftTimeouts(Handle handle, Undo undo) throws SQLException;
 
-  /** Locks out other processes that create or change the tables, if the database can. */
+  /**
+   * Acquires a lock that keeps other processes from migrating the same tables, if the database has
+   * such locks.
+   */
   public void lock(Handle handle, Prefix prefix, Undo undo) throws SQLException {}
 
-  /** Prepares a transaction so that a part of a script takes linear time. */
+  /** Prepares the transaction so that the given script part runs in linear time. */
   public void prepare(Handle handle, Prefix prefix, String part, Undo undo) throws SQLException {}
 
   /**
-   * Returns the objects of all visible schemas that may depend on a column of the tables. Omits an
-   * index or constraint that the database can adjust when it drops a column.
+   * Returns the objects in all visible schemas that may depend on a column of the store's tables.
+   * Omits indexes and constraints that the database adjusts automatically when a column is dropped.
    */
   public abstract List<SchemaObject> objects(Handle handle, String schema) throws SQLException;
 
   /**
-   * Returns whether the database replaces a table to add or drop a column, and then compiles the
-   * views again.
+   * Returns whether the database adds or drops a column by replacing the table and recompiling
+   * dependent views.
    */
   public boolean replacesTables() {
     return false;
   }
 
   /**
-   * Returns whether an INSERT without a column list may have fewer values than its table has
-   * columns, and a SELECT INTO more values than variables.
+   * Returns whether an INSERT without a column list may omit trailing columns, and a SELECT INTO
+   * may have more values than variables.
    */
   public boolean acceptsShortLists() {
     return false;
@@ -72,14 +75,17 @@ public abstract sealed class Migrations
   /**
    * Runs a query whose columns are the components of a {@link SchemaObject}.
    *
-   * @param schema the value of each parameter
+   * @param schema the value bound to every parameter
    */
   static List<SchemaObject> query(Handle handle, String sql, String schema) {
     Object[] arguments = sql.chars().filter(each -> each == '?').mapToObj(each -> schema).toArray();
     return handle.select(sql, arguments).map((row, context) -> SchemaObject.of(row)).list();
   }
 
-  /** The changes to a session, which are undone in reverse order. Used by one thread. */
+  /**
+   * A stack of actions that restore a session's settings, run in reverse order on close. Not
+   * thread-safe.
+   */
   public static final class Undo implements AutoCloseable {
     private final Deque<Database.Settings> changes = new ArrayDeque<>();
 
@@ -87,7 +93,7 @@ public abstract sealed class Migrations
       changes.push(original);
     }
 
-    /** Undoes all changes, even if undoing one fails. */
+    /** Runs all restore actions, even if one fails. */
     @Override
     public void close() throws SQLException {
       if (!changes.isEmpty()) {

@@ -16,25 +16,20 @@ import java.util.StringJoiner;
 import org.jdbi.v3.core.Handle;
 
 /**
- * MySQL 8.0.19 or newer, with Connector/J. With {@code allowMultiQueries=true} in the URL, a list
- * of statements takes one round trip; without it, one per statement.
+ * Support for MySQL 8.0.19 or newer, with Connector/J. A list of statements takes one round trip if
+ * the URL sets {@code allowMultiQueries=true}, and otherwise one round trip per statement.
  */
 public final class MySql extends InnoDb {
   private static final Version OLDEST = Version.parse("8.0.19");
 
   /**
-   * The error for a subquery with more than one row, which the guard provokes after an update that
-   * did not match all its rows.
+   * The error code for a subquery that returns more than one row. The guard statement raises this
+   * error deliberately if an update did not match all its rows.
    */
   private static final int MORE_THAN_ONE_ROW = 1242;
 
   private static final int SYNTAX_ERROR = 1064;
 
-  /**
-   * In this order: deadlock, conflict with another node; server shutting down or read-only,
-   * connection killed or idle for too long; duplicate key, number out of range; lock timeout,
-   * statement timeout.
-   */
   private static final Map<SqlErrorKind, Set<Integer>> ERROR_KINDS =
       Map.of(
           SqlErrorKind.SERIALIZATION_FAILURE, Set.of(1213, 3101),
@@ -42,14 +37,10 @@ public final class MySql extends InnoDb {
           SqlErrorKind.GUARD_FAILED, Set.of(1062, 1264, 1690),
           SqlErrorKind.TIMEOUT, Set.of(1205, 3024));
 
-  /**
-   * Deadlock, lock timeout, conflict with another node; value out of range or too long; violated
-   * keys, checks and foreign keys; read-only server or transaction.
-   */
   private static final Set<Integer> REFUSALS =
       Set.of(1213, 1205, 3101, 1264, 1690, 1406, 1062, 3819, 1451, 1452, 1242, 1290, 1792, 1836);
 
-  /** Sets the timeouts, and saves the session's own in variables. */
+  /** Saves the session's timeouts in user variables, and sets the store's timeouts. */
   private static final String SET =
       "SET @ordering_lock = @@innodb_lock_wait_timeout, @ordering_table = @@lock_wait_timeout,"
           + " @ordering_read = @@max_execution_time, innodb_lock_wait_timeout = %1$s,"
@@ -60,17 +51,18 @@ public final class MySql extends InnoDb {
           + " max_execution_time = @ordering_read, @ordering_lock = NULL, @ordering_table = NULL,"
           + " @ordering_read = NULL";
 
-  /** Fails if the previous update did not match all its rows. */
+  /** A statement that fails if the previous update did not match the expected number of rows. */
   private static final String GUARD = "SELECT IF(ROW_COUNT() = %s, 1, (SELECT 1 UNION SELECT 2))";
 
   /**
-   * Reads all rows at once, whatever the URL says: errors in rows fetched later would go unnoticed.
+   * The fetch size and row limit that override the URL's settings and fetch all rows at once.
+   * Errors in rows fetched later would go unnoticed.
    */
   private static final int ALL = 0;
 
   private final boolean sendsSeveral;
 
-  /** Creates a MySQL database whose settings are not known yet. */
+  /** Creates an instance that has not inspected the server's settings yet. */
   public MySql() {
     this(false);
   }
@@ -167,7 +159,10 @@ public final class MySql extends InnoDb {
     return " LIMIT ?";
   }
 
-  /** Locks only the table's rows: MySQL reports an error if the items are to be locked too. */
+  /**
+   * Locks only the table {@code t}, because MySQL reports an error if the lock also covers the
+   * batch items.
+   */
   @Override
   public String lock() {
     return " FOR UPDATE OF t";
@@ -198,8 +193,9 @@ public final class MySql extends InnoDb {
   }
 
   /**
-   * Sends the statements together if possible. The host's connection may reject that even if the
-   * store's pool allows it; in that case none of them has run.
+   * Sends the statements in one round trip if possible, and otherwise one by one. The application's
+   * connection may reject multi-statement queries even if the store's pool allows them; no
+   * statement has run in that case.
    */
   private void run(Connection connection, List<? extends SqlStatement> statements)
       throws SQLException {

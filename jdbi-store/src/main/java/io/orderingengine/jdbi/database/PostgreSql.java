@@ -23,19 +23,19 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PostgreSQL 15 or newer, with pgjdbc, which sends several parameterized statements in one round
- * trip.
+ * Support for PostgreSQL 15 or newer, with pgjdbc, which can send several parameterized statements
+ * in one round trip.
  */
 public final class PostgreSql implements Database {
   private static final int OLDEST = 15;
 
-  /** The error that an update provokes if it did not match all its rows. */
+  /** The SQL state that an update raises deliberately if it did not match all its rows. */
   private static final String DIVISION_BY_ZERO = "22012";
 
   /**
-   * The message of an internal error that an update gets if the row's last update is just being
-   * rolled back, while foreign keys hold the row: a defect of all versions up to 18.6. It is never
-   * translated.
+   * The message of an internal PostgreSQL error, a defect in all versions up to 18.6. It occurs
+   * when a row is updated while its previous update is being rolled back and foreign keys lock the
+   * row. The message is never localized.
    */
   private static final String ROLLBACK_UNDER_WAY = "more than one updating member";
 
@@ -43,16 +43,15 @@ public final class PostgreSql implements Database {
   private static final String DEADLOCK = "40P01";
   private static final String LOCK_TIMEOUT = "55P03";
 
-  /** The errors of a standby, or of a server that was made one: it takes no writes. */
+  /** The SQL states with which a standby, or a primary demoted to a standby, rejects writes. */
   private static final Set<String> READ_ONLY = Set.of("0A000", "25006");
 
-  /** A pool between store and server gives a transaction another session than its statements. */
+  /**
+   * The SQL states for a missing or duplicate prepared statement. They occur if a pooler such as
+   * PgBouncer runs a transaction on a different session than the one that prepared its statements.
+   */
   private static final Set<String> LOST_STATEMENT = Set.of("26000", "42P05");
 
-  /**
-   * In this order: deadlock, aborted transaction; server shutting down, starting or read-only,
-   * session terminated; duplicate key, number out of range; lock timeout, cancelled statement.
-   */
   private static final Map<SqlErrorKind, Set<String>> ERROR_KINDS =
       Map.of(
           SqlErrorKind.SERIALIZATION_FAILURE, Set.of(DEADLOCK, "25P02"),
@@ -63,13 +62,13 @@ public final class PostgreSql implements Database {
 
   private static final int MAX_TEXTS = 1_000;
 
-  /** The texts of round trips, by what they depend on. */
+  /** The cached SQL text of each round trip, keyed by its statements and row counts. */
   private final Map<List<Object>, String> texts = new ConcurrentHashMap<>();
 
   private final Duration deadlockTimeout;
   private final boolean mayQueue;
 
-  /** Creates a PostgreSQL database whose settings are not known yet. */
+  /** Creates an instance that has not inspected the server's settings yet. */
   public PostgreSql() {
     this(Duration.ofSeconds(1), false);
   }
@@ -100,7 +99,7 @@ public final class PostgreSql implements Database {
         PostgreSqlSettings.deadlockTimeout(handle), PostgreSqlQueue.isPermitted(handle));
   }
 
-  /** Checks that the driver can send statements with different columns in one round trip. */
+  /** Checks that the driver can send statements with different result columns in one round trip. */
   private static void requireSeveral(Connection connection) throws SQLException {
     try (PreparedStatement both = connection.prepareStatement("SELECT 1; SELECT 1, 2")) {
       both.execute();
@@ -124,8 +123,8 @@ public final class PostgreSql implements Database {
   }
 
   /**
-   * Reads the system catalog: the information schema shows only checks on tables that the role
-   * owns.
+   * Queries the system catalog, because the information schema shows only the constraints of tables
+   * that the role owns.
    */
   @Override
   public String checks() {
@@ -136,7 +135,8 @@ public final class PostgreSql implements Database {
   }
 
   /**
-   * Takes all numbers up to this one, because a counter that is set could be set back by others.
+   * Consumes all sequence values up to {@code number}, because setting the sequence could race with
+   * another process and move it backwards.
    */
   @Override
   public List<SqlStatement> skip(String table, long number) {
@@ -167,7 +167,7 @@ public final class PostgreSql implements Database {
         .formatted(table, SqlColumn.names(columns), ArrayEncoding.table(columns));
   }
 
-  /** Returns the UPDATE alone: {@link PostgreSqlStep} adds the guard. */
+  /** Returns the UPDATE without the check of its row count, which {@link PostgreSqlStep} adds. */
   @Override
   public String update(
       String table, List<? extends SqlColumn<?>> columns, String set, String guard) {
@@ -176,9 +176,8 @@ public final class PostgreSql implements Database {
   }
 
   /**
-   * Joins row by row through an index. For a plain join, the planner may scan the whole table for
-   * each row if it believes the table to be empty: if it was last analyzed after its rows had been
-   * deleted.
+   * Returns a lateral join, which forces one index lookup per row. With a plain join, the planner
+   * may scan the whole table for each row if the table was empty when it was last analyzed.
    */
   @Override
   public String join(String table, String alias, String column, String key) {
@@ -190,7 +189,10 @@ public final class PostgreSql implements Database {
         .formatted(table, where, alias);
   }
 
-  /** Joins in the same way if there are several columns. */
+  /**
+   * Matches a single-column key against an array, and a composite key with a lateral join that
+   * forces index lookups.
+   */
   @Override
   public String from(String table, String join, List<? extends SqlColumn<?>> columns) {
     return columns.size() == 1
@@ -231,8 +233,8 @@ public final class PostgreSql implements Database {
   }
 
   /**
-   * Disables JIT compilation: a generic plan expects a tenth of the table, and would be compiled
-   * for each chunk.
+   * Also disables JIT compilation. A generic plan expects to read a tenth of the table, so the
+   * server would compile the query again for each chunk.
    */
   @Override
   public List<Simple> beginSnapshot(Timeouts timeouts) {
@@ -246,7 +248,10 @@ public final class PostgreSql implements Database {
     return begin("READ COMMITTED", Duration.ZERO, timeouts);
   }
 
-  /** Sets everything for this transaction only. */
+  /**
+   * Returns the statements that begin a transaction and apply the store's settings to that
+   * transaction only.
+   */
   private static List<Simple> begin(String isolation, Duration statement, Timeouts timeouts) {
     return List.of(
         new Simple("BEGIN ISOLATION LEVEL " + isolation + ", READ WRITE"),
@@ -265,8 +270,9 @@ public final class PostgreSql implements Database {
   }
 
   /**
-   * Causes an error, which aborts the transaction but keeps the host's savepoints. If the
-   * transaction survives the error, as with pgjdbc's {@code autosave=always}, it is rolled back.
+   * Raises an error, which aborts the transaction but keeps the application's savepoints. If the
+   * transaction survives the error, as it does with pgjdbc's {@code autosave=always}, it is rolled
+   * back instead.
    */
   @Override
   public void abort(Statement statement) throws SQLException {
@@ -308,13 +314,19 @@ public final class PostgreSql implements Database {
     }
   }
 
-  /** Whether reading again will help: a row was being changed, or has changed. */
+  /**
+   * Returns whether the error means that a row changed concurrently, so that the command should
+   * read again and retry.
+   */
   private static boolean isGuard(SQLException e) {
     return DIVISION_BY_ZERO.equals(e.getSQLState())
         || String.valueOf(e.getMessage()).contains(ROLLBACK_UNDER_WAY);
   }
 
-  /** Returns the text, which takes longer to make than to find. */
+  /**
+   * Returns the combined SQL text of the statements. The text is cached, because building it is
+   * slower than a lookup.
+   */
   private String text(List<PostgreSqlStep> steps) {
     List<Object> shape = new ArrayList<>();
     steps.forEach(step -> shape.addAll(step.shape()));
@@ -339,8 +351,8 @@ public final class PostgreSql implements Database {
   }
 
   /**
-   * Sets autoCommit, because the driver would begin transactions otherwise. Server settings end
-   * with each transaction.
+   * Enables autoCommit, because the driver would otherwise begin transactions itself. Server
+   * settings need no restoring, because they are local to each transaction.
    */
   @Override
   public Settings settings(Connection connection, Timeouts timeouts) throws SQLException {
@@ -363,7 +375,7 @@ public final class PostgreSql implements Database {
         : message;
   }
 
-  /** Checks the error class: 22 is for data errors, 23 for constraint violations. */
+  /** Checks the error class: 22 is a data error, and 23 a constraint violation. */
   @Override
   public boolean isRefusal(SQLException e) {
     String state = String.valueOf(e.getSQLState());

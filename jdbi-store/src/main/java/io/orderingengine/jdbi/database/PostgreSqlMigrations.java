@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
-/** Migrations on PostgreSQL. All settings and locks end with the transaction. */
+/** Schema migration support for PostgreSQL. All settings and locks are local to the transaction. */
 final class PostgreSqlMigrations extends Migrations {
   /**
-   * Replaces the index-only plans of a commit with hash and merge joins, which take linear time
-   * whatever the statistics say. A nested loop is quadratic if the planner underestimates a table,
-   * as it may after a restore. JIT compilation would be triggered by the cost of a disabled plan.
+   * Switches the planner from index lookups to hash and merge joins, which take linear time
+   * regardless of statistics. A nested loop is quadratic if the planner underestimates a table, as
+   * it may after a restore. JIT compilation is turned off, because the penalty cost of a disabled
+   * plan type would trigger it.
    */
   private static final String BULK_PLANS =
       "SELECT set_config('enable_seqscan', 'on', true), set_config('enable_hashjoin', 'on', true),"
@@ -17,9 +18,9 @@ final class PostgreSqlMigrations extends Migrations {
           + " set_config('jit', 'off', true)";
 
   /**
-   * The objects whose dependencies the server tracks, each with the relations and columns that it
-   * uses. A view is represented by its rule. An object that depends automatically on a single
-   * column is dropped with that column.
+   * The query for objects whose dependencies the server tracks, each with the relations and columns
+   * that it uses. A view is found through its rewrite rule. Objects with an automatic dependency on
+   * a single column are omitted, because they are dropped with that column.
    */
   private static final String TRACKED =
       """
@@ -39,8 +40,8 @@ final class PostgreSqlMigrations extends Migrations {
       """;
 
   /**
-   * The server does not track what the body of a routine uses. A trigger's text begins with the
-   * names of its transition tables.
+   * The query for the source text of routines and triggers, whose dependencies the server does not
+   * track. A trigger's text is prefixed with the names of its transition tables.
    */
   private static final String BODIES =
       """
@@ -56,7 +57,10 @@ final class PostgreSqlMigrations extends Migrations {
       WHERE NOT g.tgisinternal
       """;
 
-  /** Lifts the transaction timeout of version 17 and later. Writes have no statement timeout. */
+  /**
+   * Disables {@code transaction_timeout}, which exists since PostgreSQL 17. Write transactions
+   * already have no statement timeout.
+   */
   @Override
   public void liftTimeouts(Handle handle, Undo undo) {
     handle.execute(
@@ -64,7 +68,10 @@ final class PostgreSqlMigrations extends Migrations {
             + " THEN set_config('transaction_timeout', '0', true) END");
   }
 
-  /** Ignores the short lock timeout of the transaction: waiting for this lock blocks no order. */
+  /**
+   * Acquires an advisory lock. The transaction's short lock timeout is suspended, because waiting
+   * for this lock does not block any orders.
+   */
   @Override
   public void lock(Handle handle, Prefix prefix, Undo undo) {
     String lock = "advisory_xact_lock(hashtext(current_schema()), hashtext('" + prefix + "'))";

@@ -8,16 +8,17 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Queues the writers of a hot row on an advisory lock. A statement that waits for the row itself is
- * rechecked after each commit ahead of it, which costs more than the update. The row lock and the
- * guards still ensure correctness.
+ * Queues the writers of a hot row on an advisory lock. A statement that waits for the row lock
+ * itself is rechecked after each commit ahead of it, which costs more than the update. The row lock
+ * and the guards still ensure correctness.
  *
- * <p>Only a transaction that held no row lock before its current step joins the queue. Any other
- * might own the hot row already, and would deadlock with the head of the queue. This also excludes
- * a step that is sent again after a lock timeout, so the queue cannot keep a deadlock alive.
+ * <p>A transaction joins the queue only if it held no row locks before its current step. Otherwise
+ * it might already hold the hot row, and would deadlock with the head of the queue. The rule also
+ * excludes a step that is retried after a lock timeout, so the queue cannot prolong a deadlock.
  *
- * <p>The lock's two keys are the table's OID, which differs between schemas and table prefixes, and
- * a negative hash of the row's id, which differs from a host's lock on the OID and the id.
+ * <p>The advisory lock has two keys. The first is the table's OID, which differs between schemas
+ * and table prefixes. The second is a negative hash of the row's id, so that it cannot collide with
+ * an application's lock on the OID and the id.
  */
 final class PostgreSqlQueue {
   private static final List<SqlColumn<Long>> KEY =
@@ -37,8 +38,8 @@ final class PostgreSqlQueue {
   }
 
   /**
-   * Returns the statement that waits for the row's turn. The lock lasts as long as a row lock
-   * would.
+   * Returns the statement that waits for the row's advisory lock. The lock is held as long as a row
+   * lock would be.
    */
   static Select<Long> enter(String table, long id) {
     String sql =

@@ -16,9 +16,10 @@ final class PostgreSqlSettings {
       List.of("enable_seqscan", "enable_hashjoin", "enable_mergejoin");
 
   /**
-   * Forces generic plans that use indexes only. A plan is made once per statement, so it must not
-   * depend on the size of a table or an array at that time. By default, the server would plan most
-   * of our statements each time, which takes a third of its time for a checkout.
+   * Forces generic plans that always use indexes. Each statement is planned once, so its plan must
+   * not depend on the size of a table or array at that time. By default, the server would replan
+   * most of the store's statements on every execution, which takes a third of its time per
+   * checkout.
    */
   private static final String PLANS =
       SCANS.stream()
@@ -30,12 +31,15 @@ final class PostgreSqlSettings {
               Stream.of("statement_timeout", "lock_timeout", "plan_cache_mode"), SCANS.stream())
           .toList();
 
-  /** Whether the transaction had neither written nor locked a row when the current step began. */
+  /**
+   * The name of a custom setting that is true if the transaction had neither written nor locked a
+   * row when the current step began.
+   */
   static final String HELD_NO_ROWS = "ordering_engine.held_no_rows";
 
   /**
-   * Copies the host's settings to variables in the server, because reading them would take a round
-   * trip.
+   * Saves the application's settings in custom settings on the server, because reading them into
+   * the client would take a round trip.
    */
   private static final Simple SAVE =
       new Simple(
@@ -54,7 +58,10 @@ final class PostgreSqlSettings {
 
   private PostgreSqlSettings() {}
 
-  /** Returns the statement that sets everything until the transaction ends. */
+  /**
+   * Returns a statement that sets the timeouts and planner settings for the rest of the
+   * transaction.
+   */
   static Simple set(Duration statement, Timeouts timeouts) {
     return new Simple(
         "SELECT "
@@ -88,8 +95,9 @@ final class PostgreSqlSettings {
   }
 
   /**
-   * Restores the settings, which would otherwise last until the host's transaction ends. A rollback
-   * to the savepoint does that by itself.
+   * Returns the settings for a step in the application's transaction. After a successful step, the
+   * application's settings are restored explicitly. After a failure, the rollback to the savepoint
+   * restores them.
    */
   static JoinSettings join(Handle handle, Duration deadlockTimeout) {
     return new JoinSettings(
@@ -100,7 +108,10 @@ final class PostgreSqlSettings {
         slices(deadlockTimeout));
   }
 
-  /** PostgreSQL treats READ UNCOMMITTED as READ COMMITTED. */
+  /**
+   * Returns the visibility of the transaction's reads. PostgreSQL treats READ UNCOMMITTED as READ
+   * COMMITTED.
+   */
   private static Reads reads(Handle handle) {
     String level =
         handle
@@ -111,9 +122,9 @@ final class PostgreSqlSettings {
   }
 
   /**
-   * Ends each slice before the server looks for deadlocks. So a cycle through rows that only the
-   * waiting step has locked dissolves, and no transaction is aborted. A cycle that remains runs
-   * through the transaction's earlier locks: then one longer slice lets the server detect it.
+   * Returns slices that end before the server's deadlock detection runs. A deadlock on rows that
+   * only the waiting step has locked then resolves without aborting a transaction. A deadlock on
+   * the transaction's earlier locks persists, and one longer slice lets the server detect it.
    */
   private static WaitSlices slices(Duration deadlockTimeout) {
     Duration half = deadlockTimeout.dividedBy(2);

@@ -19,19 +19,23 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Statements that PostgreSQL runs as one. It spends more time on each statement than on a row, so
- * the writes of a small commit are parts of a single SELECT, which fails unless all rows match.
+ * One or more statements that are sent to PostgreSQL as a single statement. The overhead per
+ * statement exceeds the cost per row, so the writes of a small commit become common table
+ * expressions of one SELECT, which fails unless all rows match.
  *
- * <p>The parts run in their order, because the SELECT counts their rows in that order. Deletes are
- * no parts: PostgreSQL skips one if the same statement updates the row.
+ * <p>The writes run in order, because the SELECT counts their rows in that order. Deletes are never
+ * combined, because PostgreSQL skips a delete if the same statement updates the row.
  *
- * @param parts one statement, or several writes
+ * @param parts a single statement of any kind, or several inserts and updates
  */
 record PostgreSqlStep(List<SqlStatement> parts) {
-  /** With more rows, single statements are as fast. */
+  /**
+   * The largest commit, in rows, whose writes are combined. For larger commits, separate statements
+   * are just as fast.
+   */
   private static final int MAX_ROWS = 32;
 
-  /** Combines as many statements as possible. */
+  /** Combines adjacent inserts and updates, unless the commit has too many rows. */
   static List<PostgreSqlStep> of(List<? extends SqlStatement> statements) {
     List<PostgreSqlStep> steps = new ArrayList<>();
     boolean isSmall = rows(statements) <= MAX_ROWS;
@@ -61,12 +65,17 @@ record PostgreSqlStep(List<SqlStatement> parts) {
     return parts.size() > 1;
   }
 
-  /** Whether its last parameter is the number of rows that it must match. */
+  /**
+   * Returns whether the SQL checks its row count. If so, the last parameter is the expected count.
+   */
   private boolean isGuarded() {
     return isCombined() || parts.get(0) instanceof Update<?>;
   }
 
-  /** Returns what the text depends on: the statements and, for combined ones, their rows. */
+  /**
+   * Returns the cache key for the SQL text: each part's SQL and, if the parts are combined, its row
+   * count.
+   */
   List<Object> shape() {
     List<Object> shape = new ArrayList<>();
     for (SqlStatement each : parts) {
@@ -91,7 +100,10 @@ record PostgreSqlStep(List<SqlStatement> parts) {
     return "WITH %s SELECT 1 / CAST(%s = ? AS INTEGER)".formatted(writes, count);
   }
 
-  /** A few rows are sent value by value, which PostgreSQL reads faster than arrays. */
+  /**
+   * Returns the SQL of one write. Combined writes use a VALUES list, which PostgreSQL reads faster
+   * than arrays when there are few rows.
+   */
   private String write(SqlStatement statement) {
     if (!isCombined()) {
       return statement.sql();
@@ -118,7 +130,7 @@ record PostgreSqlStep(List<SqlStatement> parts) {
     };
   }
 
-  /** Binds the parameters, and returns the index of the next one. */
+  /** Binds the parameters starting at index {@code first}, and returns the next free index. */
   int bind(PreparedStatement statement, int first) throws SQLException {
     int next = first;
     for (SqlStatement each : parts) {

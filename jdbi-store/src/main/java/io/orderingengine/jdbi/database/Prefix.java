@@ -4,8 +4,8 @@ import io.orderingengine.exception.InvalidArgumentException;
 import java.util.regex.Pattern;
 
 /**
- * The prefix of all table names. It is needed because {@code user} and {@code order} are reserved
- * words.
+ * The prefix of all table names. It cannot be empty, because {@code user} and {@code order} are
+ * reserved words.
  */
 public record Prefix(String value) {
   private static final Pattern ALLOWED = Pattern.compile("[a-z][a-z0-9_]{0,23}");

@@ -9,10 +9,10 @@ import java.util.Objects;
  * A view, trigger, routine, index, constraint or other object that may depend on the store's
  * tables.
  *
- * @param kind such as "view", in lower case
- * @param table the table that the object belongs to, or ""
- * @param definition SQL text that names the tables and columns that the object uses; "" if the
- *     database does not show it
+ * @param kind the object type in lower case, such as "view"
+ * @param table the table that the object is defined on, or ""
+ * @param definition SQL text that names the tables and columns that the object uses, or "" if the
+ *     database does not expose the text
  */
 public record SchemaObject(
     String kind, String schema, String name, String table, String definition) {

@@ -5,7 +5,7 @@ import java.lang.System.Logger.Level;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** Checks for server settings with which the store could not keep its guarantees. */
+/** Detects server settings under which the store cannot keep its guarantees. */
 final class ServerSettings {
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
 
@@ -16,9 +16,9 @@ final class ServerSettings {
   }
 
   /**
-   * Rejects the server if the query returns a row.
+   * Throws if the query returns a row.
    *
-   * @throws IllegalStateException with the remedy and the current value
+   * @throws IllegalStateException with the remedy and the setting's current value
    */
   void refuse(String query, String remedy) {
     String found = find(query);
@@ -27,7 +27,10 @@ final class ServerSettings {
     }
   }
 
-  /** Logs a warning if the query returns a row. The host may accept this risk. */
+  /**
+   * Logs a warning if the query returns a row. Used for risks that the application may choose to
+   * accept.
+   */
   void warn(String query, String warning) {
     String found = find(query);
     if (found != null) {
@@ -39,7 +42,6 @@ final class ServerSettings {
     LOG.log(Level.WARNING, "{0} (it is {1})", warning, found);
   }
 
-  /** Returns whether the query returns a row. */
   boolean has(String query) {
     return find(query) != null;
   }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of database errors, by what they mean for a transaction that was not committed. */
+/** The categories of database errors, each of which maps to one exception type. */
 public enum SqlErrorKind {
   /** A deadlock or serialization failure: the whole transaction can be retried. */
   SERIALIZATION_FAILURE,
@@ -22,27 +22,30 @@ public enum SqlErrorKind {
   GUARD_FAILED,
   /** A lock or statement timeout. */
   TIMEOUT,
-  /** Anything else. */
+  /** Any other error. */
   OTHER;
 
   /**
-   * The SQL state for a failed guard: an update that did not match all its rows. The SQL standard
-   * does not use this class.
+   * The custom SQL state for a failed guard, that is, an update that did not match all its rows.
+   * The SQL standard does not use the class {@code OE}.
    */
   static final String GUARD = "OE001";
 
   /**
-   * The SQL states of a write that a read-only transaction refuses: that of the standard, and that
-   * of Connector/J, which does not even send it.
+   * The SQL states for a write in a read-only transaction: the standard 25006, and S1009, with
+   * which Connector/J rejects the write on the client.
    */
   private static final Set<String> READ_ONLY = Set.of("25006", "S1009");
 
-  /** MariaDB's driver has moved to another host, and the transaction is lost. */
+  /**
+   * The SQL state that MariaDB's driver reports when it has failed over to another server and lost
+   * the transaction.
+   */
   private static final String LOST_IN_FAILOVER = "25S03";
 
   /**
-   * Classifies an error by the database's own code, or else by its standard SQL state. A driver
-   * that has cancelled a statement may give neither.
+   * Classifies an error by its vendor code, then by its standard SQL state, and finally by its
+   * exception type. A driver that cancels a statement may report neither a code nor a state.
    */
   static <C> SqlErrorKind of(SQLException e, C code, Map<SqlErrorKind, Set<C>> codes) {
     for (Map.Entry<SqlErrorKind, Set<C>> known : codes.entrySet()) {
@@ -68,7 +71,7 @@ public enum SqlErrorKind {
     return GUARD.equals(e.getSQLState());
   }
 
-  /** Returns whether a write was refused because the server or the transaction is read-only. */
+  /** Returns whether a write failed because the server or the transaction is read-only. */
   public static boolean isReadOnly(Exception e) {
     SQLException error = error(e);
     return error != null && READ_ONLY.contains(String.valueOf(error.getSQLState()));
@@ -84,7 +87,7 @@ public enum SqlErrorKind {
     return kind.exception(database.message(error), error);
   }
 
-  /** Returns the database's error, which may be the cause of a JDBI exception. */
+  /** Returns the first {@link SQLException} in the cause chain, or null if there is none. */
   private static @Nullable SQLException error(Exception e) {
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
       if (cause instanceof SQLException error) {

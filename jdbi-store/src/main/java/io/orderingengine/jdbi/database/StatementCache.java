@@ -10,12 +10,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches prepared statements for as long as their connection is open. H2 keeps only the last few
- * per connection, and parsing the others again takes longer than running them.
+ * Caches H2's prepared statements for as long as their connection is open. H2 itself caches only
+ * the last few per connection, and parsing a statement takes longer than running it.
  *
- * <p>Pools close the statements of their wrapped connections, so HikariCP's wrapper is bypassed.
- * Other wrappers are not, because they may be there to monitor statements. Thread-safe, provided
- * that each connection is used by one thread at a time.
+ * <p>HikariCP's connection wrapper is bypassed, because pools close the statements that were
+ * created through their wrappers. Connections with other wrappers are not cached, because those
+ * wrappers may monitor statements. Thread-safe, provided that each connection is used by one thread
+ * at a time.
  */
 final class StatementCache {
   private static final String H2 = "org.h2.jdbc.JdbcConnection";
@@ -24,7 +25,7 @@ final class StatementCache {
   private final Map<Connection, Map<String, PreparedStatement>> byConnection =
       new ConcurrentHashMap<>();
 
-  /** Uses a prepared statement. */
+  /** A callback that uses a prepared statement. */
   @FunctionalInterface
   interface Use {
     void with(PreparedStatement statement) throws SQLException;

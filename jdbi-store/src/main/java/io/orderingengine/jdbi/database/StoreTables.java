@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.database;
 
 import java.util.List;
 
-/** The tables of one store: the database that has them, and the prefix of their names. */
+/** The location of one store's tables: their database and their name prefix. */
 public record StoreTables(Database database, Prefix prefix) {
   /** The file names of the migration scripts, one for each version, oldest first. */
   public static final List<String> SCRIPTS =
@@ -15,10 +15,10 @@ public record StoreTables(Database database, Prefix prefix) {
           "V6__payment_ledger.sql",
           "V7__after_checkout.sql");
 
-  /** The version of the tables that this library reads and writes. */
+  /** The schema version that this library reads and writes. */
   public static final int VERSION = SCRIPTS.size();
 
-  /** Returns the name of a table in the database. */
+  /** Returns the table's name with the prefix. */
   public String name(String table) {
     return prefix.table(table);
   }

@@ -7,26 +7,30 @@ import java.time.Duration;
 /**
  * The timeouts of a store.
  *
- * @param lock for each row that another transaction has locked
- * @param answer for the response to one round trip
- * @param outcome for finding out whether a commit took effect after its response was lost
+ * @param lock how long to wait for each row that another transaction has locked
+ * @param answer how long to wait for the response to one round trip
+ * @param outcome how long to keep checking whether a commit took effect after its response was lost
  */
 public record Timeouts(Duration lock, Duration answer, Duration outcome) {
   private static final Duration GLANCE = Duration.ofMillis(500);
 
-  /** Returns the timeouts for finding locked rows, which must not wait for locks itself. */
+  /**
+   * Returns short timeouts for the query that detects locked rows, which must not itself block on
+   * locks.
+   */
   public Timeouts forGlance() {
     return new Timeouts(lock.compareTo(GLANCE) < 0 ? lock : GLANCE, GLANCE, outcome);
   }
 
-  /** Returns these timeouts with another one for locks. */
+  /** Returns a copy with the given lock timeout. */
   public Timeouts withLock(Duration other) {
     return new Timeouts(other, answer, outcome);
   }
 
   /**
-   * Limits how long the driver waits for a server that does not respond at all: longer than the
-   * server's own timeouts, unless the host's limit is shorter.
+   * Sets the connection's network timeout, which covers a server that does not respond at all. The
+   * value is longer than the server-side timeouts. If the application has set a shorter network
+   * timeout, it is kept.
    */
   Database.Settings limitNetwork(Connection connection) throws SQLException {
     int found = connection.getNetworkTimeout();

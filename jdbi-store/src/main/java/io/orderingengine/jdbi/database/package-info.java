@@ -1,4 +1,7 @@
-/** The differences between databases, with one class for each. */
+/**
+ * Database-specific code. Each database has a {@code Database}, an {@code SqlSyntax}, an {@code
+ * SqlErrorClassifier} and a {@code MigrationSupport}.
+ */
 @NullMarked
 package io.orderingengine.jdbi.database;
 

@@ -7,7 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** The autoCommit mode in which a pool lends its connections outside a transaction. */
+/** Checks the autoCommit mode of a pool's connections outside a transaction. */
 public final class AutoCommit {
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
 
@@ -28,7 +28,10 @@ public final class AutoCommit {
     }
   }
 
-  /** Logs a warning if JDBI's transactions would not commit. The host may commit them itself. */
+  /**
+   * Logs a warning if autoCommit is off, because JDBI then never commits its transactions. This is
+   * not an error, because the application may commit explicitly.
+   */
   public static void warnJdbiHost(DataSource pool) {
     if (!isOn(pool)) {
       LOG.log(Level.WARNING, "{0}", JDBI_WARNING);

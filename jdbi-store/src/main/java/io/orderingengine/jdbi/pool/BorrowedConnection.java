@@ -18,7 +18,10 @@ final class BorrowedConnection {
     return System.nanoTime() - begin > nanos;
   }
 
-  /** Also checks the driver's connection, because a pool's wrapper may hide that it is closed. */
+  /**
+   * Returns whether the connection is closed. Also checks the physical connection, because a pool's
+   * wrapper may still appear open.
+   */
   boolean isClosed() {
     try {
       return connection.isClosed() || physical().isClosed();
@@ -33,12 +36,15 @@ final class BorrowedConnection {
         : connection;
   }
 
-  /** Closes the driver's connection. A closed pool leaves it open if the driver cannot abort. */
+  /**
+   * Closes the physical connection, which a closed pool leaves open if the driver does not support
+   * {@code abort}.
+   */
   void closePhysical() {
     try {
       physical().close();
     } catch (SQLException | RuntimeException e) {
-      // The pool has closed it.
+      // The pool has already closed the connection.
     }
   }
 }

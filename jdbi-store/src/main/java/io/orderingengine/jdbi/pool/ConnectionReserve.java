@@ -20,26 +20,28 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections that the stores on one pool have borrowed from it. Thread-safe.
+ * Keeps a few of a pool's connections for the engine, shared by all stores on that pool.
+ * Thread-safe.
  *
  * <p>Callers may hold connections while they wait for the engine: on Spring Boot, each web request
- * keeps the connection of its first query. If they held all, the engine would wait for them, and
- * they for the engine. So the reserve keeps its last connections, and a call that waits here gets
- * the next one that is free: a reserved one, or another one that the pool can spare. {@link Loans}
- * decides which. Only {@link ReserveThreads} ask the pool, because the pool may keep them waiting.
+ * keeps the connection of its first query. If callers held every connection, they would deadlock
+ * with the engine. The reserve therefore never returns its last connections. A waiting call gets
+ * the next free connection, either a reserved one or an extra one from the pool; {@link Loans}
+ * decides which. Only {@link ReserveThreads} borrow from the pool, because borrowing may block.
  *
- * <p>The reserve follows the pool. It reads the pool's state at each change, and a timer reads the
- * state and the limits while nothing else happens. If the pool is suspended or closed, or no store
- * is open, all connections go back and waiting calls fail; the engine retries them until their
- * timeout. The threads run only while a store is open and the pool is not closed.
+ * <p>The reserve reads the pool's state on every operation, and a timer polls the state and the
+ * size limits in between. If the pool is suspended or closed, or no store is open, all connections
+ * are returned and waiting calls fail; the engine retries those calls until they time out. The
+ * threads run only while a store is open and the pool is not closed.
  *
- * <p>Some pools show that they are closed only by refusing a connection, which the next renewal
- * detects. If such a pool has no room for a reserve, there are no renewals, so no timer runs and
- * the calls read its limits.
+ * <p>Some pools reveal that they are closed only by refusing a connection, which the reserve
+ * detects when it next replaces its connections. If such a pool is too small for a reserve, nothing
+ * is ever replaced, so no timer runs and each call reads the size limits instead.
  *
- * <p>The reserve asks for its next connections while the pool is still suspended, so that it is
- * ahead of the callers who queue up there. Otherwise they would take every connection when the pool
- * resumes. HikariCP's wait cannot be interrupted, so these threads end only after it has resumed.
+ * <p>While the pool is suspended, the reserve already requests its next connections, so that it is
+ * ahead of the application's threads in the pool's queue. Otherwise those threads would take every
+ * connection when the pool resumes. HikariCP's wait cannot be interrupted, so the reserve's threads
+ * end only after the pool resumes.
  */
 final class ConnectionReserve {
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
@@ -51,10 +53,13 @@ final class ConnectionReserve {
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
   private final ThrottledLogger logger = new ThrottledLogger(LOG);
 
-  /** Guards all that follows. */
+  /** Guards the fields below. */
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** The stores that are open. Programs need not close them. */
+  /**
+   * The open stores. They are referenced weakly, because applications are not required to close
+   * them.
+   */
   private final Set<Object> users = Collections.newSetFromMap(new WeakHashMap<>());
 
   private final Loans loans;
@@ -67,9 +72,9 @@ final class ConnectionReserve {
   }
 
   /**
-   * Returns the reserve that all stores on a pool share, or null if the pool's size is unknown. A
-   * second data source on the same pool has none either, because its connections may have other
-   * settings.
+   * Returns the reserve that all stores on a pool share, or null if the pool's size is unknown.
+   * Also returns null for a second data source on the same pool, because its connections may have
+   * different settings.
    */
   static @Nullable ConnectionReserve of(DataSource dataSource, HostPool pool, PoolMonitor monitor) {
     if (pool.size() == 0) {
@@ -86,7 +91,7 @@ final class ConnectionReserve {
     }
   }
 
-  /** Keeps connections for a store from now on. */
+  /** Registers an open store, and starts reserving connections. */
   void enter(Object user) {
     change(
         () -> {
@@ -95,21 +100,24 @@ final class ConnectionReserve {
         });
   }
 
-  /** Returns all connections and ends all threads, unless another store is open. */
+  /**
+   * Unregisters a store. If no other store is open, returns all connections and stops all threads.
+   */
   void leave(Object user) {
     change(() -> users.remove(user));
   }
 
   /**
-   * Waits for a connection, even if interrupted. If the pool has no room for a reserve, the calling
-   * thread borrows from it directly.
+   * Waits uninterruptibly for a connection. If the pool is too small for a reserve, the calling
+   * thread borrows from the pool directly.
    *
-   * @throws SQLException if the pool gives none, and no other is free in the meantime
+   * @throws SQLException if the pool provides no connection, and no reserved connection becomes
+   *     free in the meantime
    */
   Connection take(Purpose purpose, Object user) throws SQLException {
     var served = new CompletableFuture<Connection>();
     if (monitor.hasRefusedAsClosed()) {
-      return monitor.borrow(pool); // a wrapper may have a new pool by now
+      return monitor.borrow(pool); // the data source may wrap a new pool by now
     }
     if (!change(() -> request(purpose, user, served))) {
       return borrowDirectly();
@@ -123,7 +131,7 @@ final class ConnectionReserve {
 
   private Connection borrowDirectly() throws SQLException {
     if (!monitor.hasClosedGetter()) {
-      followPool(); // in place of the timer
+      followPool(); // no timer runs for such a pool
     }
     monitor.requireOpen();
     return monitor.borrow(pool);
@@ -144,7 +152,10 @@ final class ConnectionReserve {
     }
   }
 
-  /** Makes a change, does what follows from it, and returns the change's result. */
+  /**
+   * Applies a change under the lock, then lends, returns and requests connections as needed.
+   * Returns the change's result.
+   */
   private boolean change(BooleanSupplier change) {
     List<BorrowedConnection> ended = new ArrayList<>(0);
     State state = monitor.state();
@@ -169,7 +180,7 @@ final class ConnectionReserve {
     }
   }
 
-  /** Returns whether the timer could never detect that the pool has been closed. */
+  /** Returns whether the timer would be unable to detect that the pool has been closed. */
   private boolean wouldMissClosing() {
     return !monitor.hasClosedGetter() && !loans.canReserve() && loans.isEmpty();
   }
@@ -234,9 +245,10 @@ final class ConnectionReserve {
   }
 
   /**
-   * Borrows a connection, which may take as long as the pool's timeout.
+   * Borrows a connection for the reserve, blocking for up to the pool's timeout.
    *
-   * @param last the last request that has waited all this time
+   * @param last the number of the newest waiting request; requests up to this number fail if
+   *     borrowing fails
    */
   private void borrow(long last) {
     Connection connection;
@@ -263,7 +275,7 @@ final class ConnectionReserve {
     }
     Connection connection = monitor.borrow(pool);
     try {
-      var unused = connection.getMetaData(); // Spring's lazy connections are only now real ones
+      var unused = connection.getMetaData(); // initializes Spring's lazy connection
       return connection;
     } catch (SQLException | RuntimeException | Error broken) {
       close(new BorrowedConnection(connection));
@@ -281,7 +293,8 @@ final class ConnectionReserve {
   }
 
   /**
-   * Returns a connection to the pool. A broken one may fail, because the pool tries to reset it.
+   * Returns a connection to the pool. A failure is expected for a broken connection, because the
+   * pool tries to reset it, and is not logged.
    */
   private void close(BorrowedConnection loan) {
     boolean isBroken = loan.isClosed();

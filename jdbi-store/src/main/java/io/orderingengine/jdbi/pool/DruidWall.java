@@ -9,8 +9,8 @@ import java.util.Objects;
 import javax.sql.DataSource;
 
 /**
- * Rejects a Druid pool whose {@code wall} filter would block the store's SQL. With some settings,
- * the store would start, and each command would fail.
+ * Rejects a Druid pool whose {@code wall} filter would block the store's SQL. Without this check,
+ * the store could start normally and then fail on every command.
  */
 public final class DruidWall {
   private static final String POOL = "com.alibaba.druid.pool.DruidDataSource";
@@ -18,16 +18,18 @@ public final class DruidWall {
 
   private DruidWall() {}
 
-  /** Returns whether the data source has a filter that blocks what it takes for SQL injection. */
+  /**
+   * Returns whether the data source has a {@code wall} filter that blocks suspected SQL injection.
+   */
   public static boolean isActive(DataSource dataSource) {
     return !walls(dataSource).isEmpty();
   }
 
   /**
-   * Checks the filter's settings. The pool must have opened a connection, because the filter has no
-   * configuration before that.
+   * Checks the filter's settings. The pool must already have opened a connection, because the
+   * filter is not configured until then.
    *
-   * @throws IllegalStateException with the settings to change
+   * @throws IllegalStateException listing the settings to change
    */
   public static void check(DataSource dataSource, Database database) {
     for (Object wall : walls(dataSource)) {
@@ -58,8 +60,9 @@ public final class DruidWall {
   }
 
   /**
-   * Returns the settings to change. The filter cannot parse MariaDB's compound statements, and so
-   * checks nothing else there. H2 gets one statement at a time.
+   * Returns the filter settings that must change. MariaDB needs only the syntax check disabled,
+   * because the filter skips its other checks for compound statements that it cannot parse. H2 does
+   * not need multi-statement support.
    */
   private static List<String> missingSettings(Object wall, Database database) {
     List<String> missing = new ArrayList<>();

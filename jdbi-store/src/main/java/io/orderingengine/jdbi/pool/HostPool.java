@@ -7,19 +7,24 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of the host's connection pool. There is no common interface for it, only usual
- * names.
+ * The identity and size limits of the application's connection pool. Pools share no interface for
+ * these properties, so they are read by reflection from well-known getters.
  *
- * @param identity the pool itself, behind all wrappers
- * @param size how many connections it can have, or 0 if that is not known
- * @param mayBeEmpty whether it closes all its connections when nobody needs them
+ * @param identity the underlying pool object, without wrappers
+ * @param size the maximum number of connections, or 0 if unknown
+ * @param mayBeEmpty whether the pool may shrink to zero connections when idle
  */
 public record HostPool(Object identity, int size, boolean mayBeEmpty) {
-  /** Of HikariCP, DBCP 2, Tomcat and Druid, C3P0 and Oracle's UCP. */
+  /**
+   * The getters for the maximum pool size in HikariCP, DBCP 2, Tomcat, Druid, c3p0 and Oracle UCP.
+   */
   private static final List<String> SIZES =
       List.of("getMaximumPoolSize", "getMaxTotal", "getMaxActive", "getMaxPoolSize");
 
-  /** Pools that wrappers may hide: some show only what they are asked for by its type. */
+  /**
+   * The pool classes to pass to {@code unwrap}, because some wrappers expose their pool only when
+   * asked for its type.
+   */
   private static final List<String> HIDDEN =
       List.of(
           "com.zaxxer.hikari.HikariDataSource",
@@ -32,7 +37,7 @@ public record HostPool(Object identity, int size, boolean mayBeEmpty) {
 
   private static final int MAX_WRAPPERS = 10;
 
-  /** Looks for the pool behind a data source. */
+  /** Finds the pool that a data source wraps, and reads its limits. */
   public static HostPool of(DataSource dataSource) {
     Object pool = dataSource;
     for (int i = 0; i < MAX_WRAPPERS && pool != null; i++) {
@@ -45,7 +50,10 @@ public record HostPool(Object identity, int size, boolean mayBeEmpty) {
     return new HostPool(dataSource, 0, false);
   }
 
-  /** Finds the getter of a pool's maximum size. It returns null if there is none. */
+  /**
+   * Returns a getter for the pool's maximum size. The getter returns null if the size is not
+   * accessible.
+   */
   static Supplier<@Nullable Object> sizeGetter(Object pool) {
     for (String name : SIZES) {
       Supplier<@Nullable Object> getter = OptionalTypes.getter(pool, name);
@@ -57,7 +65,10 @@ public record HostPool(Object identity, int size, boolean mayBeEmpty) {
     return agroal == null ? () -> null : OptionalTypes.getter(agroal, "maxSize");
   }
 
-  /** Returns what a wrapper wraps: Spring's have a getter, others can only be unwrapped. */
+  /**
+   * Returns the data source inside a wrapper, or null. Spring's wrappers have a getter; other
+   * wrappers support only {@code unwrap}.
+   */
   private static @Nullable Object behind(Object wrapper) {
     Object target = OptionalTypes.get(wrapper, "getTargetDataSource");
     if (target != null || !(wrapper instanceof DataSource dataSource)) {

@@ -6,7 +6,10 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Warns of pools that take part in JTA transactions, which the engine does not join by itself. */
+/**
+ * Warns about JTA-managed data sources, because the engine joins JTA transactions only if
+ * configured to.
+ */
 public final class JtaDataSources {
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
 
@@ -19,10 +22,13 @@ public final class JtaDataSources {
 
   private static final String AGROAL = "io.agroal.api.AgroalDataSource";
 
-  /** The package of the integration that does nothing. */
+  /** The package of Agroal's no-op transaction integration. */
   private static final String AGROAL_ITSELF = "io.agroal.api.";
 
-  /** Of WildFly, Open Liberty, GlassFish and Payara, and TomEE. */
+  /**
+   * The managed data source classes of WildFly, Open Liberty, GlassFish (also used by Payara) and
+   * TomEE.
+   */
   private static final List<String> SERVERS =
       List.of(
           "org.jboss.as.connector.subsystems.datasources.WildFlyDataSource",
@@ -32,7 +38,10 @@ public final class JtaDataSources {
 
   private JtaDataSources() {}
 
-  /** Logs what happens on such a pool if the store has not been told to join. */
+  /**
+   * Logs a warning if the data source is JTA-managed. Called only if the store is not configured to
+   * join transactions.
+   */
   public static void warn(DataSource dataSource) {
     if (isManagedAgroal(dataSource)
         || SERVERS.stream().anyMatch(name -> OptionalTypes.unwrap(dataSource, name).isPresent())) {
@@ -40,7 +49,10 @@ public final class JtaDataSources {
     }
   }
 
-  /** Agroal, the pool of Quarkus, can also be used without transactions. */
+  /**
+   * Returns whether the data source is an Agroal pool with JTA integration. Agroal, which Quarkus
+   * uses, can also run without JTA.
+   */
   private static boolean isManagedAgroal(DataSource dataSource) {
     return OptionalTypes.unwrap(dataSource, AGROAL)
         .map(JtaDataSources::integration)

@@ -13,12 +13,13 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The bookkeeping of a {@link ConnectionReserve}: which call gets which connection, which
- * connections go back to the pool, and how many are missing. Guarded by the reserve's lock.
+ * The allocation logic of a {@link ConnectionReserve}. It decides which waiting call gets which
+ * connection, which connections to return to the pool, and how many to borrow. Guarded by the
+ * reserve's lock.
  *
- * <p>No connection stays for long, so that the pool can replace it and does not report a leak. The
- * reserved ones go back after a second, as soon as the pool has given others for them. The rest go
- * back after a short turn, so that the application has its turn too.
+ * <p>No connection is held for long, so that the pool can retire connections and does not report a
+ * leak. A reserved connection is returned after one second, as soon as its replacement has arrived.
+ * Extra connections are returned after 100 ms, so that the application is not starved.
  */
 final class Loans {
   private static final int MAX_KEPT = 2;
@@ -36,16 +37,22 @@ final class Loans {
   private HostPool limits;
   private long lastRequest;
 
-  /** How many connections the pool has been asked for. */
+  /** The number of borrow requests to the pool that have not completed yet. */
   private int asked;
 
-  /** The time before which only waiting calls are a reason to ask the pool. */
+  /**
+   * The {@code nanoTime} until which refilling is paused. During the pause, connections are
+   * borrowed only for waiting calls.
+   */
   private long nextRefill = System.nanoTime();
 
-  /** How many of the used connections serve queries. */
+  /** The number of connections in use for queries. */
   private int queries;
 
-  /** How many serve reports. Nobody can wait for these. */
+  /**
+   * The number of connections in use for reports. They are not counted as available, because a
+   * report may run for minutes.
+   */
   private int reports;
 
   Loans(HostPool limits) {
@@ -66,7 +73,7 @@ final class Loans {
     return requests.isEmpty() && idle.isEmpty() && used.isEmpty() && asked == 0;
   }
 
-  /** Ends the pause that follows a refusal of the pool. */
+  /** Ends the refill pause that follows a failed borrow. */
   void refillNow() {
     nextRefill = System.nanoTime();
   }
@@ -80,7 +87,10 @@ final class Loans {
     return lastRequest;
   }
 
-  /** Records that a call has ended. Returns false if its connection is not from the reserve. */
+  /**
+   * Marks a connection as idle again. Returns false if the connection does not belong to the
+   * reserve.
+   */
   boolean release(Connection connection) {
     BorrowedConnection loan = used.remove(connection);
     if (loan == null) {
@@ -91,7 +101,7 @@ final class Loans {
     return true;
   }
 
-  /** Records that the pool has given a connection. */
+  /** Adds a connection that was just borrowed from the pool. */
   void borrowed(Connection connection) {
     asked--;
     refillNow();
@@ -99,10 +109,10 @@ final class Loans {
   }
 
   /**
-   * Records that the pool has given no connection, and fails the calls that waited all that time.
+   * Records a failed borrow, and fails the calls that were already waiting when the borrow began.
    *
-   * @param last the last request before the pool was asked
-   * @return whether a call has received the failure
+   * @param last the number of the newest request when the borrow began
+   * @return whether any call was failed
    */
   boolean refused(long last, Throwable refusal) {
     asked--;
@@ -110,7 +120,7 @@ final class Loans {
     return fail(last, refusal);
   }
 
-  /** Fails the waiting calls up to a request, and returns whether there were any. */
+  /** Fails the waiting requests numbered up to {@code last}, and returns whether there were any. */
   boolean fail(long last, Throwable failure) {
     return requests.removeIf(
         request -> request.number() <= last && request.served().completeExceptionally(failure));
@@ -123,9 +133,9 @@ final class Loans {
   }
 
   /**
-   * Moves surplus connections to {@code ended}, and lends others to waiting calls.
+   * Moves surplus connections to {@code ended}, and lends idle connections to waiting calls.
    *
-   * @return how many connections are {@link #missing}
+   * @return the number of connections to borrow; see {@link #missing}
    */
   int balance(List<BorrowedConnection> ended) {
     removeSurplus(ended);
@@ -135,9 +145,10 @@ final class Loans {
   }
 
   /**
-   * Returns how many connections to borrow; each ends in {@link #borrowed} or {@link #refused}.
+   * Returns the number of connections to borrow, and counts them as pending. The caller must report
+   * each result with {@link #borrowed} or {@link #refused}.
    *
-   * @param isOld whether a reserved connection is due to be exchanged
+   * @param isOld whether a reserved connection is due for replacement
    */
   int missing(boolean isOld) {
     int own = System.nanoTime() - nextRefill < 0 ? 0 : Math.max(kept() - held(), isOld ? 1 : 0);
@@ -181,12 +192,15 @@ final class Loans {
     }
   }
 
-  /** Returns how many connections there are for commands and queries. */
+  /**
+   * Returns the number of connections held, idle or in use, excluding connections in use for
+   * reports.
+   */
   private int held() {
     return idle.size() + used.size() - reports;
   }
 
-  /** Returns how many of the held connections are reserved. */
+  /** Returns the number of connections that the reserve should keep. */
   private int kept() {
     return keptBeside(reports);
   }
@@ -195,13 +209,19 @@ final class Loans {
     return limits.mayBeEmpty() ? 0 : Math.max(0, Math.min(MAX_KEPT, (limits.size() - reports) / 2));
   }
 
-  /** Returns how many must be there, besides those that serve queries, before any goes back. */
+  /**
+   * Returns the minimum number of connections to hold, excluding connections in use for queries.
+   * Only connections above this number are returned to the pool.
+   */
   private int needed() {
     Request next = requests.peek();
     return next == null ? kept() : Math.max(kept(), left(next.purpose()) + 1);
   }
 
-  /** Returns how many connections must be left for more urgent purposes. */
+  /**
+   * Returns the number of connections that must remain for purposes with a higher priority than
+   * {@code purpose}.
+   */
   private int left(Purpose purpose) {
     return switch (purpose) {
       case COMMAND -> 0;

@@ -9,7 +9,10 @@ public final class MicronautDataSources {
 
   private MicronautDataSources() {}
 
-  /** Rejects one that only returns the connection of the calling thread's transaction. */
+  /**
+   * Throws if the data source is Micronaut's proxy, which provides only the connection of the
+   * calling thread's transaction.
+   */
   public static void refuseContextual(DataSource dataSource) {
     if (OptionalTypes.unwrap(dataSource, CONTEXTUAL).isPresent()) {
       throw new IllegalStateException(

@@ -11,11 +11,17 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Types of libraries that hosts may have and this module does not depend on, by their names. */
+/**
+ * Reflective access to libraries that the application may use, but that this module does not depend
+ * on.
+ */
 final class OptionalTypes {
   private OptionalTypes() {}
 
-  /** Returns the data source as this type, if it is one or wraps one. */
+  /**
+   * Returns the data source unwrapped to the named class, or empty if it neither is nor wraps an
+   * instance of that class.
+   */
   static Optional<Object> unwrap(DataSource dataSource, String type) {
     return Stream.of(
             dataSource.getClass().getClassLoader(), Thread.currentThread().getContextClassLoader())
@@ -34,7 +40,10 @@ final class OptionalTypes {
     }
   }
 
-  /** A routing data source throws if no tenant is chosen, and is asked about itself first. */
+  /**
+   * Unwraps the data source to {@code type}. The data source's own class is tested first, because a
+   * routing data source throws from {@code isWrapperFor} if no tenant is selected.
+   */
   private static Optional<Object> unwrap(DataSource dataSource, Class<?> type) {
     if (type.isInstance(dataSource)) {
       return Optional.of(dataSource);
@@ -48,7 +57,10 @@ final class OptionalTypes {
     }
   }
 
-  /** Calls one getter on the result of the other. Returns null if there is none. */
+  /**
+   * Calls a chain of getters, each on the result of the previous call. Returns null if a getter is
+   * missing or returns null.
+   */
   static @Nullable Object get(Object from, String... getters) {
     Object value = from;
     for (String getter : getters) {
@@ -58,7 +70,8 @@ final class OptionalTypes {
   }
 
   /**
-   * Finds a getter once, for calls that are frequent. They return null if there is no such getter.
+   * Looks up a getter once, for repeated calls. The supplier returns null if the getter does not
+   * exist.
    */
   static Supplier<@Nullable Object> getter(Object of, String name) {
     Method found =
@@ -71,7 +84,10 @@ final class OptionalTypes {
     return () -> found == null ? null : call(found, of);
   }
 
-  /** A class and all that it extends: a class may be private, and have its getters from others. */
+  /**
+   * Returns a class and all its supertypes. A non-public class's getters are accessible only
+   * through a public supertype.
+   */
   private static Stream<Class<?>> types(Class<?> type) {
     return Stream.concat(
         Stream.of(type),

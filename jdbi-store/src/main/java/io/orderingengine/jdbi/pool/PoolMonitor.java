@@ -11,8 +11,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what the host can change in a pool at run time. Pools do not announce these changes, so the
- * monitor calls their getters, which it looks up once. Thread-safe.
+ * Reads a pool's state and size limits, which the application can change at run time. Pools send no
+ * notifications, so the monitor polls getters that it looks up once by reflection. Thread-safe.
  */
 final class PoolMonitor {
   enum State {
@@ -29,7 +29,8 @@ final class PoolMonitor {
   }
 
   /**
-   * From the errors of closed Agroal and c3p0 pools, which have no getter or SQL state for that.
+   * Fragments of the error messages of closed Agroal and c3p0 pools, which have no {@code isClosed}
+   * getter and no specific SQL state.
    */
   private static final List<String> CLOSED_MESSAGES =
       List.of("This pool is closed", "has been closed() -- you can no longer use it");
@@ -39,16 +40,22 @@ final class PoolMonitor {
   private final Supplier<@Nullable Object> minimumIdle;
   private final Supplier<@Nullable Object> isClosed;
 
-  /** False while HikariCP is suspended, and also before it has started. */
+  /** HikariCP's getter, which returns false while the pool is suspended or has not started yet. */
   private final Supplier<@Nullable Object> isRunning;
 
-  /** False while Druid is disabled. */
+  /** Druid's getter, which returns false while the pool is disabled. */
   private final Supplier<@Nullable Object> isEnabled;
 
-  /** The number of Tomcat's connections. Its other statistics would reopen a closed pool. */
+  /**
+   * Tomcat's getter for the number of open connections. Tomcat's other statistics getters would
+   * reopen a closed pool.
+   */
   private final Supplier<@Nullable Object> openConnections;
 
-  /** Tomcat's data source has no {@code isClosed}, but the pool inside it has. */
+  /**
+   * The {@code isClosed} getter of Tomcat's inner pool. Tomcat's data source itself has no such
+   * getter.
+   */
   private volatile Supplier<@Nullable Object> isInnerPoolClosed;
 
   private final boolean hasClosedGetter;
@@ -71,7 +78,10 @@ final class PoolMonitor {
     return inner == null ? () -> null : OptionalTypes.getter(inner, "isClosed");
   }
 
-  /** Returns the pool's state, or {@code OPEN} if the pool has no getter for it. Cheap. */
+  /**
+   * Returns the pool's state, or {@code OPEN} if the pool does not expose its state. Cheap enough
+   * to call on every operation.
+   */
   State state() {
     if (hasRefusedAsClosed
         || is(isClosed, true)
@@ -87,12 +97,18 @@ final class PoolMonitor {
     return hasClosedGetter;
   }
 
-  /** Returns whether the pool counts as closed because of its answer to {@link #borrow}. */
+  /**
+   * Returns whether {@link #borrow} has failed because the pool is closed, and has not succeeded
+   * since.
+   */
   boolean hasRefusedAsClosed() {
     return hasRefusedAsClosed;
   }
 
-  /** Borrows a connection, and records whether the pool has refused because it is closed. */
+  /**
+   * Borrows a connection. If borrowing fails because the pool is closed, records the pool as
+   * closed.
+   */
   Connection borrow(DataSource dataSource) throws SQLException {
     try {
       Connection connection = dataSource.getConnection();
@@ -122,8 +138,8 @@ final class PoolMonitor {
   }
 
   /**
-   * Throws unless the pool is open. Call it before asking for a connection: a suspended HikariCP
-   * would block without a timeout, and Tomcat's data source would open a new pool.
+   * Throws unless the pool is open. Must be called before borrowing, because a suspended HikariCP
+   * pool would block indefinitely, and a closed Tomcat data source would open a new pool.
    */
   void requireOpen() throws SQLException {
     State state = state();

@@ -1,11 +1,11 @@
 package io.orderingengine.jdbi.pool;
 
-/** What a connection is for, the most urgent first. */
+/** The purpose for which a connection is requested, in descending order of priority. */
 public enum Purpose {
-  /** Commands, for which callers wait, perhaps with connections of their own. */
+  /** A command. Its caller is blocked, and may be holding a connection from the same pool. */
   COMMAND,
-  /** Pages and look-ups. */
+  /** A paged query or a lookup. */
   QUERY,
-  /** Several queries on one snapshot, which may take minutes. */
+  /** A report: several queries on one snapshot, which may take minutes. */
   REPORT
 }

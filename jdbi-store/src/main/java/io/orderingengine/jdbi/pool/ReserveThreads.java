@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The daemon threads of a {@link ConnectionReserve}. They include its timer, because the JDK's
- * shared timer thread never ends and would keep the application's class loader. Thread-safe.
+ * The daemon threads of a {@link ConnectionReserve}, including its timer. The JDK's shared timer
+ * thread is not used, because it never ends and would leak the application's class loader.
+ * Thread-safe.
  */
 final class ReserveThreads {
   private static final Duration TICK = Duration.ofMillis(100);
@@ -42,7 +43,10 @@ final class ReserveThreads {
     executor.execute(task);
   }
 
-  /** Runs a task now and after each tick, until {@link #close}. The task must not throw. */
+  /**
+   * Runs a task immediately and then periodically, until {@link #close} is called. The task must
+   * not throw.
+   */
   void repeat(Runnable task) {
     execute(
         () -> {
@@ -60,7 +64,10 @@ final class ReserveThreads {
     }
   }
 
-  /** Ends all threads and waits briefly for them. Interrupts those that wait for the pool. */
+  /**
+   * Stops all threads and waits briefly for them to end. Threads that are blocked on the pool are
+   * interrupted.
+   */
   void close() {
     closed.countDown();
     executor.shutdown();

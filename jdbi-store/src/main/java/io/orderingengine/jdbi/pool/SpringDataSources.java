@@ -3,15 +3,18 @@ package io.orderingengine.jdbi.pool;
 import javax.sql.DataSource;
 
 /**
- * Rejects data sources of Spring that choose a connection by the calling thread, even behind other
- * proxies.
+ * Rejects Spring data sources whose connection depends on the calling thread, even if they are
+ * wrapped in other proxies.
  */
 public final class SpringDataSources {
   private static final String PACKAGE = "org.springframework.jdbc.datasource.";
 
   private SpringDataSources() {}
 
-  /** Rejects one that would mix the engine's commits with the host's. */
+  /**
+   * Throws if the data source is a {@code TransactionAwareDataSourceProxy}, which would mix the
+   * engine's commits into the application's transactions.
+   */
   public static void refuseTransactions(DataSource dataSource) {
     if (isWrapperFor(dataSource, "TransactionAwareDataSourceProxy")) {
       throw new IllegalStateException(
@@ -21,7 +24,10 @@ public final class SpringDataSources {
     }
   }
 
-  /** Rejects one that picks the tenant by the calling thread: groups run on other threads. */
+  /**
+   * Throws if the data source routes by calling thread, because group commits run on the engine's
+   * own threads.
+   */
   public static void refuseTenants(DataSource dataSource) {
     if (isWrapperFor(dataSource, "lookup.AbstractRoutingDataSource")) {
       throw new IllegalStateException(

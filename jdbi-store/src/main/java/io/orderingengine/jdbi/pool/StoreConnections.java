@@ -7,15 +7,18 @@ import org.jdbi.v3.core.ConnectionFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of one store: from the {@link ConnectionReserve} of its pool, or else directly
- * from the data source. Thread-safe.
+ * Supplies one store's connections, from the pool's {@link ConnectionReserve} if there is one, and
+ * otherwise directly from the data source. Thread-safe.
  */
 public final class StoreConnections implements AutoCloseable {
   private final DataSource dataSource;
   private final PoolMonitor monitor;
   private final @Nullable ConnectionReserve reserve;
 
-  /** Connects a store that is open from now on. */
+  /**
+   * Creates the connection source, and registers the store with the pool's reserve if {@code
+   * reserved} is true.
+   */
   public StoreConnections(DataSource dataSource, HostPool pool, boolean reserved) {
     this.dataSource = dataSource;
     monitor = new PoolMonitor(pool);
@@ -25,7 +28,7 @@ public final class StoreConnections implements AutoCloseable {
     }
   }
 
-  /** Returns where to get the connections for a purpose. */
+  /** Returns a factory of connections for the given purpose. */
   public ConnectionFactory to(Purpose purpose) {
     return reserve == null ? this::borrow : new Reserved(reserve, purpose);
   }
@@ -55,7 +58,7 @@ public final class StoreConnections implements AutoCloseable {
     }
   }
 
-  /** Leaves the reserve. If the store is used again, it enters the reserve again. */
+  /** Unregisters the store from the reserve. Using the store again registers it again. */
   @Override
   public void close() {
     if (reserve != null) {

@@ -1,4 +1,6 @@
-/** The host's data source: what kind it is, and the connections that stores borrow from it. */
+/**
+ * Inspects the application's data source, and manages the connections that stores borrow from it.
+ */
 @NullMarked
 package io.orderingengine.jdbi.pool;
 

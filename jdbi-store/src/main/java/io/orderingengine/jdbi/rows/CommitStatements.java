@@ -27,17 +27,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements that write changes: one per table and kind of change, however many rows change.
+ * Builds the statements of a commit: one statement per table and operation, regardless of the
+ * number of rows.
  *
- * <p>All transactions write in the same order, so that they cannot deadlock: tables in the order of
- * the model, inserts by unique key, updates by id. Orders come after everything else that a
- * checkout changes, because the host's own rows may reference them. Product options come as late as
- * possible, because a commit keeps them locked, and all buyers may want the same one.
+ * <p>All transactions write in the same order, so that they cannot deadlock: tables in the model's
+ * order, inserts sorted by unique key, and updates sorted by id. Orders come after the other tables
+ * that a checkout changes, because the application's own rows may reference orders. Product options
+ * come as late as possible, because they stay locked until the commit and many buyers may want the
+ * same option.
  */
 public final class CommitStatements {
   /**
-   * The tables whose new rows reference product options, or orders that have been there before.
-   * Payments are inserted with their orders.
+   * The tables whose new rows reference product options or existing orders. Payments are not
+   * included, because they are inserted together with their orders.
    */
   private static final Set<Table<?>> REFERENCE_UPDATED_ROWS =
       Set.of(
@@ -51,14 +53,17 @@ public final class CommitStatements {
           Table.SHIPMENT_ITEMS,
           Table.ORDER_CHANGES);
 
-  /** The tables with a unique key that commands compete for, whose rows reference no new row. */
+  /**
+   * The tables with a unique key that concurrent commands compete for. Their rows never reference a
+   * newly inserted row.
+   */
   private static final List<Table<?>> CONTESTED =
       List.of(Table.CUSTOMER_LIMITS, Table.COMMAND_KEYS);
 
   /**
-   * The tables besides the order items whose new rows reference product options. A commit with such
-   * rows does not queue: it would wait with a key lock on the option, and could deadlock with a
-   * host's {@code FOR UPDATE}.
+   * The tables, other than order items, whose new rows reference product options. A commit with
+   * such rows bypasses the hot row queue: it would hold a foreign key lock on the option while
+   * waiting, and could deadlock with the application's {@code FOR UPDATE}.
    */
   private static final Set<Table<?>> REFERENCE_OPTIONS =
       Set.of(Table.STOCK_ADJUSTMENTS, Table.CUSTOMER_LIMITS);
@@ -69,7 +74,10 @@ public final class CommitStatements {
   private final List<Write> fromOptions;
   private final StoreTables tables;
 
-  /** The rows of one kind of change to one table, and the statement that writes them. */
+  /**
+   * One operation (insert, update or delete) on one table: a function that extracts its rows from
+   * the changes, and a function that builds its statement.
+   */
   private record Write(
       Table<?> table, Function<Changes, List<?>> rows, Function<Changes, SqlStatement> statement) {
     boolean precedesOptions() {
@@ -124,9 +132,10 @@ public final class CommitStatements {
   }
 
   /**
-   * The order for databases where an insert locks the rows that it references: two commits that
-   * both insert, and then update such a row, would deadlock. Contested keys follow the updates too,
-   * as they do in {@link #guardsFirst}.
+   * Returns the write order for databases on which an insert locks the rows that it references.
+   * Updates come before the referencing inserts, because two commits that insert first and then
+   * update the referenced row would deadlock. Inserts with contested keys also follow the updates,
+   * as in {@link #guardsFirst}.
    */
   private static Stream<Write> updatesBeforeReferences(List<Write> inserts, List<Write> updates) {
     Predicate<Write> isEarly = Write::precedesOptions;
@@ -141,7 +150,8 @@ public final class CommitStatements {
   }
 
   /**
-   * The columns that no row has a value in are left out: an order rarely uses the optional ones.
+   * Returns a function that builds the table's INSERT. Columns that are null in every row are
+   * omitted, because most orders do not use the optional columns.
    */
   private static <R> Function<Changes, SqlStatement> inserts(Table<R> table, StoreTables tables) {
     Database database = tables.database();
@@ -190,7 +200,10 @@ public final class CommitStatements {
     };
   }
 
-  /** Deletes rows by unique key if they have no ids. */
+  /**
+   * Returns a function that builds the table's DELETE. Rows without an id are identified by their
+   * unique key.
+   */
   private static <R> Function<Changes, SqlStatement> deletes(Table<R> table, StoreTables tables) {
     Database database = tables.database();
     var rows = new TableMapping<>(table, tables);
@@ -200,8 +213,8 @@ public final class CommitStatements {
   }
 
   /**
-   * The text of an UPDATE, made from the kinds of the columns: see {@link Column.Kind}. Most
-   * updates only count something. Their text checks the states, but does not write them again.
+   * Builds the SQL of an UPDATE from each column's {@link Column.Kind}. Most updates change only
+   * counters, so there is a shorter variant that checks the state columns without writing them.
    */
   private static final class UpdateText<R extends Row> {
     final List<SqlColumn<Update<R>>> columns = new ArrayList<>();
@@ -223,7 +236,7 @@ public final class CommitStatements {
           database.update(rows.name, columns, String.join(", ", set), String.join(" AND ", guards));
     }
 
-    /** Whether it writes anything. */
+    /** Returns whether the UPDATE assigns at least one column. */
     boolean isPossible() {
       return !set.isEmpty();
     }
@@ -269,7 +282,7 @@ public final class CommitStatements {
       return item("next_", column, column.type(), u -> column.value().apply(u.after()));
     }
 
-    /** Adds a column to the items, and returns the expression for it. */
+    /** Adds a column to the batch items, and returns its SQL expression. */
     private String item(
         String prefix,
         SqlColumn<R> column,
@@ -304,18 +317,20 @@ public final class CommitStatements {
   }
 
   /**
-   * Returns the statements with those first that may fail or wait. At REPEATABLE READ, MySQL turns
-   * an insert that is rolled back to a savepoint into a gap lock. That would block all new orders
-   * until the host's transaction ends, and two commands that try again would deadlock.
+   * Returns the statements that write the changes, starting with the statements that may fail or
+   * block. At REPEATABLE READ, MySQL leaves a gap lock when an insert is rolled back to a
+   * savepoint. That lock would block all new orders until the application's transaction ends, and
+   * two retrying commands would deadlock.
    */
   public List<SqlStatement> guardsFirst(Changes changes) {
     return of(changes, guardsFirst);
   }
 
   /**
-   * Returns the statements of a joined commit that competes for a product option. If the database
-   * can queue for the option, everything else is written first, with its foreign key checks. The
-   * order items follow the option, because their checks lock it too.
+   * Returns the statements for a joined commit that updates a contended product option. If the
+   * database can queue writers, the other rows are written before queuing, so that their foreign
+   * key checks do not delay the queue. Order items are written after the option, because their
+   * foreign key checks also lock the option.
    */
   public List<SqlStatement> withHotOption(Changes changes, long optionId) {
     SqlStatement queue =

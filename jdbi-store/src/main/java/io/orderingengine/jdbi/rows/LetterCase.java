@@ -9,14 +9,17 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Finds texts in upper and lower case by the rule of {@link String#equalsIgnoreCase}. {@code LOWER}
- * and {@code ILIKE} have other rules on each database, and for each locale.
+ * Builds regular expressions that ignore case by the rules of {@link String#equalsIgnoreCase}.
+ * {@code LOWER} and {@code ILIKE} are not used, because their rules vary by database and locale.
  */
 final class LetterCase {
-  /** No character after this one has another case. */
+  /** An upper bound for the code points that have case variants. */
   private static final int LAST = 0x1FFFF;
 
-  /** Finds all forms of each letter that has several, by its lower case. */
+  /**
+   * Maps each lower-case letter that has case variants to a pattern that matches all of its
+   * variants.
+   */
   private static final Map<Integer, String> FORMS =
       IntStream.rangeClosed(0, LAST)
           .boxed()
@@ -28,14 +31,18 @@ final class LetterCase {
 
   private LetterCase() {}
 
-  /** Takes the upper case first, because some letters have two lower ones. */
+  /**
+   * Folds a character's case. Converts to upper case first, because some letters have two
+   * lower-case forms.
+   */
   private static int lower(int character) {
     return Character.toLowerCase(Character.toUpperCase(character));
   }
 
   /**
-   * Returns {@code [Aa]} or {@code (?:Σ|ς|σ)}. Brackets are faster, but would hold single bytes
-   * where a database compares bytes.
+   * Returns a pattern that matches any of the forms, such as {@code [Aa]} or {@code (?:Σ|ς|σ)}. A
+   * character class is faster, but is safe only for ASCII, because some databases match byte by
+   * byte.
    */
   private static String anyOf(List<Integer> forms) {
     boolean areBytes = forms.stream().allMatch(LetterCase::isAscii);
@@ -47,7 +54,10 @@ final class LetterCase {
     return character < 128;
   }
 
-  /** Returns a regular expression that finds the text, for any of the databases. */
+  /**
+   * Returns a regular expression that finds {@code text} regardless of case, and works on all
+   * supported databases.
+   */
   static String regex(String text) {
     return text.codePoints().mapToObj(LetterCase::regex).collect(joining());
   }

@@ -23,8 +23,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Reads many orders by their ids. With a plain {@code IN} list, PostgreSQL would plan a scan while
- * a table is small, and keep that plan as it grows. Thread-safe.
+ * Reads many orders by id in one statement. A plain {@code IN} list is avoided, because PostgreSQL
+ * would plan a table scan while the table is small, and keep that plan as the table grows.
+ * Thread-safe.
  */
 final class OrderBatches {
   private static final List<SqlColumn<Long>> ID =
@@ -84,7 +85,7 @@ final class OrderBatches {
         .toList();
   }
 
-  /** Returns the rows of a table with an {@code order_id}, in the order of their ids. */
+  /** Returns the table's rows whose {@code order_id} is in {@code orderIds}, sorted by id. */
   <R extends Row> List<R> byOrder(TableMapping<R> table, RowIds orderIds) {
     if (orderIds.isEmpty()) {
       return List.of();

@@ -11,17 +11,18 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates an {@link OrderFilter} to SQL. The status is a literal, because PostgreSQL uses a
- * partial index only if the text of the statement implies its condition.
+ * Translates an {@link OrderFilter} to SQL. The status is inlined as a literal, because PostgreSQL
+ * uses a partial index only if the statement's text implies the index's condition.
  *
- * @param names returns the name of a table
+ * @param names returns a table's prefixed name
  */
 record OrderSelections(Function<Table<?>, String> names) {
   /**
-   * Returns selections that together find a page of the matching orders. There are two for a
-   * coupon, because orders from before version 6 name only their issued coupon.
+   * Returns the selections whose merged results form one page of matching orders. A coupon filter
+   * needs two selections, because orders from before schema version 6 reference only the issued
+   * coupon.
    *
-   * @param also a further condition, or the empty string
+   * @param also an additional condition, or ""
    */
   List<RowSelection> of(OrderFilter filter, String also, Keyset keyset) {
     if (filter.couponId() == null) {
@@ -36,9 +37,10 @@ record OrderSelections(Function<Table<?>, String> names) {
   }
 
   /**
-   * Returns the condition of {@link StoreQueries#reversedOrders}. The few reversals drive the
-   * query: it names no single status, so that no index of the orders can. An order has no amount
-   * due if it holds all that the provider had to pay, or if it is cancelled and holds nothing.
+   * Returns the condition for {@link StoreQueries#reversedOrders}: the order has a reversal and an
+   * amount due. Nothing is due if the provider payments cover their share of a paid order, or are
+   * not negative for a cancelled order. The condition has no plain test on the status, so that the
+   * planner starts from the few reversals instead of an index on the orders.
    */
   String reversed() {
     return """
@@ -86,7 +88,7 @@ record OrderSelections(Function<Table<?>, String> names) {
     };
   }
 
-  /** Conditions, each followed by AND. */
+  /** Builds a WHERE clause and its arguments. Each condition is followed by AND. */
   private static final class Where {
     final StringBuilder text = new StringBuilder();
     final List<Object> arguments = new ArrayList<>();

@@ -6,12 +6,10 @@ import java.util.List;
 import org.jdbi.v3.core.HandleCallback;
 import org.jspecify.annotations.Nullable;
 
-/** Runs queries on an open or a new connection. */
+/** Runs queries, either in an open transaction or on a newly borrowed connection. */
 public interface QueryRunner {
   <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query);
 
-  /**
-   * Sends reads by key in one round trip, with the settings that make the database use its indexes.
-   */
+  /** Runs key lookups in one round trip, with settings that make the database use its indexes. */
   void select(List<Select<?>> selects);
 }

@@ -31,9 +31,9 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements that read rows by their keys: one per table and kind of key, however many keys
- * there are. Idempotency keys are read last, as {@link io.orderingengine.spi.OrderingStore#read}
- * requires.
+ * Builds the statements that read rows by key: one statement per table and key type, regardless of
+ * the number of keys. Idempotency keys are read last, as {@link
+ * io.orderingengine.spi.OrderingStore#read} requires.
  */
 public final class ReadStatements {
   private static final List<SqlColumn<Long>> ID =
@@ -49,8 +49,8 @@ public final class ReadStatements {
   }
 
   /**
-   * Returns statements that lock the rows named by id, and read issued coupons without their
-   * coupons.
+   * Returns a variant that locks the rows that it reads by id. The variant does not join issued
+   * coupons to their coupons.
    */
   public static ReadStatements locking(StoreTables tables) {
     return new ReadStatements(tables, tables.database().lock());
@@ -82,7 +82,7 @@ public final class ReadStatements {
     return LongStream.of(ids.toArray()).boxed().toList();
   }
 
-  /** Reads the rows of a table by their ids. An issued coupon comes with its coupon. */
+  /** Reads a table's rows by id. Issued coupons are read together with their coupons. */
   private record ById<R extends Row>(
       TableMapping<R> rows, @Nullable TableMapping<CouponRow> coupons, String sql) {
     Select<?> of(RowKeys keys, FoundRows found) {
@@ -111,7 +111,7 @@ public final class ReadStatements {
         rows, coupons, "SELECT " + rows.select("t") + ", " + coupons.select("c") + from);
   }
 
-  /** Reads the rows of a table by their unique keys. */
+  /** Reads a table's rows by unique key. */
   private record ByKey<R>(TableMapping<R> rows, String sql, List<SqlColumn<UniqueKey<?>>> columns) {
     Select<?> of(List<UniqueKey<?>> keys, FoundRows found) {
       return new Select<>(sql, columns, keys, results -> add(rows.read(results, 1), found));
@@ -136,10 +136,10 @@ public final class ReadStatements {
   }
 
   /**
-   * Returns the statements that find rows locked by other transactions: rows that exist, but cannot
-   * be locked immediately.
+   * Returns the statements that detect rows locked by other transactions, by comparing a plain read
+   * with a {@code SKIP LOCKED} read.
    *
-   * @param held receives their ids
+   * @param held receives the ids of the locked rows
    */
   public List<Select<?>> held(RowKeys keys, Map<Table<? extends Row>, Set<Long>> held) {
     List<Select<?>> selects = new ArrayList<>();
@@ -161,7 +161,7 @@ public final class ReadStatements {
         .anyMatch(column -> column.guard() == Kind.COUNTER || column.guard() == Kind.STATE);
   }
 
-  /** Returns the statements that read the rows for the keys and add them to the result. */
+  /** Returns the statements that read the rows for {@code keys} into {@code found}. */
   public List<Select<?>> of(RowKeys keys, FoundRows found) {
     List<Select<?>> selects = new ArrayList<>();
     for (Table<?> table : keys.tables()) {

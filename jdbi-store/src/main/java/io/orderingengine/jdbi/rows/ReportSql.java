@@ -13,16 +13,16 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The SQL of the totals and of the running balance. The totals scan {@code payment}, because an
- * index on its times would slow down every checkout.
+ * Builds the SQL for the totals report and the running balance. The totals query scans {@code
+ * payment}, because an index on the payment time would slow down every checkout.
  *
- * @param names returns the name of a table
+ * @param names returns a table's prefixed name
  */
 record ReportSql(Database database, Function<Table<?>, String> names) {
-  /** A SELECT, with an argument for each question mark. */
+  /** A SELECT statement and its positional arguments. */
   record Query(String sql, List<Object> arguments) {}
 
-  /** Selects the components of {@link PaidSums}. */
+  /** Returns the query for the {@link PaidSums} of each interval between consecutive bounds. */
   Query paidSums(List<Instant> bounds) {
     List<Object> arguments = new ArrayList<>();
     String interval = interval(bounds, 0, bounds.size() - 1, arguments);
@@ -40,7 +40,10 @@ record ReportSql(Database database, Function<Table<?>, String> names) {
     return new Query(sql, arguments);
   }
 
-  /** Returns a table joined to its orders {@code t}, which are found by their ids. */
+  /**
+   * Returns a FROM item that joins {@code table} to the orders table (alias {@code t}) on the order
+   * id.
+   */
   private String withOrder(Table<?> table, String alias) {
     return names.apply(table)
         + " AS "
@@ -48,7 +51,10 @@ record ReportSql(Database database, Function<Table<?>, String> names) {
         + database.join(names.apply(Table.ORDERS), "t", "id", alias + ".order_id");
   }
 
-  /** Returns a binary search, which needs neither the database's time zones nor a dialect. */
+  /**
+   * Returns a nested CASE expression that finds the index of a payment's interval by binary search.
+   * The expression is portable and does not depend on the database's time zone data.
+   */
   private static String interval(List<Instant> bounds, int from, int to, List<Object> arguments) {
     if (to - from == 1) {
       return Integer.toString(from);
@@ -61,9 +67,10 @@ record ReportSql(Database database, Function<Table<?>, String> names) {
   }
 
   /**
-   * Selects the ids of {@link StoreQueries#refundedOrders}, some of them twice. An imported order
-   * may be dated differently from its payment. Only a provider's event changes the money of an
-   * order without refunds.
+   * Returns the query for {@link StoreQueries#refundedOrders}; the result may contain duplicate
+   * ids. The first branch tests the dates of both the order and its payment, which may differ for
+   * imported orders. The second branch finds orders with a payment event, the only other way in
+   * which an order's amounts change.
    */
   Query refundedOrders(Instant from, Instant before) {
     String sql =
@@ -80,8 +87,8 @@ record ReportSql(Database database, Function<Table<?>, String> names) {
   }
 
   /**
-   * Returns an expression for {@link StatementRows#start}: the balance less the entries that are
-   * newer than where the page starts.
+   * Returns an expression for {@link StatementRows#start}: the current balance minus the entries
+   * that are newer than the start of the page.
    */
   Query balanceAt(long userId, Keyset keyset) {
     String balance =

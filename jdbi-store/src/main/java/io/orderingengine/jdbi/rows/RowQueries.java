@@ -51,7 +51,10 @@ import org.jdbi.v3.core.mapper.RowMapper;
 import org.jdbi.v3.core.statement.Query;
 import org.jspecify.annotations.Nullable;
 
-/** Runs each query as one statement, so that it sees a single snapshot. Thread-safe. */
+/**
+ * Implements the store's queries in SQL. Each query is a single statement, so that it sees one
+ * snapshot. Thread-safe.
+ */
 public final class RowQueries implements StoreQueries {
   private final QueryRunner runner;
   private final Database database;
@@ -63,14 +66,17 @@ public final class RowQueries implements StoreQueries {
   private final ReportSql reports;
   private final OrderSelections selections;
 
-  /** The clause that ends each SELECT, also a nested one. */
+  /**
+   * The locking clause that is appended to each SELECT, including subqueries; "" for non-locking
+   * queries.
+   */
   private final String lock;
 
   public RowQueries(QueryRunner runner, StoreTables tables) {
     this(runner, tables, "");
   }
 
-  /** Returns queries that lock their rows. */
+  /** Returns a variant whose queries lock the rows that they read. */
   public static RowQueries locking(QueryRunner runner, StoreTables tables) {
     return new RowQueries(runner, tables, " FOR UPDATE");
   }
@@ -107,7 +113,10 @@ public final class RowQueries implements StoreQueries {
     return (TableMapping<R>) mappings.get(table.ordinal());
   }
 
-  /** Returns the SELECT within a join, which reads the columns later. */
+  /**
+   * Returns a SELECT of the table's raw columns, for use as a subquery. The outer query converts
+   * the columns.
+   */
   private String names(Table<?> table) {
     TableMapping<?> mapping = mapping(table);
     return "SELECT " + mapping.names("t") + from(mapping);
@@ -548,7 +557,7 @@ public final class RowQueries implements StoreQueries {
         (order, items) -> new OrderRows(order.order(), items, order.payment()));
   }
 
-  /** Groups the rows of a join by parent: a parent is repeated for each of its children. */
+  /** Groups the (parent, child) rows of a join into one result per parent. */
   private static <P, C, R> List<R> gathered(
       List<Map.Entry<P, C>> joined, BiFunction<P, List<C>, R> result) {
     Map<P, List<C>> children = new LinkedHashMap<>();

@@ -15,14 +15,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * The condition, order and limit of a query for rows {@code t} of one table.
+ * The WHERE, ORDER BY and LIMIT clauses of a query on one table, whose alias is {@code t}.
  *
- * @param where the condition, with a question mark for each argument but the last
- * @param order the columns to sort by, with their directions
- * @param arguments the values for the question marks, and the limit last
+ * @param where the condition, with a placeholder for each argument except the last
+ * @param order the sort columns, with their directions
+ * @param arguments the values for the placeholders, followed by the limit
  */
 record RowSelection(String where, List<String> order, List<Object> arguments) {
-  /** More rows than one order or payment has. */
+  /**
+   * The row limit for unpaged queries. It exceeds the number of rows that one order or payment can
+   * have.
+   */
   private static final int MOST = 10_000;
 
   private static final Instant FIRST = Instant.EPOCH;
@@ -32,7 +35,7 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
       "t.status = 'PLACED' AND t.accepted_at IS NULL AND t.expires_at <= ?"
           + " AND (t.open_payments IS NULL OR t.expires_at <= ?)";
 
-  /** {@link EventSubject#of(EventRow)} in SQL. */
+  /** The SQL equivalent of {@link EventSubject#of(EventRow)}. */
   private static final String SUBJECT =
       Arrays.stream(EventType.values())
           .filter(type -> EventSubject.kind(type) != 0)
@@ -48,8 +51,8 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
   }
 
   /**
-   * Selects the rows with these ids. The last one is repeated until their number is a power of two,
-   * so that databases and drivers see few different texts.
+   * Selects the rows with the given ids. The list is padded to a power of two by repeating the last
+   * id, so that statement caches see few distinct SQL texts.
    */
   static RowSelection byIds(RowIds ids) {
     int marks = Integer.highestOneBit(2 * ids.size() - 1);
@@ -66,7 +69,10 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
     return new RowSelection("t.id > ?", List.of("id"), List.of(afterId, limit));
   }
 
-  /** Selects a coupon's issued coupons by user, for which every database has an index. */
+  /**
+   * Selects a coupon's issued coupons, sorted by user id because every database has an index in
+   * that order.
+   */
   static RowSelection holders(long couponId, long afterUser, int limit) {
     return new RowSelection(
         "t.coupon_id = ? AND t.user_id > ?",
@@ -91,8 +97,8 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
   }
 
   /**
-   * Selects events whose subjects have no row in the table of delays. The condition is not a NOT
-   * EXISTS, for which MariaDB would first read that whole table.
+   * Selects the events whose subject has no row in the event delay table. The condition avoids NOT
+   * EXISTS, for which MariaDB would first scan that whole table.
    */
   static RowSelection undelayed(String delays, long fromBucket, int limit) {
     return new RowSelection(
@@ -117,16 +123,16 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
     return page("t.done_at IS NULL AND ", List.of(), keyset);
   }
 
-  /** Selects the rows with this value in a column. */
+  /** Selects the rows in which {@code column} equals {@code value}. */
   static RowSelection with(String column, String parameter, Object value) {
     return new RowSelection(
         "t.%s = %s".formatted(column, parameter), List.of("id"), List.of(value, MOST));
   }
 
   /**
-   * Selects the users whose name or email address matches a regular expression, the newest first.
+   * Selects the users whose name or email address matches a regular expression, newest first.
    *
-   * @param matches the condition that a column matches
+   * @param matches returns the match condition for a column
    */
   static RowSelection users(UnaryOperator<String> matches, Object regex, int limit) {
     return new RowSelection(
@@ -139,7 +145,7 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
     return page("", List.of(), keyset);
   }
 
-  /** Selects a page of the rows with this value in a column. */
+  /** Selects a page of the rows in which {@code column} equals {@code value}. */
   static RowSelection page(String column, Object value, Keyset keyset) {
     return page("t." + column + " = ? AND ", List.of(value), keyset);
   }
@@ -152,7 +158,7 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
         keyset);
   }
 
-  /** Selects a page of the rows that meet conditions, each of which is followed by AND. */
+  /** Selects a page of the rows that satisfy {@code where}, which must be empty or end with AND. */
   static RowSelection page(String where, List<Object> first, Keyset keyset) {
     boolean down = keyset.newestFirst();
     Position after = keyset.after();
@@ -167,7 +173,7 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
         arguments);
   }
 
-  /** Returns the end of a SELECT from {@code t}. */
+  /** Returns the clauses as SQL, to be appended to a SELECT from the table {@code t}. */
   String sql(Database database) {
     return " WHERE %s%s ORDER BY %s%s"
         .formatted(where, database.fresh(), orderOf("t"), database.first());

@@ -8,12 +8,12 @@ import io.orderingengine.spi.Table;
 import java.util.function.Function;
 
 /**
- * The subqueries for an option's {@link StockMovements}. Their formulas are those of {@link
- * OrderItemRow#unitsToShip} and {@link OrderRows#shipmentItems}. The first parameter of each is the
- * option's id, and any others are the time.
+ * Builds the subqueries that compute a product option's {@link StockMovements}. The formulas mirror
+ * {@link OrderItemRow#unitsToShip} and {@link OrderRows#shipmentItems}. The first parameter of each
+ * subquery is the option's id; any further parameters are the start time.
  *
- * @param names returns the name of a table
- * @param lock the clause that ends each SELECT
+ * @param names returns a table's prefixed name
+ * @param lock the locking clause to append to each SELECT, or ""
  */
 record StockSums(Database database, Function<Table<?>, String> names, String lock) {
   String reserved() {
@@ -23,7 +23,11 @@ record StockSums(Database database, Function<Table<?>, String> names, String loc
         "i.product_detail_id = ? AND o.status IN ('PLACED', 'PAID') AND o.shipped_at IS NULL");
   }
 
-  /** Adds two subqueries. The statuses let the second use the index on status and shipping time. */
+  /**
+   * Returns the units shipped since a given time, as the sum of two subqueries: units in shipment
+   * rows, and units of orders that were marked as shipped. The second subquery lists the statuses
+   * so that it can use the index on status and shipping time.
+   */
   String shipped() {
     String returned =
         "COALESCE(i.returned, CASE WHEN i.modified_at < o.shipped_at THEN 0 ELSE i.refunded END)";

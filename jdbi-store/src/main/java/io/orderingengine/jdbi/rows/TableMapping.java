@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class TableMapping<R> {
   final Table<R> table;
 
-  /** The table's name in the database. */
+  /** The table's name, including the prefix. */
   final String name;
 
   final List<SqlColumn<R>> columns;
@@ -47,8 +47,8 @@ final class TableMapping<R> {
   }
 
   /**
-   * Returns the columns that identify a row. For rows without an id these are the unique key and
-   * the time of creation, because a key can be used again after its row was deleted.
+   * Returns the columns that identify a row. A row without an id is identified by its unique key
+   * and its creation time, because a key can be reused after its row is deleted.
    */
   List<SqlColumn<R>> identity() {
     if (Row.class.isAssignableFrom(table.rowType())) {
@@ -80,19 +80,19 @@ final class TableMapping<R> {
     return key == null ? "" : key.values().toString();
   }
 
-  /** Returns all columns, prefixed with an alias. */
+  /** Returns the comma-separated names of all columns, each qualified with {@code alias}. */
   String names(String alias) {
     return alias + "." + SqlColumn.names(columns).replace(", ", ", " + alias + ".");
   }
 
-  /** Returns all columns, as {@link #read} expects them. */
+  /** Returns the select list for all columns, in the form that {@link #read} expects. */
   String select(String alias) {
     return columns.stream()
         .map(column -> database.selected(column.type(), alias + "." + column.name()))
         .collect(Collectors.joining(", "));
   }
 
-  /** Reads a row from the current result, whose columns start at this index. */
+  /** Reads a row from the result set's current position, starting at column index {@code first}. */
   @SuppressWarnings("NullAway") // javac 17 ignores type annotations on array elements in jars
   R read(ResultSet results, int first) throws SQLException {
     @Nullable Object[] values = new Object[columns.size()];

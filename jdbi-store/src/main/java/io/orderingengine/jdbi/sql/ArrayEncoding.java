@@ -10,15 +10,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes items as one array per column, which UNNEST turns into a table. Times are sent as
- * microseconds since 1970: pgjdbc has a binary format for arrays of numbers, but sends arrays of
- * timestamps as text, which costs both sides more than everything else.
+ * Encodes batch items as one array per column, which UNNEST turns into a table. Timestamps are sent
+ * as microseconds since the epoch. pgjdbc sends numeric arrays in binary but timestamp arrays as
+ * text, and converting that text would dominate the cost on both client and server.
  */
 public final class ArrayEncoding {
   private ArrayEncoding() {}
 
   /**
-   * Binds the items to a statement.
+   * Binds the batch's items as one array parameter per column.
    *
    * @return the index of the next parameter
    */
@@ -49,7 +49,10 @@ public final class ArrayEncoding {
         Math.multiplyExact(time.getEpochSecond(), 1_000_000L), time.getNano() / 1_000);
   }
 
-  /** Creates an array of the exact type: pgjdbc would send an {@code Object[]} as text. */
+  /**
+   * Creates an array with the exact element type, because pgjdbc would send an {@code Object[]} as
+   * text.
+   */
   private static @Nullable Object[] ofType(SqlType type, int length) {
     return switch (type) {
       case BIGINT, TIME -> new @Nullable Long[length];
@@ -67,7 +70,7 @@ public final class ArrayEncoding {
     };
   }
 
-  /** Returns the items as a table {@code d} for a FROM clause. */
+  /** Returns a FROM item that exposes the batch items as a table with the alias {@code d}. */
   public static String table(List<? extends SqlColumn<?>> columns) {
     String arrays = list(columns, column -> "CAST(? AS " + arrayName(column.type()) + " ARRAY)");
     return "(SELECT "
@@ -85,8 +88,8 @@ public final class ArrayEncoding {
   }
 
   /**
-   * Decodes a column. Times are computed in two steps, because the product of an interval and a
-   * number is exact only up to 2^53.
+   * Returns the expression that decodes a column. A timestamp is computed from hours plus
+   * microseconds, because multiplying an interval by a number is exact only up to 2^53.
    */
   private static String value(SqlColumn<?> column) {
     String value = "a." + column.name();
@@ -96,7 +99,10 @@ public final class ArrayEncoding {
             .formatted(value, column.name());
   }
 
-  /** Returns the FROM clause for the rows {@code t} that the items identify, with a join. */
+  /**
+   * Returns a FROM clause for the rows (alias {@code t}) that match the batch items, including the
+   * given joins.
+   */
   public static String from(String table, String join, List<? extends SqlColumn<?>> columns) {
     String from = " FROM " + table + " AS t" + join;
     return columns.size() == 1

@@ -9,14 +9,17 @@ import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads texts and times as the bytes that the server stores or prints. Settings of the session and
- * of the driver decide what else becomes of them: with some, a text loses characters, or a time
- * moves by the offset of a time zone.
+ * Reads strings and timestamps as raw bytes, bypassing the conversions of the session and the
+ * driver. Under some settings, those conversions lose characters or shift timestamps by a time zone
+ * offset.
  */
 public final class ByteEncoding {
   private ByteEncoding() {}
 
-  /** Returns the expression that selects a column as bytes, if it holds texts or times. */
+  /**
+   * Returns the select-list expression for a column. String and timestamp columns are cast to
+   * bytes.
+   */
   public static String selected(SqlType type, String column) {
     return type == SqlType.TEXT || type == SqlType.TIME ? "CAST(" + column + " AS BINARY)" : column;
   }
@@ -26,7 +29,7 @@ public final class ByteEncoding {
     return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
   }
 
-  /** Reads a time in UTC, such as {@code 2026-03-01 12:00:00.123456}. */
+  /** Parses a UTC timestamp such as {@code 2026-03-01 12:00:00.123456}. */
   public static @Nullable Instant time(ResultSet results, int column) throws SQLException {
     byte[] digits = results.getBytes(column);
     return digits == null

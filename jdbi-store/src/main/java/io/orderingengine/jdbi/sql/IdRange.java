@@ -2,9 +2,9 @@ package io.orderingengine.jdbi.sql;
 
 import java.util.List;
 
-/** The ids from one to another, both included. */
+/** An inclusive range of ids. */
 public record IdRange(long first, long last) {
-  /** Its two ends as the parameters of a statement. */
+  /** The range's bounds as statement parameters. */
   public static final List<SqlColumn<IdRange>> COLUMNS =
       List.of(
           new SqlColumn<>("first_id", SqlType.BIGINT, IdRange::first),

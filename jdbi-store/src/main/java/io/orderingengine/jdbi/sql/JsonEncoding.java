@@ -12,11 +12,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes items as a JSON array of arrays, which JSON_TABLE turns into a table. Times are in UTC.
- * Strings are hex-encoded, because MariaDB 10.11 does not unescape JSON strings.
+ * Encodes batch items as a JSON array of arrays, which JSON_TABLE turns into a table. Timestamps
+ * are in UTC. Strings are hex-encoded, because MariaDB 10.11 does not unescape JSON strings.
  */
 public final class JsonEncoding {
-  /** 800 characters of four bytes, as the names in orders may have. */
+  /**
+   * The column type for a hex-encoded string. It fits 800 four-byte characters, the maximum length
+   * of a name in an order.
+   */
   private static final String HEX = "VARCHAR(6400) CHARACTER SET ascii";
 
   private final String collation;
@@ -30,7 +33,7 @@ public final class JsonEncoding {
     this.collation = collation;
   }
 
-  /** Returns the items as a SQL literal that needs no escaping. */
+  /** Returns the batch items as a SQL literal that needs no escaping. */
   public static <T> String literal(Batch<T> batch) {
     var json = new StringBuilder("'[");
     for (T item : batch.items()) {
@@ -56,7 +59,7 @@ public final class JsonEncoding {
     }
   }
 
-  /** Returns a value in characters that need no escaping. */
+  /** Formats a value using only characters that need no escaping in SQL or JSON. */
   public static String word(SqlType type, Object value) {
     return switch (type) {
       case TEXT -> HexFormat.of().formatHex(((String) value).getBytes(StandardCharsets.UTF_8));
@@ -65,18 +68,18 @@ public final class JsonEncoding {
     };
   }
 
-  /** Returns the expression that decodes a column of the items. */
+  /** Returns the expression that decodes a column of the batch items. */
   public String decoded(SqlColumn<?> column) {
     String name = "d." + column.name();
     return column.type() == SqlType.TEXT ? decoded(name) : name;
   }
 
-  /** Returns the expression that decodes a text. */
+  /** Returns the expression that decodes a hex-encoded string. */
   public String decoded(String word) {
     return "CONVERT(UNHEX(" + word + ") USING utf8mb4) COLLATE " + collation;
   }
 
-  /** Returns the items as a table {@code d} for a FROM clause. */
+  /** Returns a FROM item that exposes the batch items as a table with the alias {@code d}. */
   public String table(List<? extends SqlColumn<?>> columns) {
     return IntStream.range(0, columns.size())
         .mapToObj(i -> column(columns.get(i), i))

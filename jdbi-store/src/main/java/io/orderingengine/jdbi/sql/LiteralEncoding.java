@@ -7,15 +7,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes values as SQL literals that need no escaping. For new rows, and for a single changed one,
- * the server reads them faster than {@linkplain JsonEncoding JSON}.
+ * Encodes values as SQL literals that need no escaping. For inserts and single-row updates, the
+ * server parses literals faster than {@linkplain JsonEncoding JSON}.
  */
 public final class LiteralEncoding {
   private static final Pattern ITEM = Pattern.compile("\\bd\\.(\\w+)");
 
   private LiteralEncoding() {}
 
-  /** Returns the items as the rows of a VALUES clause. */
+  /** Returns the batch items as the rows of a VALUES clause. */
   public static <T> String rows(Batch<T> batch) {
     var sql = new StringBuilder();
     for (T item : batch.items()) {
@@ -30,7 +30,10 @@ public final class LiteralEncoding {
     return sql.toString();
   }
 
-  /** Returns a statement with the values of its only item in place of the columns {@code d}. */
+  /**
+   * Replaces each reference {@code d.column} in {@code text} with the value from the batch's only
+   * item.
+   */
   public static <T> String one(String text, Batch<T> batch) {
     var sql = new StringBuilder();
     Matcher names = ITEM.matcher(text);
@@ -49,9 +52,9 @@ public final class LiteralEncoding {
   }
 
   /**
-   * Appends a value.
+   * Appends a value as a SQL literal.
    *
-   * @param text what begins a text in hexadecimal digits
+   * @param text the opening of a hex-encoded string literal, including the quote
    */
   private static void append(StringBuilder sql, SqlType type, @Nullable Object value, String text) {
     if (value == null) {

@@ -6,10 +6,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column of the items that a statement receives.
+ * A column of a batch statement's parameters.
  *
- * @param value reads the column of an item
- * @param <T> the type of the items: rows, updates or keys
+ * @param value extracts the column's value from a batch item
+ * @param <T> the type of the batch items: rows, updates or keys
  */
 public record SqlColumn<T>(String name, SqlType type, Function<T, @Nullable Object> value) {
   public static String names(List<? extends SqlColumn<?>> columns) {

@@ -4,7 +4,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
-/** A statement in a round trip. Its text does not depend on the number of items. */
+/**
+ * One of the SQL statements that are sent together in a round trip. The SQL text does not depend on
+ * the number of batch items.
+ */
 public sealed interface SqlStatement {
   String sql();
 
@@ -14,14 +17,17 @@ public sealed interface SqlStatement {
     public static final Simple ROLLBACK = new Simple("ROLLBACK");
   }
 
-  /** A statement for many items, which are sent as one table. */
+  /**
+   * A statement that applies to a list of items, such as rows or keys. The items are sent as one
+   * table.
+   */
   sealed interface Batch<T> extends SqlStatement {
     List<SqlColumn<T>> columns();
 
     List<T> items();
   }
 
-  /** Reads the rows that the items identify. */
+  /** A query for the rows that match the batch items. */
   record Select<T>(String sql, List<SqlColumn<T>> columns, List<T> items, EachRow each)
       implements Batch<T> {
     /** Returns a query without parameters. */
@@ -30,16 +36,19 @@ public sealed interface SqlStatement {
     }
   }
 
-  /** Inserts a row for each item. */
+  /** A statement that inserts one row per batch item. */
   record Insert<T>(String sql, List<SqlColumn<T>> columns, List<T> items) implements Batch<T> {}
 
-  /** Updates one row for each item. Fails unless every row exists and meets its condition. */
+  /**
+   * A statement that updates one row per batch item. It fails unless every row exists and passes
+   * its guard.
+   */
   record Update<T>(String sql, List<SqlColumn<T>> columns, List<T> items) implements Batch<T> {}
 
-  /** Deletes the rows that the items identify, and ignores missing ones. */
+  /** A statement that deletes the rows that match the batch items. Missing rows are ignored. */
   record Delete<T>(String sql, List<SqlColumn<T>> columns, List<T> items) implements Batch<T> {}
 
-  /** Receives each row of a result. */
+  /** A callback for each row of a result set. */
   @FunctionalInterface
   interface EachRow {
     void take(ResultSet results) throws SQLException;

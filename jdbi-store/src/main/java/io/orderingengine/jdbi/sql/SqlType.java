@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.sql;
 
 import java.time.Instant;
 
-/** The column types of the tables. */
+/** The column types that the store's tables use. */
 public enum SqlType {
   /** A {@link Long}. */
   BIGINT,

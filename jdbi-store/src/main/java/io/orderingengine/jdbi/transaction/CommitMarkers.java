@@ -24,23 +24,26 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 
 /**
- * The commit markers of one store, one for each concurrent commit. Thread-safe.
+ * The pool of a store's commit markers, which determine whether a commit took effect after its
+ * response was lost. Each concurrent commit uses its own marker. Thread-safe.
  *
- * <p>Writes and COMMIT are sent together, so most errors do not tell whether the commit took
- * effect, and the statements may even still be on their way to the server. But each commit also
- * moves its marker from {@code n-1} to {@code n}, guarded like any other update. After an error,
- * the store updates that row, which waits for the old transaction to end. If the number is {@code
- * n}, the commit took effect. Otherwise the store moves the row past {@code n}, so that the old
- * statements fail at their guard if they still arrive.
+ * <p>The writes and the COMMIT are sent together, so most errors leave the outcome unknown; the
+ * statements may even still be in transit. Each commit therefore also updates its marker row from
+ * {@code n-1} to {@code n}, with a guard like any other update. After an error, the store updates
+ * the marker row, which blocks until the failed transaction has ended. If the row then holds {@code
+ * n}, the commit took effect. Otherwise the store advances the row past {@code n}, so that the
+ * original statements fail their guard if they arrive late.
  *
- * <p>A marker also tells which version of the tables its process knows. An upgrade that a version
- * must not survive deletes its markers, and refuses new ones: then its commits fail at their guard.
- * The first release of version 6 writes 5, so a script can only stop versions 5 and 6 together.
+ * <p>A marker also records the schema version of its process. To stop processes of an incompatible
+ * version, an upgrade deletes their markers and rejects new ones, so that their commits fail the
+ * guard. The first release of version 6 records version 5, so a script can stop versions 5 and 6
+ * only together.
  */
 final class CommitMarkers {
   /**
-   * A row of the table. Each commit that uses it increments its number, so that the row shows
-   * whether the commit took effect if the response is lost. Used by one commit at a time.
+   * A row of the {@code commit_marker} table. Each commit increments the row's number, so the
+   * number shows whether a commit took effect if its response is lost. Used by one commit at a
+   * time.
    */
   static final class CommitMarker {
     private static final int MAX_FAILED_GUARDS = 3;
@@ -48,7 +51,7 @@ final class CommitMarkers {
 
     final long id;
 
-    /** The current number of the row. */
+    /** The row's last known {@code transaction_number}. */
     private long number;
 
     private int failedGuards;
@@ -64,7 +67,7 @@ final class CommitMarkers {
     }
 
     /**
-     * Updates the number to that of the row.
+     * Sets this marker's number to the value found in the row.
      *
      * @return whether the current commit took effect
      */
@@ -76,12 +79,18 @@ final class CommitMarkers {
       return committed;
     }
 
-    /** Counts a failed guard. It may be the marker's own, if its row is gone. */
+    /**
+     * Counts a failed guard. The failure may come from the marker's own update, if the marker row
+     * was deleted.
+     */
     void countFailedGuard() {
       failedGuards++;
     }
 
-    /** Returns whether the row may be gone: rows that have not been used for long are deleted. */
+    /**
+     * Returns whether the marker row may have been deleted, because guards keep failing or because
+     * the marker has been idle and old rows are purged.
+     */
     boolean isDoubtful() {
       return failedGuards >= MAX_FAILED_GUARDS || System.nanoTime() - lastUsed > IDLE;
     }
@@ -148,7 +157,10 @@ final class CommitMarkers {
     return take();
   }
 
-  /** Returns the old markers of engines that no longer run. */
+  /**
+   * Returns the ids of markers that have been unused for so long that their engines must have
+   * stopped.
+   */
   private List<Long> forgotten() {
     Object old = database.argument(Instant.now().minus(FORGOTTEN));
     return sessions.with(
@@ -161,8 +173,8 @@ final class CommitMarkers {
   }
 
   /**
-   * Deletes the markers one by one by id: a search would wait for the markers of commits in
-   * progress.
+   * Returns one DELETE per marker id. A DELETE with a search condition would block on the markers
+   * of commits in progress.
    */
   private List<Simple> deletes(Collection<Long> markers) {
     return markers.stream()
@@ -174,15 +186,16 @@ final class CommitMarkers {
     free.add(marker);
   }
 
-  /** Returns the update of the marker, which belongs to each commit. */
+  /** Returns the statement that increments the marker. Every commit includes this statement. */
   SqlStatement move(CommitMarker marker) {
     return new SqlStatement.Update<>(move, MOVE, List.of(marker));
   }
 
   /**
-   * Finds out whether the current commit took effect, and prevents it from doing so later if not.
+   * Returns whether the current commit took effect. If it did not, ensures that it cannot take
+   * effect later.
    *
-   * @throws OutcomeUnknownException if the database does not tell in time
+   * @throws OutcomeUnknownException if the outcome cannot be determined within the outcome timeout
    */
   boolean isCommittedAfter(CommitMarker marker, SQLException lost) {
     long end = System.nanoTime() + patience.toNanos();

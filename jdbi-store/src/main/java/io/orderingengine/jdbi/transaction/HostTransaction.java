@@ -28,8 +28,9 @@ import org.jdbi.v3.core.JdbiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one step of a command in the host's transaction. It uses a savepoint, so that the step makes
- * all of its changes or none, and restores the transaction's settings. Used by one thread.
+ * Runs one step of a command, such as a read or a write, in the application's transaction. A
+ * savepoint makes the step atomic, and the transaction's settings are restored afterwards. Not
+ * thread-safe.
  */
 final class HostTransaction {
   private static final String SAVEPOINT = "SAVEPOINT ordering_engine";
@@ -79,7 +80,8 @@ final class HostTransaction {
   }
 
   /**
-   * Sends the statements, and then undoes their changes. The transaction is lost if a guard fails.
+   * Sends the statements, and then rolls back their changes. Throws {@link
+   * HostTransactionLostException} if a guard fails.
    */
   void tryOut(List<? extends SqlStatement> statements) {
     try {
@@ -90,8 +92,8 @@ final class HostTransaction {
   }
 
   /**
-   * Sends writes that depend on rows read before. The transaction is lost if a guard fails and
-   * reading again would return the same rows.
+   * Sends guarded writes. If a guard fails and the transaction's snapshot prevents a retry from
+   * seeing newer rows, throws {@link HostTransactionLostException}.
    */
   void write(List<? extends SqlStatement> statements) {
     try {
@@ -113,7 +115,10 @@ final class HostTransaction {
         });
   }
 
-  /** Runs a query, which sees committed rows and those that the host's transaction has written. */
+  /**
+   * Runs a query, which sees committed rows and the uncommitted writes of the application's
+   * transaction.
+   */
   <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query) {
     return queue(querying(query));
   }
@@ -135,13 +140,15 @@ final class HostTransaction {
     return begin;
   }
 
-  /** Work that may fail with a database error. */
+  /** One attempt at a step, run with the timeouts of the current wait slice. */
   @FunctionalInterface
   private interface Work<R extends @Nullable Object> {
     R run(Timeouts slice) throws SQLException;
   }
 
-  /** Runs the work again after each lock timeout, until the call's limit is over. */
+  /**
+   * Runs {@code work}, and retries after each lock timeout until the call's deadline has passed.
+   */
   private <R extends @Nullable Object> R queue(Work<R> work) {
     WaitSlices slices = joining.slices();
     Duration slice = slices == null ? limit.left() : slices.length();
@@ -167,7 +174,10 @@ final class HostTransaction {
     return check != null && mayBeDeadlocked ? check.slice() : slices.length();
   }
 
-  /** Ends a wait before the answer timeout would, which may cost the connection. */
+  /**
+   * Runs one attempt. The lock wait is capped at half the answer timeout, because reaching the
+   * answer timeout may close the connection.
+   */
   private <R extends @Nullable Object> R run(Work<R> work, Duration slice) {
     Duration wait = Collections.min(List.of(slice, limit.left(), timeouts.answer().dividedBy(2)));
     try {
@@ -187,8 +197,8 @@ final class HostTransaction {
   }
 
   /**
-   * Returns whether the host has begun a read-only transaction. Otherwise the same error means that
-   * the server takes no writes.
+   * Returns whether the error was caused by a read-only transaction of the application. A read-only
+   * server reports the same error, so the connection's flag is checked too.
    */
   private boolean isReadOnly(Exception e) {
     try {
@@ -214,7 +224,10 @@ final class HostTransaction {
     return lost ? new HostTransactionLostException(failure) : failure;
   }
 
-  /** Prevents the host from committing a lost transaction, which some databases would allow. */
+  /**
+   * Aborts a lost transaction, because some databases would otherwise let the application commit
+   * it.
+   */
   private void giveUp(HostTransactionLostException lost) {
     try (Statement statement = connection().createStatement()) {
       database.abort(statement);
@@ -227,9 +240,9 @@ final class HostTransaction {
   }
 
   /**
-   * Rolls back to the savepoint. If that fails, the transaction is lost. It rolls back twice
-   * because H2 wakes the transactions that wait for the rows before these are free, and they go
-   * back to sleep: the second rollback wakes them again.
+   * Rolls back to the savepoint; if that fails, the transaction is lost. The rollback is sent twice
+   * because of H2, which wakes waiting transactions before it releases the rows. Those transactions
+   * go back to sleep, and the second rollback wakes them again.
    */
   private void undoAfter(Throwable failure) {
     try {

@@ -44,8 +44,8 @@ import org.jdbi.v3.core.statement.SqlLogger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs commands in the transaction that the host has open on the calling thread, with a savepoint
- * for each step. Thread-safe.
+ * Runs commands in the application's open transaction on the calling thread, with a savepoint for
+ * each step. Thread-safe.
  */
 public final class HostTransactions implements Transactions {
   private final HostConnection host;
@@ -58,14 +58,18 @@ public final class HostTransactions implements Transactions {
   private final HotRows hotRows;
   private final LockingReads lockingReads;
 
-  /** The connections on which commands have written. Pools wrap theirs anew for each loan. */
+  /**
+   * The connections on which commands have written. Entries do not carry over to later borrowers,
+   * because pools create a new wrapper for each borrow.
+   */
   private final Set<Connection> written =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
   /**
-   * Creates the transactions of a store.
+   * Creates an instance for one store.
    *
-   * @param lockTimeout how long a call may wait for locks, or null for as long as the engine allows
+   * @param lockTimeout how long a call may wait for locks, or null to use the engine's command
+   *     timeout
    */
   public HostTransactions(
       HostConnection host,
@@ -84,7 +88,7 @@ public final class HostTransactions implements Transactions {
     lockingReads = new Locking(tables);
   }
 
-  /** Reads with {@code FOR UPDATE}. */
+  /** Locking reads, which use {@code FOR UPDATE} to see past the transaction's snapshot. */
   private final class Locking implements LockingReads, QueryRunner {
     private final ReadStatements statements;
     private final StoreQueries queries;
@@ -95,7 +99,8 @@ public final class HostTransactions implements Transactions {
     }
 
     /**
-     * Looks up each unique key as a constant: in a join, MariaDB may scan and lock a small table.
+     * Reads and locks the rows. Each unique key is looked up in a separate query, because in a join
+     * MariaDB may scan and lock all of a small table.
      */
     @Override
     public Rows read(RowKeys keys) {
@@ -109,7 +114,11 @@ public final class HostTransactions implements Transactions {
       return rows;
     }
 
-    /** A host that returns a new wrapper each time leaves no way to tell. */
+    /**
+     * Returns whether a command may have written in this transaction. Always returns true if the
+     * application supplies a new connection wrapper on each call, because the connection then
+     * cannot be recognized.
+     */
     @Override
     public boolean mayHaveWritten() {
       try {
@@ -145,7 +154,7 @@ public final class HostTransactions implements Transactions {
     }
   }
 
-  /** The connections of the host's transactions. */
+  /** Supplies JDBI with the connection of the application's current transaction. */
   private final class Connections implements ConnectionFactory {
     @Override
     public Connection openConnection() throws SQLException {
@@ -158,7 +167,10 @@ public final class HostTransactions implements Transactions {
     }
   }
 
-  /** Closes a connection that was borrowed for one step. Any other is closed by the host. */
+  /**
+   * Closes the connection if it was borrowed for a single step, as with JTA. The application closes
+   * all other connections itself.
+   */
   private void giveBack(Connection connection) throws SQLException {
     if (host instanceof JtaConnections) {
       connection.close();
@@ -166,8 +178,9 @@ public final class HostTransactions implements Transactions {
   }
 
   /**
-   * Returns whether the calling thread has an open transaction. A connection in autoCommit mode has
-   * none, except with JTA, where some servers report that mode for enlisted connections.
+   * Returns whether the calling thread has an open transaction. A connection in autoCommit mode
+   * counts as no transaction, except with JTA, where some servers report autoCommit for enlisted
+   * connections.
    */
   public boolean isOpen() {
     try {
@@ -231,7 +244,10 @@ public final class HostTransactions implements Transactions {
     return hotOption == null ? writes.of(changes) : writes.withHotOption(changes, hotOption);
   }
 
-  /** Inserts the key and undoes that, which fails if another transaction has inserted it. */
+  /**
+   * Inserts the key and rolls the insert back. The insert fails if another transaction has used the
+   * key, even if the snapshot hides that row.
+   */
   @Override
   public void requireUnused(UniqueKey<CommandKeyRow> key) {
     List<Object> named = key.values();
@@ -265,16 +281,13 @@ public final class HostTransactions implements Transactions {
     }
   }
 
-  /**
-   * Returns nothing: commands in the host's transaction are not grouped, and wait for their rows
-   * themselves.
-   */
+  /** Returns no rows, because joined commands are not grouped, and each waits for its own locks. */
   @Override
   public RowKeys held(RowKeys keys) {
     return RowKeys.builder().build();
   }
 
-  /** Never called: the engine rejects such calls inside a transaction. */
+  /** Always throws. The engine rejects snapshot reads inside a transaction before they get here. */
   @Override
   public <R> R atOneMoment(Function<QueryRunner, R> reads) {
     throw new UnsupportedOperationException(

@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the rows that commands in the host's transactions compete for, and logs one warning if they
- * keep waiting for the same row. A command counts as waiting if it starts to write a row while
- * another one still is. Thread-safe.
+ * Detects rows that commands in the application's transactions contend for, and logs one warning if
+ * commands repeatedly wait for the same row. A command counts as waiting if it starts to write a
+ * row that another command is still writing. Thread-safe.
  */
 final class HotRows {
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
@@ -45,10 +45,10 @@ final class HotRows {
   }
 
   /**
-   * Runs the statements that write these changes.
+   * Runs {@code write}, and tracks the updated rows while it runs.
    *
-   * @param write receives the id of the product option that most other commands are writing, or
-   *     null if they write none of these
+   * @param write receives the id of the most contended product option in {@code changes}, or null
+   *     if no option is contended
    */
   void watch(Changes changes, Consumer<@Nullable Long> write) {
     List<Id> rows = new ArrayList<>();
@@ -63,7 +63,7 @@ final class HotRows {
     }
   }
 
-  /** Returns the rows to warn about. */
+  /** Registers a writer for each row, and returns the rows to warn about. */
   private synchronized List<Id> enter(List<Id> rows) {
     if (System.nanoTime() - windowStart > WINDOW || waits.size() > MAX_ROWS) {
       waits.clear();

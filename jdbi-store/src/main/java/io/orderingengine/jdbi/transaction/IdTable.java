@@ -17,26 +17,30 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reserves blocks of ids with the identity column of a table, for all tables and processes. The
- * database never reuses a number, even after a rollback, so transactions do not wait for each
- * other. Thread-safe.
+ * Allocates blocks of ids for all tables and processes, using the identity column of the {@code
+ * id_block} table. The database never reuses an identity value, even after a rollback, so
+ * transactions do not wait for each other. Thread-safe.
  *
- * <p>After a failover it may: MySQL does not remember numbers that were rolled back, and logical
- * replication of PostgreSQL does not copy the counter. The application can choose ids too. So each
- * block is checked, and the counter moved past the ids near it if the block is in use.
+ * <p>A failover can break that guarantee: MySQL loses values that were rolled back, and
+ * PostgreSQL's logical replication does not copy sequences. The application can also assign ids
+ * itself. Each new block is therefore checked. If the block is in use, the counter is advanced past
+ * the nearby used ids.
  */
 public final class IdTable {
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
   private static final int ATTEMPTS = 100;
 
-  /** How far to look for the last id in use. Some applications have ids that are much farther. */
+  /**
+   * The size of the range that is searched for the highest used id. The range is bounded because
+   * some applications also assign far larger ids.
+   */
   private static final long FAR = 1_000_000_000;
 
   private final Transactions transactions;
   private final Database database;
   private final String table;
 
-  /** An expression for the largest id that is in use in a range, or 0. */
+  /** A SQL expression for the highest used id in a range, or 0 if the range is unused. */
   private final String largest;
 
   public IdTable(Transactions transactions, StoreTables tables) {
@@ -79,7 +83,10 @@ public final class IdTable {
     }
   }
 
-  /** Never returns ids up to this one. Nobody else may reserve ids at the same time. */
+  /**
+   * Ensures that ids up to {@code last} are never allocated. Must not run concurrently with other
+   * allocations.
+   */
   public void reserveUpTo(long last) {
     long block = last / OrderingStore.MAX_IDS + 1;
     if (blocks() < block) {
@@ -102,7 +109,7 @@ public final class IdTable {
   }
 
   /**
-   * Moves the counter past the ids in use.
+   * Advances the counter past the ids that are in use.
    *
    * @param from the first id of a block that is in use
    */

@@ -9,12 +9,12 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of a pool that takes part in JTA transactions itself. Inside of a transaction,
- * all connections that a thread borrows belong to it, so each step of a command borrows its own and
- * closes it. Thread-safe.
+ * Supplies connections from a JTA-managed pool. Every connection that a thread borrows inside a
+ * transaction is enlisted in that transaction, so each step of a command borrows and closes its own
+ * connection. Thread-safe.
  */
 public final class JtaConnections implements HostConnection {
-  // jakarta.transaction.Status has these numbers, but this module does not depend on it.
+  // The values of jakarta.transaction.Status, copied to avoid a dependency.
   private static final int ACTIVE = 0;
   private static final int MARKED_ROLLBACK = 1;
   private static final int COMMITTED = 3;
@@ -33,8 +33,9 @@ public final class JtaConnections implements HostConnection {
   }
 
   /**
-   * Borrows a connection if the calling thread has a transaction. After a commit, callbacks still
-   * see the transaction, but no other commit follows: there, the engine commits on its own.
+   * Borrows a connection if the calling thread has a transaction. Returns null in after-commit
+   * callbacks: the transaction is still visible there but will not commit again, so the engine must
+   * commit on its own.
    */
   @Override
   public @Nullable Connection current() throws SQLException {
@@ -48,7 +49,10 @@ public final class JtaConnections implements HostConnection {
     };
   }
 
-  /** Marks the calling thread's transaction, or returns false if the host has given no means to. */
+  /**
+   * Marks the calling thread's transaction as rollback-only. Returns false if the application
+   * provided no {@code setRollbackOnly} callback.
+   */
   boolean markForRollback() {
     if (setRollbackOnly == null) {
       return false;
@@ -62,7 +66,10 @@ public final class JtaConnections implements HostConnection {
     return pool.getConnection();
   }
 
-  /** A pool only lends a connection that the transaction had before it was marked. */
+  /**
+   * Borrows a connection in a rollback-only transaction. That succeeds only if the transaction
+   * already had a connection when it was marked.
+   */
   private Connection borrowIfStillPossible() throws SQLException {
     try {
       return borrow();

@@ -10,34 +10,37 @@ import javax.sql.DataSource;
 /**
  * Checks once that a pool enlists its connections in JTA transactions. Thread-safe.
  *
- * <p>{@link Connection#getAutoCommit} cannot tell: an ordinary pool may have it off, and Payara and
- * Open Liberty report it as on for enlisted connections. So the check sets a savepoint, closes the
- * connection, and looks for the savepoint on the next one.
+ * <p>{@link Connection#getAutoCommit} is not a reliable test: an ordinary pool may have autoCommit
+ * off, and Payara and Open Liberty report it as on for enlisted connections. The check therefore
+ * sets a savepoint, closes the connection, and looks for the savepoint on the next connection.
  *
- * <p>An ordinary pool with autoCommit off passes that check if it lends the same connection again
- * without a rollback. Such a pool must also share the savepoint between two open connections. Other
- * pools are not asked for two: Payara would open a second XA branch.
+ * <p>An ordinary pool with autoCommit off can pass that test by reusing a connection without a
+ * rollback. A pool with autoCommit off must therefore also share the savepoint between two open
+ * connections. Other pools skip this second test, because Payara would open a second XA branch.
  */
 final class JtaEnlistment {
   private static final String SAVEPOINT = "SAVEPOINT ordering_engine_jta";
 
-  /** The SQL states of PostgreSQL (two), of MariaDB and MySQL, and of H2. */
+  /**
+   * The SQL states for a missing savepoint or transaction: two for PostgreSQL, one for MariaDB and
+   * MySQL, and one for H2.
+   */
   private static final Set<String> NO_SAVEPOINT = Set.of("25P01", "3B001", "42000", "90063");
 
   private final DataSource pool;
   private final boolean autoCommits;
   private volatile boolean isProven;
 
-  /** Creates the check. Call it outside a transaction. */
+  /** Creates the check. Must be called outside a transaction. */
   JtaEnlistment(DataSource pool) {
     this.pool = pool;
     autoCommits = AutoCommit.isOn(pool);
   }
 
   /**
-   * Checks the pool in the calling thread's transaction.
+   * Checks that the pool enlists its connections in the calling thread's transaction.
    *
-   * @throws IllegalStateException if the pool does not enlist its connections
+   * @throws IllegalStateException if the pool does not
    */
   void require() throws SQLException {
     if (isProven) {
@@ -75,14 +78,15 @@ final class JtaEnlistment {
       if (succeeds(next, "ROLLBACK TO " + SAVEPOINT)) {
         return succeeds(next, "RELEASE " + SAVEPOINT);
       }
-      // PostgreSQL has aborted the local transaction, which the pool may never end.
+      // The error aborted PostgreSQL's local transaction, and the pool may not roll it back.
       succeeds(next, "ROLLBACK");
       return false;
     }
   }
 
   /**
-   * Returns false if the savepoint does not exist, or cannot because there is no transaction.
+   * Runs a savepoint statement. Returns false if the savepoint does not exist or there is no
+   * transaction.
    *
    * @throws SQLException for any other error
    */

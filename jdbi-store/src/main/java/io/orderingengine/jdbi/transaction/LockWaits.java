@@ -5,44 +5,54 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks how long the call on each thread may still wait for locks in the host's transaction.
- * Thread-safe.
+ * Tracks, for each thread, the deadline of the current call's lock waits in the application's
+ * transaction. Thread-safe.
  */
 final class LockWaits {
-  /** For calls of the store that the engine has not made. */
+  /** The timeout when the store is called directly rather than through the engine. */
   private static final Duration DEFAULT = Duration.ofSeconds(10);
 
-  /** Waits are rounded up to this, so that the database sees few different statements. */
+  /**
+   * The granularity of lock timeouts. Rounding up to a multiple keeps the number of distinct SQL
+   * statements small.
+   */
   static final Duration STEP = Duration.ofMillis(50);
 
-  @SuppressWarnings("ThreadLocalUsage") // one for each store
+  @SuppressWarnings("ThreadLocalUsage") // per store instance
   private final ThreadLocal<@Nullable Limit> current = new ThreadLocal<>();
 
   private final @Nullable Duration lockTimeout;
 
   /**
-   * Creates the limits of a store.
+   * Creates the tracker for one store.
    *
-   * @param lockTimeout the host's limit for each call, which replaces the engine's; or null
+   * @param lockTimeout the configured timeout per call, which overrides the engine's timeout; or
+   *     null
    */
   LockWaits(@Nullable Duration lockTimeout) {
     this.lockTimeout = lockTimeout;
   }
 
-  /** The end of a call's waiting, on the JVM's monotonic clock. */
+  /** A deadline, as a {@link System#nanoTime} value. */
   record Limit(long nanoTime) {
     boolean isOver() {
       return nanoTime - System.nanoTime() <= 0;
     }
 
-    /** Returns the time that is left, rounded up. It is never zero, which may mean no limit. */
+    /**
+     * Returns the remaining time, rounded up. The result is never zero, which a database may
+     * interpret as no timeout.
+     */
     Duration left() {
       long nanos = Math.max(1, nanoTime - System.nanoTime());
       return STEP.multipliedBy((nanos - 1) / STEP.toNanos() + 1);
     }
   }
 
-  /** Runs the steps of one call. A nested call shares the limit of the outer one. */
+  /**
+   * Runs the steps of one call under a common deadline. A nested call keeps the outer call's
+   * deadline.
+   */
   <R extends @Nullable Object> R atMost(Duration timeout, Supplier<R> steps) {
     if (current.get() != null) {
       return steps.get();

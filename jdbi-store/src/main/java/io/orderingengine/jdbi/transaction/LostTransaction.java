@@ -6,7 +6,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** Aborts a host's transaction in the database, so that the host cannot commit a part of it. */
+/**
+ * Aborts the application's transaction in the database, so that the application cannot commit
+ * partial work.
+ */
 final class LostTransaction {
   /** The SQL state with which MariaDB and MySQL refuse a rollback inside an XA transaction. */
   private static final String IN_XA_TRANSACTION = "XAE07";
@@ -27,7 +30,10 @@ final class LostTransaction {
     }
   }
 
-  /** Returns whether a deadlock is the cause, after which the server has rolled back the branch. */
+  /**
+   * Returns whether the failure was caused by a deadlock, in which case the server has already
+   * rolled back the XA branch.
+   */
   private static boolean isDeadlock(Throwable failure) {
     Throwable cause = failure.getCause();
     return (failure instanceof SQLException error && DEADLOCK.equals(error.getSQLState()))

@@ -10,13 +10,13 @@ import org.jdbi.v3.core.Handles;
 import org.jdbi.v3.core.Jdbi;
 import org.jspecify.annotations.Nullable;
 
-/** The handles of the host's {@link Jdbi}, by the thread that has opened them. Thread-safe. */
+/** Tracks the open handles of the application's {@link Jdbi} for each thread. Thread-safe. */
 public final class OpenHandles implements HandleListener, HostConnection {
-  /** The newest first. */
-  @SuppressWarnings("ThreadLocalUsage") // one for each Jdbi
+  /** The handles that the current thread has opened, newest first. */
+  @SuppressWarnings("ThreadLocalUsage") // per Jdbi instance
   private final ThreadLocal<@Nullable Deque<Handle>> open = new ThreadLocal<>();
 
-  /** Sees all handles that are opened from now on. */
+  /** Returns a tracker for all handles that {@code jdbi} opens from now on. */
   public static OpenHandles of(Jdbi jdbi) {
     var handles = new OpenHandles();
     jdbi.getConfig(Handles.class).addListener(handles);
@@ -34,7 +34,10 @@ public final class OpenHandles implements HandleListener, HostConnection {
     own.push(handle);
   }
 
-  /** Forgets the handle, if its own thread has closed it; otherwise the next one clears it away. */
+  /**
+   * Removes the handle if the thread that opened it closes it. A handle that another thread closes
+   * is removed when the opening thread next opens a handle.
+   */
   @Override
   public void handleClosed(Handle handle) {
     Deque<Handle> own = open.get();

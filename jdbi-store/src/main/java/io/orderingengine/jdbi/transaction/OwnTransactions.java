@@ -63,7 +63,7 @@ public final class OwnTransactions implements Transactions {
     markers = new CommitMarkers(sessions, new IdTable(this, tables), tables, timeouts);
   }
 
-  /** Does nothing: reads in these transactions are up to date. */
+  /** Does nothing, because reads in the store's own transactions are never stale. */
   @Override
   public void requireUnused(UniqueKey<CommandKeyRow> key) {}
 
@@ -117,8 +117,8 @@ public final class OwnTransactions implements Transactions {
   }
 
   /**
-   * Sends the changes. Returns the error, if any, which may not tell whether the commit took
-   * effect.
+   * Sends the changes and commits. Returns null on success, or else the error, which may leave the
+   * commit's outcome unknown.
    */
   private @Nullable SQLException send(Changes changes, CommitMarker marker) {
     List<SqlStatement> statements = new ArrayList<>();

@@ -18,8 +18,8 @@ import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
 import org.jdbi.v3.core.statement.Update;
 
 /**
- * Sends several statements in one round trip, for which JDBI has no call. Its {@link SqlLogger}
- * sees them as one statement. Used by one thread.
+ * Sends several statements in one round trip, which JDBI does not support. JDBI's {@link SqlLogger}
+ * logs them as one statement. Not thread-safe.
  */
 final class Pipeline {
   private final Handle handle;
@@ -53,7 +53,10 @@ final class Pipeline {
     }
   }
 
-  /** Gives JDBI a statement to execute that sends all of them. */
+  /**
+   * Supplies JDBI with a proxy statement whose {@code execute} method sends all statements of the
+   * round trip.
+   */
   private final class AllAtOnce extends DefaultStatementBuilder {
     private final List<? extends SqlStatement> statements;
 

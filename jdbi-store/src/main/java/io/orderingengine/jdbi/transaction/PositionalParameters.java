@@ -5,8 +5,8 @@ import org.jdbi.v3.core.statement.SqlParser;
 import org.jdbi.v3.core.statement.StatementContext;
 
 /**
- * Finds the question marks in a statement, which are all parameters. JDBI's own parsers look for
- * named parameters too. That took longer than most first queries of a process.
+ * A SQL parser that treats every question mark as a positional parameter. JDBI's own parsers also
+ * look for named parameters, which takes longer than most of a process's first queries.
  */
 final class PositionalParameters implements SqlParser {
   @Override

@@ -15,8 +15,9 @@ import org.jdbi.v3.core.HandleCallback;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection borrowed from the host's pool. It is returned without an open transaction and with
- * its original settings, or is closed if that fails. Used by one thread.
+ * A connection that is borrowed from the application's pool and configured for the store. On close,
+ * the connection is returned with its original settings and no open transaction, or is aborted if
+ * that fails. Not thread-safe.
  */
 final class Session implements AutoCloseable {
   private final Handle handle;
@@ -54,8 +55,8 @@ final class Session implements AutoCloseable {
   }
 
   /**
-   * Runs queries that lock rows, and then releases the locks. If another transaction has locked the
-   * table, they fail after a moment.
+   * Runs locking queries, and then releases the locks. The queries time out quickly if another
+   * transaction has locked the whole table.
    */
   void tryLocks(List<Select<?>> selects) throws SQLException {
     withWriteLock(timeouts.forGlance(), selects, Simple.ROLLBACK);
@@ -131,7 +132,10 @@ final class Session implements AutoCloseable {
     }
   }
 
-  /** Ends a failed transaction, or a connection that would fail the next one too. */
+  /**
+   * Rolls back after a failure. Aborts the connection instead if the server is unreachable or the
+   * rollback fails, because the next transaction would fail too.
+   */
   private void end(List<Simple> statements, Throwable failure) {
     if (failure instanceof SQLException e && database.errorKind(e) == SqlErrorKind.UNREACHABLE) {
       abort();
@@ -146,8 +150,8 @@ final class Session implements AutoCloseable {
   }
 
   /**
-   * Closes a connection whose state is unknown. It asks the driver's connection: the one of Agroal
-   * would keep its place in the pool for ever.
+   * Aborts a connection whose state is unknown. The physical connection is aborted, because
+   * aborting Agroal's wrapper would leak its slot in the pool.
    */
   private void abort() {
     try {
@@ -179,7 +183,7 @@ final class Session implements AutoCloseable {
     try {
       handle.close();
     } catch (RuntimeException e) {
-      // This does not affect the result: the transaction has ended.
+      // The transaction has ended, so a failure to close does not affect the result.
     }
   }
 }

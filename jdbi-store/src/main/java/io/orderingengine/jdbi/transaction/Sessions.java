@@ -28,10 +28,10 @@ import org.jdbi.v3.core.statement.TemplateEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens connections from the host's pool for the engine's own transactions and reads. Thread-safe.
+ * Opens sessions on the application's pool for the store's own transactions and reads. Thread-safe.
  */
 public final class Sessions {
-  /** Reads all rows at once, whatever the driver's settings say. */
+  /** Overrides the driver's fetch size and row limit, so that queries fetch all rows at once. */
   private static final StatementCustomizer ALL_ROWS =
       new StatementCustomizer() {
         @Override
@@ -52,7 +52,9 @@ public final class Sessions {
     this.timeouts = timeouts;
   }
 
-  /** Configures JDBI to send statements unchanged and to leave ending transactions to the store. */
+  /**
+   * Returns a JDBI instance that sends statements unchanged and never ends a transaction itself.
+   */
   static Jdbi jdbi(
       ConnectionFactory connections, SqlLogger logger, Database database, Timeouts timeouts) {
     Jdbi jdbi = Jdbi.create(connections).setTemplateEngine(TemplateEngine.NOP).setSqlLogger(logger);
@@ -78,18 +80,24 @@ public final class Sessions {
     }
   }
 
-  /** Returns the exception for an error when nothing was committed. */
+  /**
+   * Translates an error to a store exception. The caller must have established that nothing was
+   * committed.
+   */
   StoreException failure(Exception e) {
     return SqlErrorKind.exception(e, database);
   }
 
-  /** Work in a session. */
+  /** A callback that runs in a session. */
   @FunctionalInterface
   interface Work<R extends @Nullable Object> {
     R with(Session session) throws SQLException;
   }
 
-  /** Does work that commits nothing, or whose outcome nobody checks if the response is lost. */
+  /**
+   * Runs work in a new session, without a commit marker. Suitable for reads, and for writes whose
+   * outcome need not be determined if the response is lost.
+   */
   <R extends @Nullable Object> R run(Work<R> work) {
     try (Session session = open()) {
       return work.with(session);
@@ -117,7 +125,8 @@ public final class Sessions {
   }
 
   /**
-   * Checks that the driver counts the rows that an update matches, with one that changes nothing.
+   * Checks that the driver reports matched rows rather than changed rows, by running an update that
+   * changes nothing.
    *
    * @throws IllegalStateException if the driver counts only changed rows
    */

@@ -16,30 +16,40 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs commands and queries, either in the engine's own transactions or in the host's. Thread-safe.
+ * Runs commands and queries, either in the store's own transactions or in the application's
+ * transaction. Thread-safe.
  */
 public interface Transactions extends QueryRunner {
   Rows read(RowKeys keys);
 
   void commit(Changes changes);
 
-  /** Checks that an idempotency key has not been used, after a read did not find it. */
+  /**
+   * Checks that an idempotency key is really unused, after a possibly stale read did not find the
+   * key.
+   */
   void requireUnused(UniqueKey<CommandKeyRow> key);
 
-  /** Returns the reads that see past the snapshot of the host's transaction, or null. */
+  /**
+   * Returns locking reads that see past the snapshot of the application's transaction, or null if
+   * they are unavailable or unnecessary.
+   */
   default @Nullable LockingReads lockingReads() {
     return null;
   }
 
-  /** Runs calls that may wait for locks in the host's transaction for this long. */
+  /**
+   * Runs {@code calls}, and limits their total lock wait in the application's transaction to {@code
+   * timeout}.
+   */
   default <R extends @Nullable Object> R waitingAtMost(Duration timeout, Supplier<R> calls) {
     return calls.get();
   }
 
-  /** Prevents the host from committing its transaction. */
+  /** Prevents the application from committing its transaction. */
   default void abort(HostTransactionLostException lost) {}
 
-  /** Returns the rows that other transactions have locked. */
+  /** Returns the subset of {@code keys} whose rows are locked by other transactions. */
   RowKeys held(RowKeys keys);
 
   /** Runs several queries that all see the same snapshot. */

@@ -1,4 +1,7 @@
-/** The transactions of the store: the engine's own, and those of the host that commands join. */
+/**
+ * Transaction handling, for both the store's own transactions and the application's transactions
+ * that commands join.
+ */
 @NullMarked
 package io.orderingengine.jdbi.transaction;
 
