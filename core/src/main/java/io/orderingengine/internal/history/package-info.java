@@ -1,4 +1,7 @@
-/** Derives an order's history and the shop's totals from stored rows. Start with {@code Replay}. */
+/**
+ * Derives an order's history and the shop's totals from stored rows. Start with {@code
+ * HistoryReplay}.
+ */
 @NullMarked
 package io.orderingengine.internal.history;
 

@@ -132,7 +132,10 @@ public final class OpenPaymentTracker {
     scheduleCheck(paymentId, time);
   }
 
-  /** Schedules the next try after a failure. The pause grows with the time that has passed. */
+  /**
+   * Schedules a retry after a failed close request. The delay is half the time since the payment
+   * became due for closing, within the backoff limits.
+   */
   public void backOff(String paymentId) {
     Instant since = order.awaitsPayment() ? checkAt(order) : order.rows.order().modifiedAt();
     Duration half = Duration.between(since, context.now()).dividedBy(2);

@@ -145,8 +145,8 @@ public record PlaceOrder(
 
   @Override
   public Decision<Order> decide(DecisionContext context) {
-    checkout
-        .validate(); // validated this late so that orders placed by older versions can be replayed
+    // Validate only after the key lookup, so that orders placed by older versions can be replayed.
+    checkout.validate();
     var draft = new OrderDraft(this, context);
     Rejection unavailable = draft.checkAvailability();
     if (unavailable != null) {
