@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Eight processes create the same tables at once, in several rounds. Takes seconds to start the
- * JVMs.
+ * Tests eight processes that create the same tables concurrently, in several rounds. Takes several
+ * seconds to start the JVMs.
  */
 @Tag("soak")
 class ConcurrentSchemaCreationTest {
@@ -38,7 +38,10 @@ class ConcurrentSchemaCreationTest {
     processes.forEach(Process::destroyForcibly);
   }
 
-  /** One half of them calls {@code migrate}. */
+  /**
+   * Starts the processes. Half of them call {@code migrate}, and the others call {@code
+   * createIfMissing}.
+   */
   private void start(String url) throws IOException {
     for (int i = 0; i < PROCESSES; i++) {
       ProcessBuilder process =
@@ -47,7 +50,10 @@ class ConcurrentSchemaCreationTest {
     }
   }
 
-  /** The first round begins when the slowest has started: none can do its work before. */
+  /**
+   * Runs the rounds. In each round, sends a new table prefix to all processes, and waits until all
+   * have created the tables.
+   */
   private void race(DataSource dataSource) throws IOException {
     for (int round = 0; round < ROUNDS; round++) {
       String prefix = "race" + round + "_";
@@ -62,30 +68,34 @@ class ConcurrentSchemaCreationTest {
       }
       long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
       System.out.println(PROCESSES + " processes made the tables in " + millis + " ms");
-      assertMadeOnce(dataSource, prefix);
+      assertCreatedOnce(dataSource, prefix);
     }
   }
 
-  /** Reads on over warnings of drivers. If the process fails, its last words are the message. */
+  /**
+   * Reads a process's output up to its DONE line, skipping driver warnings. If the process fails,
+   * its output becomes the assertion message.
+   */
   private static void assertDone(Process process) throws IOException {
     BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
-    List<String> said = new ArrayList<>();
+    List<String> output = new ArrayList<>();
     String line = out.readLine();
     while (line != null && !line.equals(SchemaInstallerMain.DONE)) {
-      said.add(line);
+      output.add(line);
       line = out.readLine();
     }
-    assertThat(line).as(() -> String.join("\n", said)).isEqualTo(SchemaInstallerMain.DONE);
+    assertThat(line).as(() -> String.join("\n", output)).isEqualTo(SchemaInstallerMain.DONE);
   }
 
-  private static void assertMadeOnce(DataSource dataSource, String prefix) {
+  private static void assertCreatedOnce(DataSource dataSource, String prefix) {
     Schema.in(dataSource).tablePrefix(prefix).validate();
     assertThat(TestSql.query(dataSource, "SELECT ABS(version) FROM " + prefix + "schema_version"))
-        .containsExactlyInAnyOrderElementsOf(SchemaTestSupport.upTo(SchemaTestSupport.NEWEST));
-    SchemaTestSupport.useTables(dataSource, prefix);
+        .containsExactlyInAnyOrderElementsOf(
+            SchemaTestSupport.versionsUpTo(SchemaTestSupport.NEWEST));
+    SchemaTestSupport.assertTablesUsable(dataSource, prefix);
   }
 
-  private void assertAllEndWell() throws IOException, InterruptedException {
+  private void assertAllExitNormally() throws IOException, InterruptedException {
     for (Process process : processes) {
       process.outputWriter(StandardCharsets.UTF_8).close();
       assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
@@ -94,21 +104,23 @@ class ConcurrentSchemaCreationTest {
   }
 
   @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void on(DatabaseKind kind) throws IOException, InterruptedException {
+  void concurrentProcessesCreateTablesOnce(DatabaseKind kind)
+      throws IOException, InterruptedException {
     start(kind.url());
     race(DatabaseKind.at(kind.url()));
-    assertAllEndWell();
+    assertAllExitNormally();
   }
 
   @Test
-  void onAServerOfH2() throws IOException, InterruptedException, SQLException {
+  void concurrentProcessesCreateTablesOnceOnH2Server()
+      throws IOException, InterruptedException, SQLException {
     Server server = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
     try {
       String name = "/mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
       String url = "tcp://localhost:" + server.getPort() + name;
       start("jdbc:h2:" + url);
       race(H2Databases.dataSource(url));
-      assertAllEndWell();
+      assertAllExitNormally();
     } finally {
       server.stop();
     }

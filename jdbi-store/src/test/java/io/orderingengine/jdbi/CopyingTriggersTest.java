@@ -19,13 +19,16 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 
 /**
- * An upgrade that adds a column refuses exactly the triggers that it would break. The server
- * confirms each case: all triggers work before the column is added, and only the {@code bad_}
- * triggers fail afterwards.
+ * Tests that an upgrade that adds a column reports exactly the triggers that the new column would
+ * break. The server confirms each case: all triggers work before the column is added, and only the
+ * {@code bad_} triggers fail afterwards.
  */
 @Tag("everything")
 class CopyingTriggersTest {
-  /** Each line has the databases (PostgreSQL; MariaDB and MySQL), a trigger's name and its body. */
+  /**
+   * The test cases, one per line: the databases (P for PostgreSQL, M for MariaDB and MySQL), the
+   * trigger's name and its body.
+   */
   private static final String TRIGGERS =
       """
       PM bad_star INSERT INTO audit SELECT * FROM ordering_setting WHERE id = NEW.id
@@ -93,7 +96,7 @@ class CopyingTriggersTest {
   }
 
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
-  void onlyTriggersThatWouldFailStopTheUpgrade(DatabaseKind kind) {
+  void upgradeReportsOnlyTriggersThatWouldBreak(DatabaseKind kind) {
     DataSource database = shop(kind);
     List<Trigger> all = triggers(kind);
     List<Trigger> bad = all.stream().filter(each -> each.name().startsWith("bad_")).toList();
@@ -119,7 +122,7 @@ class CopyingTriggersTest {
   }
 
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
-  void auditOfOrdersStopsTheUpgradeFromVersionFive(DatabaseKind kind) {
+  void orderAuditTriggerBlocksUpgradeFromVersion5(DatabaseKind kind) {
     DataSource database = OlderSchemaFixture.empty(kind, 5);
     for (String table : List.of("order", "payment")) {
       String copy = "INSERT INTO audit_%s SELECT * FROM ordering_%1$s".formatted(table);
@@ -129,7 +132,7 @@ class CopyingTriggersTest {
         .isInstanceOf(SchemaException.class)
         .hasMessageContaining("trigger order_audit on ")
         .hasMessageNotContaining("payment_audit");
-    assertThat(SchemaTestSupport.versions(database)).isEqualTo(SchemaTestSupport.upTo(5));
+    assertThat(SchemaTestSupport.versions(database)).isEqualTo(SchemaTestSupport.versionsUpTo(5));
   }
 
   private static DataSource shop(DatabaseKind kind) {
@@ -160,7 +163,10 @@ class CopyingTriggersTest {
         .toList();
   }
 
-  /** On MariaDB and MySQL, a trigger cannot write to its own table. */
+  /**
+   * Returns the table to create the trigger on. On MariaDB and MySQL, a trigger cannot write to its
+   * own table.
+   */
   private static String table(DatabaseKind kind, String body) {
     return kind != POSTGRESQL && body.contains("INTO ordering_setting")
         ? "fired"

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Each tested database has the expected version, and its scripts create the tables described in its
- * catalog file.
+ * Tests that each test database has the expected version, and that the migration scripts create
+ * exactly the tables in that database's catalog file.
  */
 @Tag("everything")
 class DatabaseVersionsTest {
@@ -27,58 +27,59 @@ class DatabaseVersionsTest {
 
   @ParameterizedTest
   @CsvSource({"2.3.232", "2.4.240", "2.5.252"})
-  void h2(String version) throws SQLException {
+  void schemaMatchesCatalogOnH2(String version) throws SQLException {
     DataSource dataSource =
         switch (version.substring(0, 3)) {
           case "2.3" -> OlderH2Driver.V2_3.dataSource(IN_MEMORY);
           case "2.4" -> OlderH2Driver.V2_4.dataSource(IN_MEMORY);
           default -> H2Databases.dataSource(IN_MEMORY);
         };
-    assertMade(dataSource, version);
+    assertSchemaMatchesCatalog(dataSource, version);
   }
 
   @Test
   @Tag("soak")
-  void postgreSql15() throws SQLException {
-    assertMade(PostgreSqlServer.V15.newDatabase(), "15.");
+  void schemaMatchesCatalogOnPostgreSql15() throws SQLException {
+    assertSchemaMatchesCatalog(PostgreSqlServer.V15.newDatabase(), "15.");
   }
 
   @Test
   @Tag("soak")
-  void postgreSql16() throws SQLException {
-    assertMade(PostgreSqlServer.V16.newDatabase(), "16.");
+  void schemaMatchesCatalogOnPostgreSql16() throws SQLException {
+    assertSchemaMatchesCatalog(PostgreSqlServer.V16.newDatabase(), "16.");
   }
 
   @Test
   @Tag("soak")
-  void postgreSql17() throws SQLException {
-    assertMade(PostgreSqlServer.V17.newDatabase(), "17.");
+  void schemaMatchesCatalogOnPostgreSql17() throws SQLException {
+    assertSchemaMatchesCatalog(PostgreSqlServer.V17.newDatabase(), "17.");
   }
 
   @Test
-  void postgreSql18() throws SQLException {
-    assertMade(PostgreSqlServer.NEWEST.newDatabase(), "18.");
+  void schemaMatchesCatalogOnPostgreSql18() throws SQLException {
+    assertSchemaMatchesCatalog(PostgreSqlServer.NEWEST.newDatabase(), "18.");
   }
 
   @Test
   @Tag("soak")
-  void mariaDb1011() throws SQLException {
-    assertMade(MariaDbServer.V10_11.newDatabase(), "10.11.");
+  void schemaMatchesCatalogOnMariaDb1011() throws SQLException {
+    assertSchemaMatchesCatalog(MariaDbServer.V10_11.newDatabase(), "10.11.");
   }
 
   @Test
-  void mariaDb114() throws SQLException {
-    assertMade(MariaDbServer.NEWEST.newDatabase(), "11.4.");
+  void schemaMatchesCatalogOnMariaDb114() throws SQLException {
+    assertSchemaMatchesCatalog(MariaDbServer.NEWEST.newDatabase(), "11.4.");
   }
 
-  /** Whichever is given. */
+  /** Accepts any MySQL version, because the server is provided externally. */
   @Test
   @RequiresMySql
-  void mySql() throws SQLException {
-    assertMade(MySqlServer.newDatabase(), "");
+  void schemaMatchesCatalogOnMySql() throws SQLException {
+    assertSchemaMatchesCatalog(MySqlServer.newDatabase(), "");
   }
 
-  private static void assertMade(DataSource dataSource, String version) throws SQLException {
+  private static void assertSchemaMatchesCatalog(DataSource dataSource, String version)
+      throws SQLException {
     Schema.in(dataSource).createIfMissing();
     Schema.in(dataSource).validate();
     try (Connection connection = dataSource.getConnection()) {

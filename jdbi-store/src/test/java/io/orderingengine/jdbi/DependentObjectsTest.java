@@ -26,15 +26,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * An upgrade names the application's objects that it would harm, and changes nothing. Their names
- * begin with {@code bad_}; all others must not stop it.
+ * Tests that an upgrade lists the application's database objects that it would break, and then
+ * changes nothing. The names of these objects begin with {@code bad_}. No other object may block
+ * the upgrade.
  */
 @Tag("everything")
 class DependentObjectsTest {
   private static final Pattern BAD = Pattern.compile("bad_\\w+");
 
-  /** Each line has the databases that it applies to (H2, PostgreSQL, MariaDB, MySQL) and SQL. */
-  private static final String HARMED =
+  /**
+   * Objects that the upgrade would break. Each line has the databases that it applies to (H for H2,
+   * P for PostgreSQL, A for MariaDB, Y for MySQL) and an SQL statement.
+   */
+  private static final String AFFECTED =
       """
       HPAY CREATE VIEW bad_star AS SELECT * FROM ordering_order
       HPAY CREATE VIEW bad_nested AS SELECT id FROM bad_star
@@ -58,7 +62,7 @@ class DependentObjectsTest {
       H--- CREATE SYNONYM bad_synonym FOR ordering_balance_history
       """;
 
-  private static final String UNHARMED =
+  private static final String UNAFFECTED =
       """
       HPAY CREATE TABLE mine (id BIGINT PRIMARY KEY, money_version BIGINT, FOREIGN KEY (id) REFERENCES ordering_order (id))
       HPAY CREATE VIEW fine_columns AS SELECT id, 0 AS money_version, 'money_version' AS label FROM ordering_order
@@ -79,7 +83,7 @@ class DependentObjectsTest {
       H--- CREATE SYNONYM fine_synonym FOR ordering_user
       """;
 
-  /** Creates the objects for one database, and returns the statements. */
+  /** Creates the objects that apply to the given database, and returns the executed statements. */
   private static String create(DatabaseKind kind, DataSource database, String objects) {
     boolean isInnoDb = kind == MARIADB || kind == MYSQL;
     String own = isInnoDb ? query(database, "SELECT DATABASE()").get(0) : "public";
@@ -99,9 +103,9 @@ class DependentObjectsTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void harmedObjectsAreNamedAndNothingChanges(DatabaseKind kind) {
+  void upgradeListsAffectedObjectsAndChangesNothing(DatabaseKind kind) {
     DataSource database = OlderSchemaFixture.empty(kind, 4);
-    String created = create(kind, database, UNHARMED + HARMED);
+    String created = create(kind, database, UNAFFECTED + AFFECTED);
     TableCatalog before = SchemaTestSupport.catalog(database);
     assertThatThrownBy(Schema.in(database)::migrate)
         .isInstanceOf(SchemaException.class)
@@ -114,9 +118,9 @@ class DependentObjectsTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void unharmedObjectsSurvive(DatabaseKind kind) {
+  void unaffectedObjectsSurviveUpgrade(DatabaseKind kind) {
     DataSource database = OlderSchemaFixture.empty(kind, 4);
-    create(kind, database, UNHARMED);
+    create(kind, database, UNAFFECTED);
     Schema.in(database).migrate();
     Schema.in(database).validate();
     assertThat(SampleShopData.run(database))
@@ -126,9 +130,12 @@ class DependentObjectsTest {
     }
   }
 
-  /** The dropped columns are added by later scripts, so the view cannot have them. */
+  /**
+   * The view cannot contain the columns that the upgrade drops, because they were added after
+   * version 1.
+   */
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void viewOfAllColumnsOfVersionOneSurvives(DatabaseKind kind) {
+  void selectStarViewFromVersion1SurvivesUpgrade(DatabaseKind kind) {
     DataSource database = OlderSchemaFixture.empty(kind, 1);
     execute(database, "CREATE VIEW report AS SELECT * FROM ordering_order");
     Schema.in(database).migrate();
@@ -136,7 +143,7 @@ class DependentObjectsTest {
   }
 
   @Test
-  void checkOfAnotherTableStopsH2() {
+  void checkConstraintOnOtherTableBlocksH2Upgrade() {
     DataSource database = OlderSchemaFixture.empty(H2, 4);
     execute(
         database,
@@ -151,7 +158,7 @@ class DependentObjectsTest {
     DataSource database = OlderSchemaFixture.empty(H2, 2);
     execute(database, "CREATE VIEW report AS SELECT * FROM ordering_product_details");
     assertThatThrownBy(Schema.in(database)::migrate).hasMessageContaining("view PUBLIC.REPORT");
-    assertThat(SchemaTestSupport.versions(database)).isEqualTo(SchemaTestSupport.upTo(2));
+    assertThat(SchemaTestSupport.versions(database)).isEqualTo(SchemaTestSupport.versionsUpTo(2));
   }
 
   @ParameterizedTest

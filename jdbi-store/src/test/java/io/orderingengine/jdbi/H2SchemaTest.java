@@ -1,6 +1,6 @@
 package io.orderingengine.jdbi;
 
-import static io.orderingengine.jdbi.SchemaTestSupport.useTables;
+import static io.orderingengine.jdbi.SchemaTestSupport.assertTablesUsable;
 import static io.orderingengine.jdbi.fixture.TestSql.execute;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The tables on H2. */
+/** Runs the schema tests on H2. */
 @Tag("everything")
 class H2SchemaTest extends SchemaSuite {
   @Override
@@ -36,7 +36,7 @@ class H2SchemaTest extends SchemaSuite {
 
   @Override
   void interruptedInstallation() {
-    execute(dataSource, halfOfTheScript(Dialect.H2).toArray(String[]::new));
+    execute(dataSource, firstHalfOfScript(Dialect.H2).toArray(String[]::new));
   }
 
   @Override
@@ -66,16 +66,16 @@ class H2SchemaTest extends SchemaSuite {
         "MODE=LEGACY",
         "OLD_INFORMATION_SCHEMA=TRUE",
       })
-  void whateverTheDatabaseMakesOfNamesAndDialects(String settings) {
-    DataSource odd = database(";" + settings);
-    Schema.in(odd).createIfMissing();
-    Schema.in(odd).createIfMissing();
-    Schema.in(odd).validate();
-    useTables(odd, "ordering_");
+  void schemaWorksWithEachCaseAndCompatibilityMode(String settings) {
+    DataSource configured = database(";" + settings);
+    Schema.in(configured).createIfMissing();
+    Schema.in(configured).createIfMissing();
+    Schema.in(configured).validate();
+    assertTablesUsable(configured, "ordering_");
   }
 
   @Test
-  void aDatabaseThatTakesNoLiteralsIsRefused() {
+  void databaseThatForbidsLiteralsIsRejected() {
     DataSource strict = H2Databases.dataSource("mem:" + UUID.randomUUID() + ";ALLOW_LITERALS=NONE");
     assertThatThrownBy(Schema.in(strict)::createIfMissing)
         .isInstanceOf(DatabaseException.class)

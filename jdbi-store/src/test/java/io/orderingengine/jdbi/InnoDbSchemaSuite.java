@@ -1,7 +1,7 @@
 package io.orderingengine.jdbi;
 
+import static io.orderingengine.jdbi.SchemaTestSupport.assertTablesUsable;
 import static io.orderingengine.jdbi.SchemaTestSupport.store;
-import static io.orderingengine.jdbi.SchemaTestSupport.useTables;
 import static io.orderingengine.jdbi.fixture.TestSql.execute;
 import static io.orderingengine.jdbi.fixture.TestSql.query;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,15 +14,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The tables on MariaDB and MySQL, where a schema is a database. */
+/** Schema tests for MariaDB and MySQL, where a schema is a database. */
 abstract class InnoDbSchemaSuite extends SchemaSuite {
   private static final AtomicInteger DATABASES = new AtomicInteger();
 
-  /** A server that others have used may have databases of theirs. */
-  private static final String NEW = "a_b" + System.currentTimeMillis() + "_";
+  /**
+   * The prefix of new database names. It includes the time because the server may still have
+   * databases from earlier runs.
+   */
+  private static final String NAME_PREFIX = "a_b" + System.currentTimeMillis() + "_";
 
-  /** What standard SQL says, and what MariaDB and MySQL say. */
-  private static final Map<String, String> WORDS =
+  /** Regular expressions that translate standard SQL to the dialect of MariaDB and MySQL. */
+  private static final Map<String, String> TRANSLATIONS =
       Map.of(
           "ALTER COLUMN (.*) SET DATA TYPE (.*)", "MODIFY $1 $2 NOT NULL",
           "ALTER COLUMN (.*) DROP NOT NULL", "MODIFY $1 VARCHAR(255)",
@@ -37,12 +40,12 @@ abstract class InnoDbSchemaSuite extends SchemaSuite {
     this.dialect = dialect;
   }
 
-  /** Of one of the server's databases, or of none. */
+  /** Returns the JDBC URL of a database on the server. An empty name selects no database. */
   abstract String url(String database);
 
   @Override
   final DataSource emptySchema() {
-    return inNewDatabase(NEW + DATABASES.incrementAndGet());
+    return inNewDatabase(NAME_PREFIX + DATABASES.incrementAndGet());
   }
 
   @Override
@@ -61,7 +64,7 @@ abstract class InnoDbSchemaSuite extends SchemaSuite {
 
   @Override
   void interruptedInstallation() {
-    execute(dataSource, halfOfTheScript(dialect).toArray(String[]::new));
+    execute(dataSource, firstHalfOfScript(dialect).toArray(String[]::new));
   }
 
   @Override
@@ -75,10 +78,10 @@ abstract class InnoDbSchemaSuite extends SchemaSuite {
   }
 
   @Override
-  String ownWords(String change) {
+  String toDialect(String change) {
     String sql = change;
-    for (Map.Entry<String, String> word : WORDS.entrySet()) {
-      sql = sql.replaceFirst(word.getKey(), word.getValue());
+    for (Map.Entry<String, String> translation : TRANSLATIONS.entrySet()) {
+      sql = sql.replaceFirst(translation.getKey(), translation.getValue());
     }
     return sql;
   }
@@ -88,11 +91,11 @@ abstract class InnoDbSchemaSuite extends SchemaSuite {
   }
 
   void assertUsable(String setting) {
-    DataSource odd = with(setting);
-    Schema.in(odd).createIfMissing();
-    Schema.in(odd).createIfMissing();
-    Schema.in(odd).validate();
-    useTables(odd, "ordering_");
+    DataSource configured = with(setting);
+    Schema.in(configured).createIfMissing();
+    Schema.in(configured).createIfMissing();
+    Schema.in(configured).validate();
+    assertTablesUsable(configured, "ordering_");
   }
 
   @ParameterizedTest
@@ -102,19 +105,19 @@ abstract class InnoDbSchemaSuite extends SchemaSuite {
         "sessionVariables=foreign_key_checks=0 | set foreign_key_checks",
         "useAffectedRows=true | does not count all rows that an update matches",
       })
-  void aConnectionThatKeepsNoPromisesIsRefused(String setting, String sentence) {
-    assertRefused(setting, sentence);
+  void unsafeConnectionSettingsAreRejected(String setting, String message) {
+    assertRefused(setting, message);
   }
 
-  void assertRefused(String setting, String sentence) {
+  void assertRefused(String setting, String message) {
     schema.createIfMissing();
     assertThatThrownBy(() -> store(with(setting), "ordering_"))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining(sentence);
+        .hasMessageContaining(message);
   }
 
   @Test
-  void aConnectionWithoutADatabaseFindsNoTables() {
+  void connectionWithoutDatabaseFindsNoTables() {
     schema.createIfMissing();
     DataSource nowhere = DatabaseKind.at(url(""));
     assertThatThrownBy(() -> store(nowhere, "ordering_"))

@@ -33,7 +33,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The upgrade of a large shop takes linear time, logs its progress, and meets no timeout. */
+/**
+ * Tests that the upgrade of a large shop takes linear time, logs its progress, and is not subject
+ * to the application's timeouts.
+ */
 @Tag("everything")
 class LargeShopUpgradeTest {
   private static final int ORDERS = 2_000;
@@ -46,7 +49,10 @@ class LargeShopUpgradeTest {
     void before(String sql, DataSource session) throws Exception;
   }
 
-  /** Calls an observer, with the upgrade's own connection, before each matching statement. */
+  /**
+   * Returns a data source that calls the observer before each matching statement. The observer
+   * receives the upgrade's own connection.
+   */
   private static DataSource observed(DataSource database, Pattern statements, Observer observer) {
     return JdbcProxy.of(
         DataSource.class,
@@ -60,7 +66,7 @@ class LargeShopUpgradeTest {
               connection,
               (sql, run) -> {
                 if (statements.matcher(sql).matches()) {
-                  observer.before(sql, SingleConnectionPool.lending(connection));
+                  observer.before(sql, SingleConnectionPool.of(connection));
                 }
                 return run.call();
               });
@@ -69,7 +75,7 @@ class LargeShopUpgradeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"no statistics", "statistics of empty tables", "current statistics"})
-  void postgreSqlReadsEachRowAFewTimes(String statistics) {
+  void upgradeOnPostgreSqlReadsLinearNumberOfRows(String statistics) {
     DataSource database = OlderSchemaFixture.empty(POSTGRESQL, 4);
     execute(database, statistics.contains("empty") ? "ANALYZE" : "SELECT 1");
     OlderSchemaFixture.fill(database, ORDERS);
@@ -111,9 +117,9 @@ class LargeShopUpgradeTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void timeoutsOfTheApplicationAreLiftedAndRestored(DatabaseKind kind) throws SQLException {
+  void applicationTimeoutsAreLiftedAndRestored(DatabaseKind kind) throws SQLException {
     try (Connection connection = OlderSchemaFixture.empty(kind, 4).getConnection()) {
-      DataSource pool = SingleConnectionPool.lending(connection);
+      DataSource pool = SingleConnectionPool.of(connection);
       connection.setNetworkTimeout(Runnable::run, 50_000);
       String read = limitStatements(kind, pool);
       List<String> limit = query(pool, read);
@@ -134,7 +140,10 @@ class LargeShopUpgradeTest {
     }
   }
 
-  /** Sets a time limit in the session, and returns the query that reads it. */
+  /**
+   * Sets a statement or transaction timeout in the session, and returns the query that reads the
+   * setting.
+   */
   private static String limitStatements(DatabaseKind kind, DataSource session) {
     if (kind == H2) {
       execute(session, "SET QUERY_TIMEOUT 50000");
@@ -149,7 +158,7 @@ class LargeShopUpgradeTest {
   }
 
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
-  void progressIsLoggedAndASecondProcessWaits(DatabaseKind kind) {
+  void upgradeLogsProgressWhileSecondProcessWaits(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     String prefix = TestDatabase.newPrefix();
     Schema schema = Schema.in(database).tablePrefix(prefix);
@@ -172,7 +181,7 @@ class LargeShopUpgradeTest {
     schema.validate();
   }
 
-  /** The store's log messages about the tables with one prefix. */
+  /** Collects the store's log messages that mention a table prefix. */
   private static final class Log extends Handler implements AutoCloseable {
     final List<String> lines = new CopyOnWriteArrayList<>();
     private final Logger logger = Logger.getLogger("io.orderingengine.jdbi");

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The tables on MariaDB. */
+/** Runs the schema tests on MariaDB. */
 @Tag("everything")
 class MariaDbSchemaTest extends InnoDbSchemaSuite {
   MariaDbSchemaTest() {
@@ -35,17 +35,17 @@ class MariaDbSchemaTest extends InnoDbSchemaSuite {
         "sessionVariables=sql_mode='STRICT_ALL_TABLES,ANSI,NO_BACKSLASH_ESCAPES'",
         "sessionVariables=sql_mode='STRICT_TRANS_TABLES,ORACLE'",
       })
-  void whateverTheUrlSets(String setting) {
+  void schemaWorksWithEachUrlSetting(String setting) {
     assertUsable(setting);
   }
 
   @Test
-  void aConnectionThatCutsValuesIsRefused() {
+  void nonStrictSqlModeIsRejected() {
     assertRefused("sessionVariables=sql_mode=''", "add STRICT_TRANS_TABLES to sql_mode");
   }
 
   @Test
-  void aConnectionWithoutChecksIsRefused() {
+  void disabledCheckConstraintsAreRejected() {
     assertRefused("sessionVariables=check_constraint_checks=0", "and check_constraint_checks to 1");
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The tables on MySQL. */
+/** Runs the schema tests on MySQL. */
 @RequiresMySql
 @Tag("soak")
 class MySqlSchemaTest extends InnoDbSchemaSuite {
@@ -29,9 +29,12 @@ class MySqlSchemaTest extends InnoDbSchemaSuite {
     return MySqlServer.url(database);
   }
 
-  /** MySQL knows no ADD COLUMN IF NOT EXISTS, and commits a column before what comes after it. */
+  /**
+   * Emulates ADD COLUMN IF NOT EXISTS, which MySQL lacks. The check is needed because MySQL commits
+   * a new column even if the rest of the script fails.
+   */
   @Override
-  String nickname() {
+  String addNicknameScript() {
     return """
     SET @add = IF(
       (SELECT COUNT(*) FROM INFORMATION_SCHEMA.COLUMNS WHERE TABLE_SCHEMA = DATABASE()
@@ -62,12 +65,12 @@ class MySqlSchemaTest extends InnoDbSchemaSuite {
         "sessionVariables=time_zone='-07:00'",
         "sessionVariables=sql_mode='STRICT_ALL_TABLES,ANSI,NO_BACKSLASH_ESCAPES'",
       })
-  void whateverTheUrlSets(String setting) {
+  void schemaWorksWithEachUrlSetting(String setting) {
     assertUsable(setting);
   }
 
   @Test
-  void aReadOnlyPoolThatSendsOneByOneIsRefused() {
+  void readOnlyPoolWithoutMultiQueriesIsRejected() {
     schema.createIfMissing();
     var config = new HikariConfig();
     config.setDataSource(with("allowMultiQueries=false"));
@@ -80,9 +83,11 @@ class MySqlSchemaTest extends InnoDbSchemaSuite {
     }
   }
 
-  /** Connector/J adds it by itself, unless it is told not to. */
+  /**
+   * Connector/J adds STRICT_TRANS_TABLES by itself unless {@code jdbcCompliantTruncation} is false.
+   */
   @Test
-  void aConnectionThatCutsValuesIsRefused() {
+  void nonStrictSqlModeIsRejected() {
     assertRefused(
         "jdbcCompliantTruncation=false&sessionVariables=sql_mode=''",
         "add STRICT_TRANS_TABLES to sql_mode");
@@ -90,13 +95,13 @@ class MySqlSchemaTest extends InnoDbSchemaSuite {
 
   @ParameterizedTest
   @CsvSource({"5.7.44-log, true", "8.0.18, true", "8.0.19-0ubuntu1, false", "8.4.6, false"})
-  void anOlderServerIsRefused(String version, boolean refused) {
+  void serverBelowMinimumVersionIsRejected(String version, boolean refused) {
     DataSource older =
         JdbcProxy.connections(
             dataSource,
             (called, proceed) ->
                 called.equals("getMetaData")
-                    ? saying(version, (DatabaseMetaData) proceed.call())
+                    ? withVersion(version, (DatabaseMetaData) proceed.call())
                     : proceed.call());
     if (refused) {
       assertThatThrownBy(Schema.in(older)::createIfMissing)
@@ -108,7 +113,7 @@ class MySqlSchemaTest extends InnoDbSchemaSuite {
     }
   }
 
-  private static DatabaseMetaData saying(String version, DatabaseMetaData metaData) {
+  private static DatabaseMetaData withVersion(String version, DatabaseMetaData metaData) {
     return JdbcProxy.of(
         DatabaseMetaData.class,
         metaData,

@@ -6,14 +6,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
-/** Creates the tables of an older version, and fills those of version 4 with SQL. */
+/**
+ * Creates the tables of an older schema version, and fills version 4 tables with generated rows.
+ */
 public final class OlderSchemaFixture {
   private static final String TIME = "TIMESTAMP '2026-03-01 09:00:00'";
 
   /**
-   * Each order has two units, paid by card. Every tenth has had one unit refunded, and half of
-   * those refunds have a repayment. Every hundredth has an event whose delivery has failed. Each
-   * table has its own range of ids.
+   * The script that fills the tables. Each order has two units and is paid by card. Every tenth
+   * order has one refunded unit, and half of these refunds have a row in the repayment table. Every
+   * hundredth order has an event whose delivery failed. Each table has its own range of ids.
    */
   private static final String ROWS =
       """
@@ -49,12 +51,12 @@ public final class OlderSchemaFixture {
 
   private OlderSchemaFixture() {}
 
-  /** Creates empty tables of a version. */
+  /** Creates the empty tables of the given schema version. */
   public static void create(Schema schema, int version) {
     schema.scripts(database -> Script.of(database).subList(0, version)).createIfMissing();
   }
 
-  /** Creates empty tables of a version in a new database. */
+  /** Returns a new database with the empty tables of the given schema version. */
   static DataSource empty(DatabaseKind kind, int version) {
     DataSource database = kind.newDatabase();
     create(Schema.in(database), version);
@@ -62,7 +64,7 @@ public final class OlderSchemaFixture {
   }
 
   /**
-   * Fills tables of version 4. Like a restored dump, they have no statistics afterwards.
+   * Fills version 4 tables. Like a restored dump, the tables have no planner statistics afterwards.
    *
    * @param orders a multiple of 100, up to 10,000,000
    */
@@ -71,7 +73,10 @@ public final class OlderSchemaFixture {
     SqlDump.load(database, ROWS.replace("$now", TIME));
   }
 
-  /** Creates the tables {@code digits} and {@code numbers}, whose column n counts from zero. */
+  /**
+   * Creates the tables {@code digits} and {@code numbers}. The column {@code numbers.n} holds the
+   * values from 0 to {@code count - 1}.
+   */
   public static void createNumbers(DataSource database, int count) {
     TestSql.execute(
         database,

@@ -1,9 +1,9 @@
 package io.orderingengine.jdbi;
 
 import static io.orderingengine.jdbi.SchemaTestSupport.NEWEST;
+import static io.orderingengine.jdbi.SchemaTestSupport.assertTablesUsable;
 import static io.orderingengine.jdbi.SchemaTestSupport.catalog;
 import static io.orderingengine.jdbi.SchemaTestSupport.store;
-import static io.orderingengine.jdbi.SchemaTestSupport.useTables;
 import static io.orderingengine.jdbi.fixture.TestSql.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** The tables on PostgreSQL. */
+/** Runs the schema tests on PostgreSQL. */
 @Tag("everything")
 class PostgreSqlSchemaTest extends SchemaSuite {
   private static final AtomicInteger SCHEMAS = new AtomicInteger();
@@ -45,13 +45,16 @@ class PostgreSqlSchemaTest extends SchemaSuite {
     return dataSource;
   }
 
-  /** A transaction whose process is gone is rolled back by the server. */
+  /**
+   * Aborts the connection halfway through the script. The server then rolls back the open
+   * transaction.
+   */
   @Override
   void interruptedInstallation() {
     try (Connection connection = dataSource.getConnection();
         Statement statement = connection.createStatement()) {
       connection.setAutoCommit(false);
-      for (String sql : halfOfTheScript(Dialect.POSTGRESQL)) {
+      for (String sql : firstHalfOfScript(Dialect.POSTGRESQL)) {
         statement.execute(sql);
       }
       connection.abort(Runnable::run);
@@ -71,7 +74,7 @@ class PostgreSqlSchemaTest extends SchemaSuite {
   }
 
   @Test
-  void aFailedMigrationLeavesNothingBehind() {
+  void failedMigrationIsRolledBack() {
     schema.createIfMissing();
     TableCatalog before = catalog(dataSource);
     Schema broken =
@@ -85,17 +88,17 @@ class PostgreSqlSchemaTest extends SchemaSuite {
   }
 
   @Test
-  void aSearchPathOfSeveralSchemasCountsItsFirst() {
+  void onlyFirstSchemaOfSearchPathIsUsed() {
     String own = ((PGSimpleDataSource) dataSource).getCurrentSchema();
     String other = ((PGSimpleDataSource) siblingOf(dataSource)).getCurrentSchema();
     schema.createIfMissing();
-    useTables(in(own + "," + other), "ordering_");
+    assertTablesUsable(in(own + "," + other), "ordering_");
     assertThatThrownBy(() -> store(in(other + "," + own), "ordering_"))
         .isInstanceOf(SchemaException.class);
   }
 
   @Test
-  void aSchemaThatIsNotThereIsNamedByTheDatabase() {
+  void missingSchemaIsReported() {
     DataSource nowhere = in("no_such_schema");
     assertThatThrownBy(() -> store(nowhere, "ordering_"))
         .isInstanceOf(SchemaException.class)
@@ -105,8 +108,11 @@ class PostgreSqlSchemaTest extends SchemaSuite {
         .hasMessageContaining("no schema has been selected");
   }
 
-  /** A role that may read and write the tables that another one makes. */
-  private DataSource asUserOf(String own) {
+  /**
+   * Returns a data source for a new role that can read and write the schema's future tables, but
+   * cannot create tables.
+   */
+  private DataSource restrictedRole(String own) {
     String role = "clerk" + SCHEMAS.incrementAndGet();
     execute(
         dataSource,
@@ -116,30 +122,33 @@ class PostgreSqlSchemaTest extends SchemaSuite {
             + own
             + " GRANT SELECT, INSERT, UPDATE, DELETE ON TABLES TO "
             + role);
-    PGSimpleDataSource clerk = in(own);
-    clerk.setUser(role);
-    clerk.setPassword("x");
-    return clerk;
+    PGSimpleDataSource restricted = in(own);
+    restricted.setUser(role);
+    restricted.setPassword("x");
+    return restricted;
   }
 
   @Test
-  void aRoleThatMayNotMakeTablesUsesThoseThatAreThere() {
-    DataSource clerk = asUserOf(((PGSimpleDataSource) dataSource).getCurrentSchema());
-    assertThatThrownBy(Schema.in(clerk)::createIfMissing)
+  void roleWithoutCreatePrivilegeUsesExistingTables() {
+    DataSource restricted = restrictedRole(((PGSimpleDataSource) dataSource).getCurrentSchema());
+    assertThatThrownBy(Schema.in(restricted)::createIfMissing)
         .isInstanceOf(DatabaseException.class)
         .hasMessageContaining("permission denied for schema")
         .extracting(e -> ((DatabaseException) e).sqlState())
         .isEqualTo("42501");
     schema.createIfMissing();
-    Schema.in(clerk).createIfMissing();
-    Schema.in(clerk).migrate();
-    Schema.in(clerk).validate();
-    useTables(clerk, "ordering_");
+    Schema.in(restricted).createIfMissing();
+    Schema.in(restricted).migrate();
+    Schema.in(restricted).validate();
+    assertTablesUsable(restricted, "ordering_");
   }
 
-  /** The external ids have partial indexes. */
+  /**
+   * Drops an index instead of a constraint for external ids, because PostgreSQL enforces their
+   * uniqueness with partial indexes.
+   */
   @Override
-  String ownWords(String change) {
+  String toDialect(String change) {
     return change.replaceAll(
         "ALTER TABLE .* DROP CONSTRAINT (.*_external_id_key)", "DROP INDEX $1");
   }

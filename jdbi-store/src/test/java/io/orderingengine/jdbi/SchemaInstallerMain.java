@@ -7,7 +7,10 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import javax.sql.DataSource;
 
-/** A process that creates tables in the database of a URL, for each prefix that it reads. */
+/**
+ * The child process of {@link ConcurrentSchemaCreationTest}. It reads table prefixes from its
+ * input, and creates the tables for each prefix.
+ */
 final class SchemaInstallerMain {
   static final String DONE = "done";
 
@@ -16,8 +19,8 @@ final class SchemaInstallerMain {
   public static void main(String[] arguments) throws IOException {
     DataSource dataSource = DatabaseKind.at(arguments[0]);
     boolean migrates = arguments[1].equals("migrate");
-    var told = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-    for (String prefix = told.readLine(); prefix != null; prefix = told.readLine()) {
+    var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    for (String prefix = input.readLine(); prefix != null; prefix = input.readLine()) {
       Schema schema = Schema.in(dataSource).tablePrefix(prefix);
       if (migrates) {
         schema.migrate();

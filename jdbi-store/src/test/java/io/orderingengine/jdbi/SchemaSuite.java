@@ -1,11 +1,11 @@
 package io.orderingengine.jdbi;
 
 import static io.orderingengine.jdbi.SchemaTestSupport.NEWEST;
+import static io.orderingengine.jdbi.SchemaTestSupport.assertTablesUsable;
 import static io.orderingengine.jdbi.SchemaTestSupport.catalog;
 import static io.orderingengine.jdbi.SchemaTestSupport.store;
-import static io.orderingengine.jdbi.SchemaTestSupport.upTo;
-import static io.orderingengine.jdbi.SchemaTestSupport.useTables;
 import static io.orderingengine.jdbi.SchemaTestSupport.versions;
+import static io.orderingengine.jdbi.SchemaTestSupport.versionsUpTo;
 import static io.orderingengine.jdbi.fixture.TestSql.execute;
 import static io.orderingengine.jdbi.fixture.TestSql.query;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,35 +29,41 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests of {@link Schema} on one kind of database. */
+/** Tests {@link Schema}. Each subclass runs these tests on one database. */
 abstract class SchemaSuite {
   private static final String BROKEN = "CREATE TABLE ${prefix}half (id BIGINT);\nNOT SQL AT ALL;";
 
-  /** An empty schema, with whatever the connections need to be in it. */
+  /** Creates an empty schema, and returns a data source whose connections use it. */
   abstract DataSource emptySchema();
 
-  /** Another schema of the same database, which the first one's name would match as a pattern. */
+  /**
+   * Creates a second schema in the same database. The first schema's name, used as a LIKE pattern,
+   * matches the second schema's name.
+   */
   abstract DataSource siblingOf(DataSource dataSource);
 
   final DataSource dataSource = emptySchema();
   final Schema schema = Schema.in(dataSource);
 
-  // creating tables
+  // Creating tables
 
   @Test
-  void tablesAreMadeOnceAndThenLeftAsTheyAre() {
+  void createIfMissingAndMigrateAreIdempotent() {
     schema.createIfMissing();
-    User ada = useTables(dataSource, "ordering_");
+    User ada = assertTablesUsable(dataSource, "ordering_");
     schema.createIfMissing();
     schema.migrate();
-    assertThat(useTables(dataSource, "ordering_")).isEqualTo(ada);
-    assertThat(versions(dataSource)).isEqualTo(upTo(NEWEST));
+    assertThat(assertTablesUsable(dataSource, "ordering_")).isEqualTo(ada);
+    assertThat(versions(dataSource)).isEqualTo(versionsUpTo(NEWEST));
     schema.validate();
   }
 
-  /** A table of somebody else is in the way, which no foreign key can refer to. */
+  /**
+   * An unrelated table named {@code ordering_order} makes the installation fail, because foreign
+   * keys cannot reference it.
+   */
   @Test
-  void anInstallationThatFailsIsNotTakenForDone() {
+  void failedInstallationCanBeRetried() {
     execute(dataSource, "CREATE TABLE ordering_order (number INT)");
     assertThatThrownBy(schema::createIfMissing).isInstanceOf(DatabaseException.class);
     execute(dataSource, "DROP TABLE ordering_order");
@@ -66,13 +72,13 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void migrateMakesTablesToo() {
+  void migrateCreatesMissingTables() {
     schema.migrate();
     schema.validate();
   }
 
   @Test
-  void withoutTablesTheStoreSaysWhatToCall() {
+  void missingTablesErrorRecommendsMigrate() {
     assertThatThrownBy(() -> store(dataSource, "shop_"))
         .isInstanceOf(SchemaException.class)
         .hasMessageContaining("no tables with the prefix shop_")
@@ -80,7 +86,7 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void newerTablesAreRefused() {
+  void newerSchemaVersionIsRejected() {
     schema.createIfMissing();
     execute(
         dataSource,
@@ -97,25 +103,25 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void aDatabaseThatIsHalfMadeIsMadeWhole() {
+  void interruptedInstallationIsCompleted() {
     interruptedInstallation();
     assertThatThrownBy(schema::check).isInstanceOf(SchemaException.class);
     schema.createIfMissing();
     schema.validate();
-    useTables(dataSource, "ordering_");
+    assertTablesUsable(dataSource, "ordering_");
   }
 
-  /** Leaves the tables as a process does that is killed while it creates them. */
+  /** Leaves the schema in the state of a process that was killed while it created the tables. */
   abstract void interruptedInstallation();
 
-  /** The statements of the first script up to its middle. */
-  static List<String> halfOfTheScript(Dialect dialect) {
+  /** Returns the first half of the statements of the first migration script. */
+  static List<String> firstHalfOfScript(Dialect dialect) {
     String sql = Script.of(dialect.database()).get(0).sql(Prefix.DEFAULT, true);
     List<String> statements = Arrays.asList(sql.split(";\\s*\n"));
     return statements.subList(0, statements.size() / 2);
   }
 
-  // the next version
+  // Upgrading to the next version
 
   private Schema withNextScript(String sql) {
     return schema.scripts(
@@ -126,15 +132,18 @@ abstract class SchemaSuite {
         });
   }
 
-  /** Adds a column, if it is not there yet. */
-  String nickname() {
+  /** Returns a script that adds the column {@code nickname} if it does not exist. */
+  String addNicknameScript() {
     return "ALTER TABLE ${prefix}user ADD COLUMN IF NOT EXISTS nickname VARCHAR(20);\n";
   }
 
-  /** A version that only adds something has a negative number. */
+  /**
+   * Returns the schema with one more migration. A negative {@code sign} marks the migration as
+   * additive, so that older processes can keep running.
+   */
   private Schema withNextVersion(int sign) {
     return withNextScript(
-        nickname()
+        addNicknameScript()
             + """
         INSERT INTO ${prefix}schema_version (version, installed_at)
         SELECT %d, CURRENT_TIMESTAMP
@@ -150,7 +159,7 @@ abstract class SchemaSuite {
   @Test
   void olderTablesAreUpgraded() {
     schema.createIfMissing();
-    User ada = useTables(dataSource, "ordering_");
+    User ada = assertTablesUsable(dataSource, "ordering_");
     Schema next = withNextVersion();
     assertThatThrownBy(next::check)
         .isInstanceOf(SchemaException.class)
@@ -160,7 +169,7 @@ abstract class SchemaSuite {
     next.createIfMissing();
     next.migrate();
     next.check();
-    assertThat(versions(dataSource)).isEqualTo(upTo(NEWEST + 1));
+    assertThat(versions(dataSource)).isEqualTo(versionsUpTo(NEWEST + 1));
     assertThat(query(dataSource, "SELECT nickname FROM ordering_user")).hasSize(1);
     assertThat(query(dataSource, "SELECT id FROM ordering_user"))
         .containsExactly(Long.toString(ada.id().value()));
@@ -173,23 +182,25 @@ abstract class SchemaSuite {
         .build();
   }
 
-  /** A process of this version goes on, and can be started again. */
+  /**
+   * A process of this version keeps running during the upgrade, and can be restarted afterwards.
+   */
   @Test
-  void whatANewerVersionOnlyAddsIsNoObstacle() {
+  void additiveUpgradeLeavesThisVersionRunning() {
     schema.createIfMissing();
     try (OrderingEngine running = openEngine()) {
       running.users().register(NewUser.named("Bo")).orElseThrow();
       withNextVersion(-1).createIfMissing();
       running.users().register(NewUser.named("Cy")).orElseThrow();
     }
-    assertThat(versions(dataSource)).isEqualTo(upTo(NEWEST + 1));
+    assertThat(versions(dataSource)).isEqualTo(versionsUpTo(NEWEST + 1));
     schema.createIfMissing();
     schema.check();
     schema.validate();
-    useTables(dataSource, "ordering_");
+    assertTablesUsable(dataSource, "ordering_");
   }
 
-  /** The end of a script that takes away what this version needs. */
+  /** The last statements of an incompatible migration. They block all commits of older versions. */
   private static final String STOP_OLDER =
       """
       DELETE FROM ${prefix}commit_marker WHERE version <= %d;
@@ -199,7 +210,7 @@ abstract class SchemaSuite {
       """;
 
   @Test
-  void aVersionThatMustStopChangesNothingMore() {
+  void incompatibleUpgradeBlocksCommitsOfThisVersion() {
     schema.createIfMissing();
     try (OrderingEngine running = openEngine()) {
       running.users().register(NewUser.named("Bo")).orElseThrow();
@@ -225,9 +236,12 @@ abstract class SchemaSuite {
         .containsExactly(String.valueOf(NEWEST));
   }
 
-  /** The first release of version 6 writes 5, and must survive the rolling upgrade to version 7. */
+  /**
+   * The first release with schema version 6 writes commit markers with version 5, and must survive
+   * the rolling upgrade to version 7.
+   */
   @Test
-  void markersOfVersionFiveAreKeptAndAcceptedUpToVersionSeven() {
+  void version5CommitMarkersStayValidUpToVersion7() {
     String insert =
         "INSERT INTO ordering_commit_marker (id, transaction_number, used_at, version)"
             + " VALUES (%s, 0, CURRENT_TIMESTAMP, 5)";
@@ -239,25 +253,25 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void anEmptySchemaGetsAllVersions() {
+  void emptySchemaReceivesAllMigrations() {
     withNextVersion().createIfMissing();
-    assertThat(versions(dataSource)).isEqualTo(upTo(NEWEST + 1));
+    assertThat(versions(dataSource)).isEqualTo(versionsUpTo(NEWEST + 1));
   }
 
   @Test
-  void aMigrationThatFailsLeavesTheTablesInUse() {
+  void failedMigrationLeavesTablesUsable() {
     schema.createIfMissing();
-    User ada = useTables(dataSource, "ordering_");
+    User ada = assertTablesUsable(dataSource, "ordering_");
     assertThatThrownBy(withNextScript(BROKEN)::migrate)
         .isInstanceOf(DatabaseException.class)
         .hasMessageContaining("NOT");
-    assertThat(versions(dataSource)).isEqualTo(upTo(NEWEST));
-    assertThat(useTables(dataSource, "ordering_")).isEqualTo(ada);
+    assertThat(versions(dataSource)).isEqualTo(versionsUpTo(NEWEST));
+    assertThat(assertTablesUsable(dataSource, "ordering_")).isEqualTo(ada);
     withNextVersion().migrate();
-    assertThat(versions(dataSource)).isEqualTo(upTo(NEWEST + 1));
+    assertThat(versions(dataSource)).isEqualTo(versionsUpTo(NEWEST + 1));
   }
 
-  // what is missing or different
+  // Validation
 
   @ParameterizedTest
   @CsvSource(
@@ -279,7 +293,7 @@ abstract class SchemaSuite {
             + " | balance: check balance_balance_check is missing; it should be balance >= 0",
         "DROP TABLE ordering_stock_adjustment | stock_adjustment: the table is missing",
       })
-  void whatIsMissingOrDifferentIsNamed(String change, String difference) {
+  void validateReportsEachKindOfDifference(String change, String difference) {
     schema.createIfMissing();
     change(change);
     List<String> differences = differences();
@@ -288,16 +302,16 @@ abstract class SchemaSuite {
   }
 
   private void change(String... statements) {
-    execute(dataSource, Stream.of(statements).map(this::ownWords).toArray(String[]::new));
+    execute(dataSource, Stream.of(statements).map(this::toDialect).toArray(String[]::new));
   }
 
-  /** Translates a change of a table to the database's dialect. */
-  String ownWords(String change) {
+  /** Translates a DDL statement from standard SQL to the database's dialect. */
+  String toDialect(String change) {
     return change;
   }
 
   @Test
-  void aForeignKeyThatIsMissingIsNamed() {
+  void validateReportsMissingForeignKey() {
     schema.createIfMissing();
     execute(
         dataSource,
@@ -310,16 +324,16 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void foreignKeysAreTheHostsChoice() {
+  void foreignKeysAreOptional() {
     Schema without = schema.withoutForeignKeys();
     without.createIfMissing();
     without.validate();
-    useTables(dataSource, "ordering_");
+    assertTablesUsable(dataSource, "ordering_");
     assertThat(differences()).isNotEmpty().anyMatch(missing -> missing.contains("foreign key"));
   }
 
   @Test
-  void aCheckThatIsWeakerIsNamed() {
+  void validateReportsChangedCheckConstraint() {
     schema.createIfMissing();
     execute(
         dataSource,
@@ -333,7 +347,7 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void everythingThatIsMissingIsNamedAtOnce() {
+  void validateReportsAllDifferencesAtOnce() {
     schema.createIfMissing();
     change(
         "DROP TABLE ordering_stock_adjustment",
@@ -349,7 +363,7 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void whatTheHostAddsIsNoDifference() {
+  void validateIgnoresObjectsAddedByApplication() {
     schema.createIfMissing();
     execute(
         dataSource,
@@ -360,10 +374,10 @@ abstract class SchemaSuite {
         "CREATE INDEX my_index ON ordering_user (nickname)",
         "CREATE TABLE ordering_own (id BIGINT PRIMARY KEY, user_id BIGINT REFERENCES ordering_user"
             + " (id))",
-        // If names were used as patterns, order_item would match this table.
+        // The name order_item would match this table if it were used as a LIKE pattern.
         "CREATE TABLE ordering_orderxitem (id VARCHAR(5), order_id VARCHAR(5))");
     schema.validate();
-    useTables(dataSource, "ordering_");
+    assertTablesUsable(dataSource, "ordering_");
   }
 
   private List<String> differences() {
@@ -375,9 +389,12 @@ abstract class SchemaSuite {
     }
   }
 
-  // the model
+  // The data model
 
-  /** The model's tables and columns; ? is for those that may be empty, code for short varchars. */
+  /**
+   * The tables and columns of the data model. A question mark denotes a nullable column, and {@code
+   * code} a short varchar.
+   */
   private static final List<String> MODEL =
       List.of(
           "user: id bigint, name varchar, email varchar?, created_at datetime, modified_at"
@@ -402,7 +419,7 @@ abstract class SchemaSuite {
           "payment: id bigint, order_id bigint, status code, amount bigint, paid_at datetime?,"
               + " created_at datetime, modified_at datetime");
 
-  /** The foreign keys of the model. */
+  /** The foreign keys and unique indexes of the data model. */
   private static final List<String> REFERENCES =
       List.of(
           "balance: foreign key user_id = to user.id",
@@ -421,7 +438,7 @@ abstract class SchemaSuite {
           "issued_coupon: index (user_id, coupon_id) = unique");
 
   @Test
-  void theModelIsThereColumnForColumn() {
+  void tablesContainEveryColumnOfDataModel() {
     schema.createIfMissing();
     Set<String> expected = new TreeSet<>(REFERENCES);
     for (String table : MODEL) {
@@ -440,10 +457,12 @@ abstract class SchemaSuite {
     return typeName(name) + (type.endsWith("?") ? "" : " not null");
   }
 
-  /** What the database calls a bigint, a varchar, a short varchar, a datetime of the model. */
+  /**
+   * Returns the database's name for a type of the data model: bigint, varchar, code or datetime.
+   */
   abstract String typeName(String type);
 
-  // prefixes and schemas
+  // Prefixes and schemas
 
   @ParameterizedTest
   @NullSource
@@ -460,7 +479,7 @@ abstract class SchemaSuite {
         "täble_",
         "abcdefghijklmnopqrstuvwxy"
       })
-  void aBadPrefixIsRefused(String prefix) {
+  void invalidPrefixIsRejected(String prefix) {
     assertThatThrownBy(() -> schema.tablePrefix(prefix))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("tablePrefix must be")
@@ -471,28 +490,28 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void twoPrefixesLiveSideBySide() {
+  void tablesWithDifferentPrefixesAreIndependent() {
     schema.tablePrefix("a_").createIfMissing();
     schema.tablePrefix("a_b_").createIfMissing();
-    useTables(dataSource, "a_");
+    assertTablesUsable(dataSource, "a_");
     assertThat(query(dataSource, "SELECT COUNT(*) FROM a_b_user")).containsExactly("0");
-    useTables(dataSource, "a_b_");
+    assertTablesUsable(dataSource, "a_b_");
     schema.tablePrefix("a_").validate();
     schema.tablePrefix("a_b_").validate();
   }
 
   @Test
-  void aPrefixIsNoPattern() {
+  void underscoreInPrefixIsNotAWildcard() {
     schema.tablePrefix("axb").createIfMissing();
     assertThatThrownBy(() -> store(dataSource, "a_b"))
         .isInstanceOf(SchemaException.class)
         .hasMessageContaining("no tables with the prefix a_b:");
     schema.tablePrefix("a_b").createIfMissing();
-    useTables(dataSource, "a_b");
+    assertTablesUsable(dataSource, "a_b");
   }
 
   @Test
-  void tablesOfAnotherSchemaAreNotTakenForOurs() {
+  void tablesInAnotherSchemaAreIgnored() {
     DataSource sibling = siblingOf(dataSource);
     Schema.in(sibling).createIfMissing();
     assertThatThrownBy(() -> store(dataSource, "ordering_"))
@@ -501,7 +520,7 @@ abstract class SchemaSuite {
     schema.createIfMissing();
     execute(sibling, "ALTER TABLE ordering_user DROP COLUMN email");
     schema.validate();
-    useTables(dataSource, "ordering_");
+    assertTablesUsable(dataSource, "ordering_");
     assertThat(query(sibling, "SELECT COUNT(*) FROM ordering_user")).containsExactly("0");
   }
 }

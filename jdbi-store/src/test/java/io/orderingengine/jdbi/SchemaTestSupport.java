@@ -26,8 +26,8 @@ public final class SchemaTestSupport {
     return JdbiStore.of(dataSource).tablePrefix(prefix).build();
   }
 
-  /** Registers a user, and finds it again. */
-  public static User useTables(DataSource dataSource, String prefix) {
+  /** Asserts that a user can be registered and read back, and returns that user. */
+  public static User assertTablesUsable(DataSource dataSource, String prefix) {
     try (OrderingEngine engine =
         OrderingEngine.builder().store(store(dataSource, prefix)).build()) {
       User user = engine.users().register(NewUser.named("Ada").externalId("u-17")).orElseThrow();
@@ -36,8 +36,8 @@ public final class SchemaTestSupport {
     }
   }
 
-  /** The versions that the tables have had, if they are of this one. */
-  public static List<String> upTo(int version) {
+  /** Returns the version numbers from 1 to {@code version}, as {@link #versions} returns them. */
+  public static List<String> versionsUpTo(int version) {
     return IntStream.rangeClosed(1, version).mapToObj(String::valueOf).toList();
   }
 

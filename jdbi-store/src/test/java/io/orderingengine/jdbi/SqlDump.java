@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
-/** The tables of a store as an SQL script, with the statements that create them. */
+/** Writes a store's tables and rows as an SQL script, and loads such scripts. */
 public final class SqlDump {
   private static final String END = ";\n";
   private static final String IDS = Prefix.DEFAULT.table("id_block");
@@ -61,7 +61,7 @@ public final class SqlDump {
 
   private static String literal(ResultSet row, int column) throws SQLException {
     if (row.getMetaData().getColumnName(column).endsWith("_check")) {
-      return "DEFAULT"; // MySQL calculates it
+      return "DEFAULT"; // a generated column on MySQL
     }
     Object value = row.getObject(column);
     return value == null || value instanceof Number || value instanceof Boolean

@@ -13,8 +13,8 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 
 /**
- * The catalog files describe the tables that the scripts create. To write them anew after a change
- * of the scripts, run this test with {@code -Dcatalog.accept}.
+ * Tests that the catalog files describe the tables that the migration scripts create. To regenerate
+ * the files after changing a script, run this test with {@code -Dcatalog.accept}.
  */
 class TableCatalogTest {
   private static final Path FOLDER =
@@ -26,7 +26,7 @@ class TableCatalogTest {
     DatabaseKind.MARIADB,
     DatabaseKind.MYSQL
   })
-  void isAsTheScriptsCreateIt(DatabaseKind kind) throws IOException, SQLException {
+  void catalogFileMatchesCreatedTables(DatabaseKind kind) throws IOException, SQLException {
     DataSource dataSource = kind.newDatabase();
     Schema.in(dataSource).createIfMissing();
     try (Connection connection = dataSource.getConnection()) {

@@ -30,13 +30,16 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 
-/** A test cleaner has emptied the table of versions, with or without the other tables. */
+/**
+ * Tests recovery after an application's test cleanup has emptied the schema version table, with or
+ * without the other tables.
+ */
 @Tag("everything")
 class TruncatedTablesTest {
   private static final String VERSIONS = "SELECT version FROM ordering_schema_version ORDER BY 1";
-  private static final String FORGET = "DELETE FROM ordering_schema_version";
+  private static final String DELETE_VERSIONS = "DELETE FROM ordering_schema_version";
 
-  /** Truncates all tables and restarts their counters, as the usual cleaners do. */
+  /** Truncates all tables and restarts their identity columns, as common database cleaners do. */
   private static void truncate(DatabaseKind kind, DataSource database) {
     List<String> tables =
         Stream.concat(
@@ -72,7 +75,7 @@ class TruncatedTablesTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void nextContextStartsAndSellsBesideARunningEngine(DatabaseKind kind) {
+  void newAndRunningEnginesSellAfterTruncation(DatabaseKind kind) {
     try (var pool = TestDatabase.pool(kind.newDatabase())) {
       Schema schema = Schema.in(pool);
       schema.createIfMissing();
@@ -98,24 +101,25 @@ class TruncatedTablesTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void eachVersionIsRecognizedByItsColumns(DatabaseKind kind) {
+  void schemaVersionIsInferredFromColumns(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     for (int version = 1; version <= NEWEST; version++) {
       OlderSchemaFixture.create(Schema.in(database), version);
       List<String> versions = query(database, VERSIONS);
       execute(
           database,
-          FORGET,
+          DELETE_VERSIONS,
           "ALTER TABLE ordering_user ADD COLUMN mine" + version + " INT",
           "INSERT INTO ordering_user (id, name, created_at, modified_at)"
               + " VALUES (%s, 'Ada', CURRENT_TIMESTAMP, CURRENT_TIMESTAMP)".formatted(version));
-      assertThatThrownBy(() -> Schema.in(database).scripts(TruncatedTablesTest::andNext).check())
+      assertThatThrownBy(
+              () -> Schema.in(database).scripts(TruncatedTablesTest::withNextScript).check())
           .hasMessageContaining("have version " + version + ",");
       assertThat(query(database, VERSIONS)).isEqualTo(versions);
     }
   }
 
-  private static List<Script> andNext(Database database) {
+  private static List<Script> withNextScript(Database database) {
     var next =
         new Script(NEWEST + 1, "next.sql", "ALTER TABLE ${prefix}user ADD COLUMN nickname INT;");
     return Stream.concat(Script.of(database).stream(), Stream.of(next)).toList();
@@ -127,28 +131,29 @@ class TruncatedTablesTest {
     Schema.in(database).createIfMissing();
     SampleShopData.run(database);
     String rows = SqlDump.of(database);
-    for (String loss : List.of(FORGET, "DROP TABLE ordering_schema_version")) {
+    for (String loss : List.of(DELETE_VERSIONS, "DROP TABLE ordering_schema_version")) {
       execute(database, loss);
       Schema.in(database).createIfMissing();
       assertThat(SqlDump.of(database)).isEqualTo(rows);
-      assertThat(SchemaTestSupport.versions(database)).isEqualTo(SchemaTestSupport.upTo(NEWEST));
+      assertThat(SchemaTestSupport.versions(database))
+          .isEqualTo(SchemaTestSupport.versionsUpTo(NEWEST));
     }
   }
 
   @OnEachDatabase({H2, POSTGRESQL})
-  void olderPaymentsAreConverted(DatabaseKind kind) {
+  void version4PaymentsAreStillConverted(DatabaseKind kind) {
     DataSource database = OlderSchemaFixture.empty(kind, 4);
     OlderSchemaFixture.fill(database, 100);
-    execute(database, FORGET);
+    execute(database, DELETE_VERSIONS);
     Schema.in(database).migrate();
     assertThat(query(database, "SELECT id FROM ordering_outside_payment")).hasSize(100);
   }
 
   @OnEachDatabase({H2, POSTGRESQL})
-  void dataOfAnUnknownVersionIsRefused(DatabaseKind kind) {
+  void unrecognizedSchemaVersionIsRejected(DatabaseKind kind) {
     DataSource database = OlderSchemaFixture.empty(kind, NEWEST);
-    SchemaTestSupport.useTables(database, "ordering_");
-    execute(database, FORGET, "ALTER TABLE ordering_order DROP COLUMN kept_amount");
+    SchemaTestSupport.assertTablesUsable(database, "ordering_");
+    execute(database, DELETE_VERSIONS, "ALTER TABLE ordering_order DROP COLUMN kept_amount");
     TableCatalog before = SchemaTestSupport.catalog(database);
     assertThatThrownBy(Schema.in(database)::migrate)
         .isInstanceOf(SchemaException.class)

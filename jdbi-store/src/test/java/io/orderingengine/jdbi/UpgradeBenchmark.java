@@ -10,8 +10,8 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Prints how long the upgrade of a version 4 shop takes, for each size in {@code upgrade.orders}.
- * See docs/upgrades.md for the command.
+ * Prints how long the upgrade of a version 4 shop takes, for each order count in the {@code
+ * upgrade.orders} property. See docs/performance.md for the command.
  */
 @EnabledIfSystemProperty(named = "upgrade.orders", matches = ".+")
 class UpgradeBenchmark {
@@ -21,7 +21,7 @@ class UpgradeBenchmark {
     DatabaseKind.MARIADB,
     DatabaseKind.MYSQL
   })
-  void upgrade(DatabaseKind kind) {
+  void measureUpgrade(DatabaseKind kind) {
     for (String size : System.getProperty("upgrade.orders").split(",", -1)) {
       long start = System.nanoTime();
       DataSource database = OlderSchemaFixture.empty(kind, 4);

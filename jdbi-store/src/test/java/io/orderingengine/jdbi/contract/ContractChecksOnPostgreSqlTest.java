@@ -6,7 +6,7 @@ import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
-/** The checks of the contract, with a database server. */
+/** Runs {@link ContractChecksSuite} on PostgreSQL. */
 @Tag("soak")
 class ContractChecksOnPostgreSqlTest extends ContractChecksSuite {
   private static final TestDatabase.Supply DATABASES = PostgreSqlServer.NEWEST.supply();

@@ -4,7 +4,7 @@ import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import org.junit.jupiter.api.Tag;
 
-/** The store contract on H2 in memory with its default settings, as Spring Boot opens it. */
+/** Runs the store contract on in-memory H2 with default settings, as Spring Boot configures it. */
 @Tag("soak")
 class H2DefaultSettingsContractTest extends H2InMemoryContractTest {
   @Override

@@ -5,12 +5,12 @@ import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import org.junit.jupiter.api.Tag;
 
-/** The store contract on H2 in a file. */
+/** Runs the store contract on a file-based H2 database. */
 @Tag("soak")
 class H2FileContractTest extends StoreContractSuite {
   @Override
   protected StoreFixture newFixture() {
-    return H2Databases.IN_A_FILE.take();
+    return H2Databases.IN_FILE.take();
   }
 
   @Override

@@ -6,7 +6,9 @@ import io.orderingengine.jdbi.fixture.H2Databases;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The store contract on H2 in memory, with the lock timeout that the documents recommend. */
+/**
+ * Runs the store contract on in-memory H2, with the lock timeout that the documentation recommends.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class H2InMemoryContractTest extends StoreContractSuite {
   @Override

@@ -4,7 +4,7 @@ import io.orderingengine.jdbi.fixture.MySqlServer;
 import io.orderingengine.jdbi.fixture.RequiresMySql;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 
-/** Reads and commits in a host's transactions on MySQL. */
+/** Runs {@link JoinedCommitsSuite} on MySQL. */
 @RequiresMySql
 class JoinedCommitsOnMySqlTest extends JoinedCommitsSuite {
   private static final TestDatabase.Supply DATABASES = MySqlServer.supply();

@@ -3,7 +3,7 @@ package io.orderingengine.jdbi.contract;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 
-/** Reads and commits in a host's transactions on PostgreSQL. */
+/** Runs {@link JoinedCommitsSuite} on PostgreSQL. */
 class JoinedCommitsOnPostgreSqlTest extends JoinedCommitsSuite {
   private static final TestDatabase.Supply DATABASES = PostgreSqlServer.NEWEST.supply();
 

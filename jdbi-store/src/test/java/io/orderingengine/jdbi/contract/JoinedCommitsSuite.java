@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 /**
- * The parts of the store contract that test reads and commits in a host's transactions. The other
- * parts send the same statements, or queries that do not join; {@link JoinedContractSuite} runs all
- * parts.
+ * Runs the read and commit tests of the store contract inside the application's transactions. The
+ * rest of the contract sends the same statements, or queries that do not join a transaction. {@link
+ * JoinedContractSuite} runs all parts.
  */
 @Tag("everything")
 abstract class JoinedCommitsSuite {
@@ -30,7 +30,7 @@ abstract class JoinedCommitsSuite {
   class Commits extends CommitContract {
     @Override
     protected StoreFixture newFixture() {
-      return databases.take().hosted();
+      return databases.take().joined();
     }
   }
 
@@ -38,7 +38,7 @@ abstract class JoinedCommitsSuite {
   class Guards extends GuardsContract {
     @Override
     protected StoreFixture newFixture() {
-      return databases.take().hosted();
+      return databases.take().joined();
     }
   }
 
@@ -46,7 +46,7 @@ abstract class JoinedCommitsSuite {
   class Checkouts extends CheckoutContract {
     @Override
     protected StoreFixture newFixture() {
-      return databases.take().hosted();
+      return databases.take().joined();
     }
   }
 
@@ -54,7 +54,7 @@ abstract class JoinedCommitsSuite {
   class Parcels extends ParcelsContract {
     @Override
     protected StoreFixture newFixture() {
-      return databases.take().hosted();
+      return databases.take().joined();
     }
   }
 
@@ -62,7 +62,7 @@ abstract class JoinedCommitsSuite {
   class Overtaken extends OvertakenContract {
     @Override
     protected StoreFixture newFixture() {
-      return databases.take().hosted();
+      return databases.take().joined();
     }
   }
 
@@ -70,7 +70,7 @@ abstract class JoinedCommitsSuite {
   class OvertakenMoney extends OvertakenMoneyContract {
     @Override
     protected StoreFixture newFixture() {
-      return databases.take().hosted();
+      return databases.take().joined();
     }
   }
 
@@ -78,7 +78,7 @@ abstract class JoinedCommitsSuite {
   class Racing extends RacesContract {
     @Override
     protected StoreFixture newFixture() {
-      return databases.take().hosted();
+      return databases.take().joined();
     }
 
     @Override
@@ -91,7 +91,7 @@ abstract class JoinedCommitsSuite {
   class AgainstTheModel extends ModelContract {
     @Override
     protected StoreFixture newFixture() {
-      return databases.take().hosted();
+      return databases.take().joined();
     }
 
     @Override

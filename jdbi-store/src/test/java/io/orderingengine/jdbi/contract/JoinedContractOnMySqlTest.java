@@ -5,7 +5,7 @@ import io.orderingengine.jdbi.fixture.RequiresMySql;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
-/** The store contract in a host's transactions on MySQL. */
+/** Runs the store contract inside the application's transactions on MySQL. */
 @RequiresMySql
 @Tag("soak")
 class JoinedContractOnMySqlTest extends JoinedContractSuite {

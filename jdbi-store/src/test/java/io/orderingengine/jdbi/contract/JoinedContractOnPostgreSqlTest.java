@@ -4,7 +4,7 @@ import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
-/** The store contract in a host's transactions on PostgreSQL. */
+/** Runs the store contract inside the application's transactions on PostgreSQL. */
 @Tag("soak")
 class JoinedContractOnPostgreSqlTest extends JoinedContractSuite {
   private static final TestDatabase.Supply DATABASES = PostgreSqlServer.NEWEST.supply();

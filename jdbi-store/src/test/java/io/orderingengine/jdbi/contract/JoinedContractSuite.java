@@ -6,8 +6,8 @@ import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
 /**
- * The store contract with commands that join transactions of the host. They run alone, never in
- * groups.
+ * Runs the store contract with commands that join the application's transactions. Such commands are
+ * never grouped.
  */
 @Tag("everything")
 abstract class JoinedContractSuite extends CommandContractSuite {
@@ -19,7 +19,7 @@ abstract class JoinedContractSuite extends CommandContractSuite {
 
   @Override
   protected StoreFixture newFixture() {
-    return databases.take().hosted();
+    return databases.take().joined();
   }
 
   @Override

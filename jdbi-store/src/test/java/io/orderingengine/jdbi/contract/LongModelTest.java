@@ -12,15 +12,15 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * More random sequences of calls on each database than the contract runs there. {@code
- * -Dmodel.sequences=N} sets how many.
+ * Compares each database with the reference model on more random call sequences than the store
+ * contract runs. {@code -Dmodel.sequences=N} sets the number of sequences.
  */
 @Tag("soak")
 class LongModelTest {
-  private abstract static class On extends ModelContract {
+  private abstract static class DatabaseModelContract extends ModelContract {
     private final Supplier<StoreFixture> databases;
 
-    On(Supplier<StoreFixture> databases) {
+    DatabaseModelContract(Supplier<StoreFixture> databases) {
       this.databases = databases;
     }
 
@@ -37,7 +37,7 @@ class LongModelTest {
 
   @Nested
   @Execution(ExecutionMode.CONCURRENT)
-  class H2InMemory extends On {
+  class H2InMemory extends DatabaseModelContract {
     H2InMemory() {
       super(H2Databases.IN_MEMORY::take);
     }
@@ -45,15 +45,15 @@ class LongModelTest {
 
   @Nested
   @Execution(ExecutionMode.CONCURRENT)
-  class H2InAFile extends On {
+  class H2InAFile extends DatabaseModelContract {
     H2InAFile() {
-      super(H2Databases.IN_A_FILE::take);
+      super(H2Databases.IN_FILE::take);
     }
   }
 
   @Nested
   @Execution(ExecutionMode.CONCURRENT)
-  class PostgreSql extends On {
+  class PostgreSql extends DatabaseModelContract {
     PostgreSql() {
       super(DatabaseKind.POSTGRESQL::take);
     }
@@ -61,7 +61,7 @@ class LongModelTest {
 
   @Nested
   @Execution(ExecutionMode.CONCURRENT)
-  class MariaDb extends On {
+  class MariaDb extends DatabaseModelContract {
     MariaDb() {
       super(DatabaseKind.MARIADB::take);
     }
@@ -70,7 +70,7 @@ class LongModelTest {
   @Nested
   @Execution(ExecutionMode.CONCURRENT)
   @RequiresMySql
-  class MySql extends On {
+  class MySql extends DatabaseModelContract {
     MySql() {
       super(DatabaseKind.MYSQL::take);
     }

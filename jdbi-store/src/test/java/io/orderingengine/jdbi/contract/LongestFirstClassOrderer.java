@@ -6,7 +6,10 @@ import org.junit.jupiter.api.ClassDescriptor;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.ClassOrdererContext;
 
-/** Starts the longest test classes first, so that none is left to run alone at the end. */
+/**
+ * Starts the longest test classes first, so that a parallel run does not end with one long class
+ * running alone.
+ */
 public final class LongestFirstClassOrderer implements ClassOrderer {
   @Override
   public void orderClasses(ClassOrdererContext context) {

@@ -6,7 +6,7 @@ import io.orderingengine.jdbi.fixture.MariaDbServer;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
-/** The store contract on MariaDB. */
+/** Runs the store contract on MariaDB. */
 @Tag("everything")
 class MariaDbContractTest extends StoreContractSuite {
   private static final TestDatabase.Supply DATABASES = MariaDbServer.NEWEST.supply();

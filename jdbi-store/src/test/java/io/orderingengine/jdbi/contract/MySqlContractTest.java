@@ -7,7 +7,7 @@ import io.orderingengine.jdbi.fixture.RequiresMySql;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
-/** The store contract on MySQL. */
+/** Runs the store contract on MySQL. */
 @RequiresMySql
 @Tag("everything")
 class MySqlContractTest extends StoreContractSuite {

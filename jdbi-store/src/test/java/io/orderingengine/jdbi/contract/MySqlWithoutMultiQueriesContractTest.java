@@ -4,12 +4,12 @@ import io.orderingengine.jdbi.fixture.MySqlServer;
 import io.orderingengine.jdbi.fixture.RequiresMySql;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 
-/** The store contract on MySQL, without several statements in one trip. */
+/** Runs the store contract on MySQL with {@code allowMultiQueries=false}. */
 @RequiresMySql
 class MySqlWithoutMultiQueriesContractTest extends ReducedContractSuite {
   MySqlWithoutMultiQueriesContractTest() {
     super(
         new TestDatabase.Supply(
-            MySqlServer.dataSource(MySqlServer.oneByOne(MySqlServer.newUrl()))));
+            MySqlServer.dataSource(MySqlServer.withoutMultiQueries(MySqlServer.newUrl()))));
   }
 }

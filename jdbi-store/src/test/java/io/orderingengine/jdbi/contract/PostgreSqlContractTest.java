@@ -7,7 +7,7 @@ import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The store contract on PostgreSQL. */
+/** Runs the store contract on PostgreSQL. */
 @Execution(ExecutionMode.CONCURRENT)
 class PostgreSqlContractTest extends StoreContractSuite {
   private static final TestDatabase.Supply DATABASES = PostgreSqlServer.NEWEST.supply();

@@ -8,7 +8,8 @@ import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
 /**
- * The contract for users on PostgreSQL with the locale C, whose only letters are those of ASCII.
+ * Runs the user tests of the store contract on PostgreSQL with the C locale, which treats only
+ * ASCII characters as letters.
  */
 @Tag("everything")
 class PostgreSqlLocaleCTest extends UsersContract {

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /**
- * The store contract on an older version, or with another way to send statements, with fewer
- * repetitions than on the newest version. Groups are tested only there, because they use the same
- * SQL as single commands.
+ * Runs a reduced store contract, for older database versions and alternative driver settings. It
+ * uses fewer repetitions, and omits the group commit tests because groups use the same SQL as
+ * single commands.
  */
 @Tag("soak")
 @TestInstance(Lifecycle.PER_CLASS)

@@ -40,9 +40,9 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * Tests the advisory lock on which joined checkouts of one option queue on PostgreSQL. The test's
- * transaction holds the option while three buyers wait for it. A long {@code deadlock_timeout}
- * keeps each buyer in its first wait.
+ * Tests the PostgreSQL advisory lock that queues joined checkouts of the same option. The test's
+ * transaction locks the option while three buyers wait for it. A long {@code deadlock_timeout}
+ * keeps each buyer in its first lock wait.
  */
 @Tag("everything")
 class AdvisoryLockQueueTest {
@@ -99,7 +99,9 @@ class AdvisoryLockQueueTest {
     assertThat(acceptedBuyers()).isEqualTo(BUYERS - 1);
   }
 
-  /** The head of the queue waits for this transaction, so joining the queue would be a deadlock. */
+  /**
+   * The first buyer in the queue waits for this transaction, so entering the queue would deadlock.
+   */
   @Test
   void transactionThatHoldsTheOptionBypassesTheQueue() throws Exception {
     open(red(BUYERS + 2));
@@ -115,11 +117,11 @@ class AdvisoryLockQueueTest {
   }
 
   @Test
-  void hostsLocksOnTheOptionsIdDoNotBlockTheQueue() throws Exception {
+  void applicationLocksOnOptionIdDoNotBlockQueue() throws Exception {
     open(red(BUYERS + 1));
     admin.useHandle(
-        host -> {
-          host.execute(
+        application -> {
+          application.execute(
               "SELECT pg_advisory_lock(%1$s), pg_advisory_lock(CAST(CAST('ordering_product_details' AS regclass) AS INTEGER), %1$s)"
                   .formatted(mug.value()));
           whileBuyersWait(connection -> connection);
@@ -128,7 +130,7 @@ class AdvisoryLockQueueTest {
   }
 
   @Test
-  void queuePassesDruidsWallFilter() throws Exception {
+  void queueWorksBehindDruidWallFilter() throws Exception {
     Schema.in(DatabaseKind.at(url)).migrate();
     var config = new WallConfig(PGWallProvider.DEFAULT_CONFIG_DIR);
     config.setStrictSyntaxCheck(false);
@@ -149,7 +151,7 @@ class AdvisoryLockQueueTest {
       engine =
           OrderingEngine.builder()
               .store(JdbiStore.of(DatabaseKind.at(url)).build())
-              .build(); // for the audit
+              .build(); // the audit needs an open data source
     }
   }
 
@@ -173,7 +175,10 @@ class AdvisoryLockQueueTest {
     assertThat(acceptedBuyers()).isEqualTo(BUYERS);
   }
 
-  /** Buys one unit, and runs the work in that transaction once all buyers are blocked. */
+  /**
+   * Buys one unit in a transaction, and runs the work in that transaction once all buyers are
+   * blocked.
+   */
   private void whileBuyersWait(TransactionFramework.Work<?> work) throws SQLException {
     transactions.run(
         (Connection connection) -> {

@@ -31,13 +31,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 /**
- * The drivers that Spring Boot brings, with each setting that changes what they send or read: the
- * same day in a shop must look the same.
+ * Runs {@link DataFidelityScenario} with the JDBC drivers of each supported Spring Boot version,
+ * and with each driver setting that changes how values are sent or read. All runs must give the
+ * same results.
  */
 @Tag("soak")
 @Execution(ExecutionMode.CONCURRENT)
 class DriverSettingsTest {
-  private static final List<String> BOOTS = List.of("3.4", "3.5", "4");
+  private static final List<String> BOOT_VERSIONS = List.of("3.4", "3.5", "4");
 
   private static final List<String> POSTGRESQL =
       List.of(
@@ -64,7 +65,10 @@ class DriverSettingsTest {
           "sessionVariables=sql_mode='ANSI,STRICT_TRANS_TABLES,NO_BACKSLASH_ESCAPES'",
           "sessionVariables=sql_mode='STRICT_TRANS_TABLES,PAD_CHAR_TO_FULL_LENGTH,TIME_ROUND_FRACTIONAL'");
 
-  /** Newer drivers refuse to open such a connection. */
+  /**
+   * Settings that only MariaDB drivers up to 3.5.8 accept. Newer drivers refuse to connect with
+   * them.
+   */
   private static final List<String> MARIADB_UNTIL_3_5_8 =
       List.of(
           "sessionVariables=character_set_results=latin1",
@@ -91,52 +95,56 @@ class DriverSettingsTest {
 
   private static final Map<String, Driver> DRIVERS = new ConcurrentHashMap<>();
 
-  static Stream<Arguments> all() {
+  static Stream<Arguments> supportedSettings() {
     return Stream.of(
-            each("postgresql", BOOTS, POSTGRESQL),
-            each("mariadb", BOOTS, MARIADB),
-            each("mariadb", List.of("3.4", "3.5"), MARIADB_UNTIL_3_5_8),
-            MySqlServer.isPresent() ? each("mysql", BOOTS, MYSQL) : Stream.<Arguments>of())
+            combinations("postgresql", BOOT_VERSIONS, POSTGRESQL),
+            combinations("mariadb", BOOT_VERSIONS, MARIADB),
+            combinations("mariadb", List.of("3.4", "3.5"), MARIADB_UNTIL_3_5_8),
+            MySqlServer.isPresent()
+                ? combinations("mysql", BOOT_VERSIONS, MYSQL)
+                : Stream.<Arguments>of())
         .flatMap(cases -> cases);
   }
 
-  private static Stream<Arguments> each(String database, List<String> boots, List<String> urls) {
-    return boots.stream()
+  private static Stream<Arguments> combinations(
+      String database, List<String> bootVersions, List<String> urls) {
+    return bootVersions.stream()
         .flatMap(boot -> urls.stream().map(settings -> Arguments.of(database, boot, settings)));
   }
 
-  /** Another day, on the newest driver and without settings. */
-  private static final class OnH2 {
-    static final List<String> DAY = day(H2Databases.inMemory());
+  /** Lazily computes the expected results on H2 with default settings. */
+  private static final class Expected {
+    static final List<String> RESULTS = runScenario(H2Databases.inMemory());
   }
 
   @ParameterizedTest(name = "{0} of Boot {1}: {2}")
-  @MethodSource("all")
-  void everyDayIsTheSame(String database, String boot, String settings) {
+  @MethodSource("supportedSettings")
+  void supportedSettingsGiveSameResultsAsH2(String database, String boot, String settings) {
     try (HikariDataSource pool = pool(database, boot, settings)) {
-      assertThat(day(pool)).isEqualTo(OnH2.DAY);
+      assertThat(runScenario(pool)).isEqualTo(Expected.RESULTS);
       Schema.in(pool).validate();
     }
   }
 
-  private static List<String> day(DataSource database) {
+  private static List<String> runScenario(DataSource database) {
     Schema.in(database).createIfMissing();
     return DataFidelityScenario.in(JdbiStore.of(database).build());
   }
 
-  static Stream<Arguments> refused() {
+  static Stream<Arguments> unsupportedSettingsAreRejected() {
     return Stream.of(
-            each("postgresql", BOOTS, List.of("prepareThreshold=-1")),
-            each("mariadb", BOOTS, List.of("sessionVariables=sql_select_limit=2")),
+            combinations("postgresql", BOOT_VERSIONS, List.of("prepareThreshold=-1")),
+            combinations("mariadb", BOOT_VERSIONS, List.of("sessionVariables=sql_select_limit=2")),
             MySqlServer.isPresent()
-                ? each("mysql", BOOTS, List.of("sessionVariables=sql_select_limit=2"))
+                ? combinations(
+                    "mysql", BOOT_VERSIONS, List.of("sessionVariables=sql_select_limit=2"))
                 : Stream.<Arguments>of())
         .flatMap(cases -> cases);
   }
 
   @ParameterizedTest(name = "{0} of Boot {1}: {2}")
   @MethodSource
-  void refused(String database, String boot, String settings) {
+  void unsupportedSettingsAreRejected(String database, String boot, String settings) {
     try (HikariDataSource pool = pool(database, boot, settings)) {
       assertThatThrownBy(() -> Schema.in(pool).createIfMissing())
           .isInstanceOf(IllegalStateException.class)
@@ -144,7 +152,7 @@ class DriverSettingsTest {
     }
   }
 
-  /** Connects to a new database. */
+  /** Returns a pool for a new database, using the driver of the given Spring Boot version. */
   private static HikariDataSource pool(String database, String boot, String settings) {
     String url =
         switch (database) {
@@ -159,11 +167,11 @@ class DriverSettingsTest {
     return pool;
   }
 
-  /** Loads a driver apart from the one on the class path. */
+  /** Loads a driver in its own class loader, isolated from the driver on the class path. */
   private static Driver driver(String name) {
     Path jar = Path.of("target", "databases", name + ".jar");
     try {
-      // Open as long as the JVM runs, as the driver on the class path is.
+      // The class loader is never closed, because the driver is used until the JVM exits.
       var loader =
           new URLClassLoader(
               new URL[] {jar.toRealPath().toUri().toURL()}, ClassLoader.getPlatformClassLoader());

@@ -20,8 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A commit on Galera must not count as successful because of the response to an earlier statement.
- * A single MariaDB server poses as a cluster, and runs another statement in place of one commit.
+ * Tests that a commit on Galera does not count as successful if it receives the response to an
+ * earlier statement. A single MariaDB server simulates the cluster, and a proxy replaces one commit
+ * with another statement.
  */
 @Tag("everything")
 class GaleraResponsesTest {
@@ -29,7 +30,7 @@ class GaleraResponsesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"DO 0", "SELECT 0"})
-  void commitWithAnotherStatementsResponseIsRetried(String otherStatement) {
+  void commitWithMismatchedResponseIsRetried(String otherStatement) {
     DataSource database = MariaDbServer.NEWEST.dataSource();
     String prefix = TestDatabase.newPrefix();
     Schema.in(database).tablePrefix(prefix).migrate();
@@ -54,7 +55,8 @@ class GaleraResponsesTest {
   }
 
   /**
-   * Returns a proxy that rewrites the SQL of its own calls, and of its connections and statements.
+   * Returns a proxy that applies {@link #rewrite} to SQL arguments. The connections and statements
+   * that it returns are proxied in the same way.
    */
   private <T> T rewriting(Class<T> type, Object target) {
     return type.cast(

@@ -8,7 +8,10 @@ import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Order;
 import java.time.Duration;
 
-/** A shop on an H2 file that tells what it sells, line by line, until it is killed. */
+/**
+ * The child process of {@link H2CrashTest}. It sells on an H2 file and prints each order's id until
+ * it is killed.
+ */
 final class H2CrashMain {
   private static final int CALLERS = 4;
 

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Acknowledged orders in an H2 file survive kill -9 of the process. Takes seconds, because it
- * starts a JVM three times.
+ * Tests that acknowledged orders in an H2 file survive {@code kill -9}. Takes several seconds,
+ * because it starts three JVMs.
  */
 @Tag("everything")
 class H2CrashTest {
@@ -35,18 +35,18 @@ class H2CrashTest {
   @TempDir Path folder;
 
   @Test
-  void whatWasAcknowledgedIsThere() throws Exception {
+  void acknowledgedOrdersSurviveCrash() throws Exception {
     String url = "async:" + folder.resolve("shop") + ";WRITE_DELAY=0";
     List<Long> acknowledged = new ArrayList<>();
     for (int round = 0; round < ROUNDS; round++) {
       acknowledged.addAll(sellUntilKilled(url));
       DataSource database = H2Databases.dataSource(url);
-      try (OrderingStore books = JdbiStore.of(database).build()) {
-        assertThat(MugShopFixture.orders(books))
+      try (OrderingStore verificationStore = JdbiStore.of(database).build()) {
+        assertThat(MugShopFixture.orders(verificationStore))
             .extracting(OrderRow::id)
-            .as("orders in the rows, and those acknowledged")
+            .as("stored orders")
             .containsAll(acknowledged);
-        Conservation.assertHolds(books);
+        Conservation.assertHolds(verificationStore);
       }
     }
     assertThat(acknowledged)
@@ -58,10 +58,10 @@ class H2CrashTest {
   private static List<Long> sellUntilKilled(String url) throws Exception {
     Process shop =
         ChildJvm.of(H2CrashMain.class, url).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    try (BufferedReader told =
+    try (BufferedReader output =
         new BufferedReader(new InputStreamReader(shop.getInputStream(), StandardCharsets.UTF_8))) {
       List<Long> sold = new ArrayList<>();
-      for (String line = told.readLine(); line != null; line = told.readLine()) {
+      for (String line = output.readLine(); line != null; line = output.readLine()) {
         Matcher matcher = SOLD.matcher(line);
         if (matcher.matches()) {
           sold.add(Long.valueOf(matcher.group(1)));

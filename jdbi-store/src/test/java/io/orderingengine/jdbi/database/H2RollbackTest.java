@@ -28,11 +28,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * On a file, H2 (2.3 to 2.5) may apply part of a rollback twice when another transaction commits at
- * the same moment. The second time overwrites a value that was changed and committed in between. So
- * rollbacks and commits must not overlap; here, many threads do one or the other. This takes some
- * seconds because the race is rare: without the write lock, a run of this length almost always
- * loses units.
+ * Tests the write lock's workaround for an H2 bug. In a file database, H2 2.3 to 2.5 may apply part
+ * of a rollback twice if another transaction commits at the same moment. The second application
+ * overwrites any value that was committed in between, so rollbacks and commits must not overlap.
+ *
+ * <p>The test runs many commits and rollbacks concurrently. It takes several seconds because the
+ * race is rare. Without the write lock, a run of this length almost always ends with wrong stock.
  */
 @Tag("everything")
 class H2RollbackTest {
@@ -41,16 +42,16 @@ class H2RollbackTest {
   private static final long STOCK = 1_000_000;
 
   @Test
-  void aRollbackUndoesNoCommitOfOthers() throws Exception {
-    TestDatabase database = H2Databases.IN_A_FILE.take();
+  void rollbackDoesNotUndoConcurrentCommits() throws Exception {
+    TestDatabase database = H2Databases.IN_FILE.take();
     OrderingStore store = database.open();
     List<Long> options = options(store);
     long[] taken = new long[options.size()];
     ExecutorService callers = Executors.newFixedThreadPool(CALLERS);
     List<Future<long[]>> calls = new ArrayList<>();
     for (int i = 0; i < CALLERS; i++) {
-      var chance = new SplittableRandom(i);
-      calls.add(callers.submit(() -> take(store, options, chance)));
+      var random = new SplittableRandom(i);
+      calls.add(callers.submit(() -> take(store, options, random)));
     }
     for (Future<long[]> call : calls) {
       long[] byOne = call.get();
@@ -78,36 +79,39 @@ class H2RollbackTest {
   }
 
   /**
-   * Runs one caller's transactions, and returns the units of each option that it took and
-   * committed.
+   * Runs one caller's transactions, and returns the number of units that they took from each
+   * option.
    */
-  private static long[] take(OrderingStore store, List<Long> options, SplittableRandom chance) {
+  private static long[] take(OrderingStore store, List<Long> options, SplittableRandom random) {
     long[] taken = new long[options.size()];
     for (int i = 0; i < TRANSACTIONS; i++) {
-      int option = chance.nextInt(options.size() - 1);
-      int fate = chance.nextInt(3);
+      int option = random.nextInt(options.size() - 1);
+      int variant = random.nextInt(3);
       try {
-        if (transaction(store, options.get(option), options.get(3), fate)) {
+        if (transaction(store, options.get(option), options.get(3), variant)) {
           taken[option]++;
         }
       } catch (StoreGuardException expected) {
-        // It was rolled back.
+        // The transaction was rolled back.
       }
     }
     return taken;
   }
 
-  /** Outcomes 0 and 1 take a unit; 2 is rejected at the last option, after its write. */
-  private static boolean transaction(OrderingStore store, long option, long last, int fate) {
+  /**
+   * Takes one unit of an option. If {@code variant} is 2, a guard on the last option fails after
+   * that write, which causes a rollback.
+   */
+  private static boolean transaction(OrderingStore store, long option, long last, int variant) {
     RowIds ids = RowIds.of(option, last);
     Rows rows = store.read(RowKeys.builder().rows(Table.PRODUCT_OPTIONS, ids).build());
     ProductOptionRow seen = rows.find(Table.PRODUCT_OPTIONS, option);
     ProductOptionRow other = rows.find(Table.PRODUCT_OPTIONS, last);
     Changes.Builder changes =
         Changes.builder().update(Table.PRODUCT_OPTIONS, seen, seen.plus(-1, Instant.now()));
-    if (fate == 2) {
-      ProductOptionRow dearer = other.withPrice(2, Instant.now());
-      changes.update(Table.PRODUCT_OPTIONS, dearer, dearer);
+    if (variant == 2) {
+      ProductOptionRow stale = other.withPrice(2, Instant.now());
+      changes.update(Table.PRODUCT_OPTIONS, stale, stale);
     }
     store.commit(changes.build());
     return true;

@@ -18,7 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** H2 databases opened with unsafe settings are rejected, with the URL to use instead. */
+/**
+ * Tests that H2 databases with unsafe settings are rejected, and that the error message suggests a
+ * safe URL.
+ */
 @Tag("soak")
 class H2SettingsTest {
   private static final String INTERRUPT = "interrupting one thread closes the file for all";
@@ -33,23 +36,23 @@ class H2SettingsTest {
         url.replace("FILE", file).replace("MEMORY", "mem:" + UUID.randomUUID()));
   }
 
-  private static void use(DataSource dataSource) {
+  private static void assertUsable(DataSource dataSource) {
     Schema.in(dataSource).createIfMissing();
-    SchemaTestSupport.useTables(dataSource, "ordering_");
+    SchemaTestSupport.assertTablesUsable(dataSource, "ordering_");
   }
 
   /**
-   * Both the schema and the store reject it with the same message, and the URL in that message
-   * works.
+   * Asserts that the schema and the store reject the database with the same message, and that the
+   * URL suggested in the message works.
    */
-  private static void assertRefused(DataSource dataSource, String reason) {
+  private static void assertRejected(DataSource dataSource, String reason) {
     Throwable refusal = catchThrowable(Schema.in(dataSource)::createIfMissing);
     assertThat(refusal).isInstanceOf(IllegalStateException.class).hasMessageContaining(reason);
     assertThat(catchThrowable(() -> SchemaTestSupport.store(dataSource, "ordering_")))
         .isInstanceOf(IllegalStateException.class)
         .hasMessage(refusal.getMessage());
     String url = refusal.getMessage().replaceFirst("(?s).*open it as jdbc:h2:", "");
-    use(H2Databases.dataSource(url));
+    assertUsable(H2Databases.dataSource(url));
   }
 
   @ParameterizedTest
@@ -67,14 +70,14 @@ class H2SettingsTest {
         "FILE with a space",
         "./target/h2/relative"
       })
-  void aPlainFile(String url) {
-    assertRefused(open(url), INTERRUPT);
+  void fileWithoutAsyncPrefixIsRejected(String url) {
+    assertRejected(open(url), INTERRUPT);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"FILE", "async:FILE", "async:FILE;WRITE_DELAY=1"})
-  void aFileThatIsWrittenLater(String url) {
-    assertRefused(open(url), CRASH);
+  void fileWithWriteDelayIsRejected(String url) {
+    assertRejected(open(url), CRASH);
   }
 
   @ParameterizedTest
@@ -91,8 +94,8 @@ class H2SettingsTest {
         "FILE;COLLATION=ENGLISH;IGNORECASE=TRUE | ignoring case (IGNORECASE=1); keys would"
             + " not",
       })
-  void keysThatAreNotComparedByteByByte(String url, String reason) {
-    assertRefused(open(url), reason);
+  void settingsThatChangeKeyComparisonAreRejected(String url, String reason) {
+    assertRejected(open(url), reason);
   }
 
   @ParameterizedTest
@@ -103,17 +106,17 @@ class H2SettingsTest {
         "file:async:FILE;WRITE_DELAY=0",
         "async:FILE;WRITE_DELAY=0;IGNORECASE=FALSE;COLLATION=OFF"
       })
-  void asItShouldBe(String url) {
-    use(open(url));
+  void safeSettingsAreAccepted(String url) {
+    assertUsable(open(url));
   }
 
   @Test
-  void behindAServer() throws SQLException {
+  void tcpServerIsAcceptedInMemoryButRejectedWithFile() throws SQLException {
     Server server = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
     try {
       String tcp = "tcp://localhost:" + server.getPort() + "/";
-      use(open(tcp + "MEMORY;DB_CLOSE_DELAY=-1"));
-      assertRefused(open(tcp + "async:FILE;WRITE_DELAY=0"), PROCESSES);
+      assertUsable(open(tcp + "MEMORY;DB_CLOSE_DELAY=-1"));
+      assertRejected(open(tcp + "async:FILE;WRITE_DELAY=0"), PROCESSES);
     } finally {
       server.stop();
     }

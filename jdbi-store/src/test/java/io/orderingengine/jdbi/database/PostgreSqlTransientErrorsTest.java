@@ -17,23 +17,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * PostgreSQL fails an update with an internal error if the row's last update is just being rolled
- * back, and foreign keys hold the row. That is a conflict that passes, so the engine tries again.
+ * Tests that the engine retries transient PostgreSQL errors. One such error is internal (XX000):
+ * PostgreSQL raises it for an update if the row's previous update is being rolled back while
+ * foreign keys lock the row.
  *
- * <p>Racing refunds of one order meet the error once in some thousand calls. Here a trigger raises
- * it for the first updates.
+ * <p>Concurrent refunds of one order hit that error once in several thousand calls. In this test, a
+ * trigger raises each error for the first two updates.
  */
 class PostgreSqlTransientErrorsTest {
   private static final int FAILURES = 2;
 
   private TestDatabase database;
-  private OrderingStore books;
+  private OrderingStore verificationStore;
   private MugShopFixture shop;
 
   private void open(String state) {
     database = DatabaseKind.POSTGRESQL.take();
-    books = database.open();
-    shop = new MugShopFixture(books, Duration.ofSeconds(10));
+    verificationStore = database.open();
+    shop = new MugShopFixture(verificationStore, Duration.ofSeconds(10));
     TestSql.execute(
         database.dataSource(),
         "CREATE SEQUENCE updates",
@@ -66,30 +67,30 @@ class PostgreSqlTransientErrorsTest {
     database.close();
   }
 
-  private void assertSoldAtTheThirdTry() {
+  private void assertSoldOnThirdAttempt() {
     assertThat(TestSql.query(database.dataSource(), "SELECT last_value FROM updates"))
         .isEqualTo(List.of(String.valueOf(FAILURES + 1)));
-    shop.assertSold(books, 1);
+    shop.assertSold(verificationStore, 1);
   }
 
-  /** The others come from a standby, and from a server that ends long transactions. */
+  /** A standby raises 0A000 and 25006. A server that ends long transactions raises 25P04. */
   @ParameterizedTest
   @ValueSource(strings = {"XX000", "0A000", "25006", "25P04"})
-  void aCheckoutIsTriedAgain(String state) {
+  void checkoutIsRetriedAfterTransientError(String state) {
     open(state);
     shop.buy().orElseThrow();
-    assertSoldAtTheThirdTry();
+    assertSoldOnThirdAttempt();
   }
 
   @Test
-  void aTransactionOfTheHostGoesOn() throws SQLException {
+  void joinedCheckoutIsRetriedAfterInternalError() throws SQLException {
     open("XX000");
-    TransactionFramework.Transactions host =
+    TransactionFramework.Transactions transactions =
         TransactionFramework.PLAIN_JDBC.over(database.dataSource());
-    OrderingStore joining = host.joining().tablePrefix(database.prefix()).build();
-    try (MugShopFixture joined = shop.startedAnew(joining)) {
-      host.run(connection -> joined.buy().orElseThrow());
+    OrderingStore joining = transactions.joining().tablePrefix(database.prefix()).build();
+    try (MugShopFixture joined = shop.restartedWith(joining)) {
+      transactions.run(connection -> joined.buy().orElseThrow());
     }
-    assertSoldAtTheThirdTry();
+    assertSoldOnThirdAttempt();
   }
 }

@@ -17,19 +17,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A server that has become read-only, as after a failover. */
+/** Tests a server that has become read-only, as after a failover. */
 @Isolated("it changes a setting of the server")
 @Tag("everything")
 class ReadOnlyServerTest {
-  /** The store does not have to check whether such a server has committed. */
+  /**
+   * A read-only server cannot have committed, so the store fails without checking the commit
+   * marker.
+   */
   @Test
   @RequiresMySql
-  void failsCommandsAtOnceAndAnswersQueries() {
+  void commandsFailButQueriesSucceed() {
     DataSource database = MySqlServer.newDatabase();
     Schema.in(database).createIfMissing();
     try (MugShopFixture shop =
             new MugShopFixture(JdbiStore.of(database).build(), Duration.ofSeconds(5));
-        OrderingStore books = JdbiStore.of(database).build()) {
+        OrderingStore verificationStore = JdbiStore.of(database).build()) {
       TestSql.execute(database, "SET GLOBAL super_read_only = ON");
       try {
         assertThatThrownBy(shop::buy).isInstanceOf(StoreUnavailableException.class);
@@ -38,7 +41,7 @@ class ReadOnlyServerTest {
         TestSql.execute(database, "SET GLOBAL super_read_only = OFF, GLOBAL read_only = OFF");
       }
       shop.assertSells();
-      shop.assertSold(books, 1);
+      shop.assertSold(verificationStore, 1);
     }
   }
 }

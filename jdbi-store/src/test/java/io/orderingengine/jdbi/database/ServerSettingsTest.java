@@ -35,7 +35,10 @@ import org.postgresql.ds.PGSimpleDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
-/** Servers and pools that would break the store's guarantees are rejected, or cause a warning. */
+/**
+ * Tests that servers and pools that would break the store's guarantees are rejected or cause a
+ * warning.
+ */
 @Tag("everything")
 class ServerSettingsTest {
   private static void execute(DataSource database, String sql) throws SQLException {
@@ -46,7 +49,7 @@ class ServerSettingsTest {
   }
 
   @Test
-  void aDatabaseThatCannotKeepEveryTextIsRefused() throws SQLException {
+  void nonUtf8DatabaseIsRejected() throws SQLException {
     execute(
         PostgreSqlServer.NEWEST.dataSource(),
         "CREATE DATABASE latin ENCODING 'LATIN1' LOCALE 'C' TEMPLATE template0");
@@ -59,7 +62,7 @@ class ServerSettingsTest {
   }
 
   @Test
-  void aPoolThatChoosesATenantByTheThreadIsRefused() {
+  void routingDataSourceIsRejected() {
     DataSource first = H2Databases.inMemory();
     Schema.in(first).createIfMissing();
     var routing =
@@ -80,7 +83,7 @@ class ServerSettingsTest {
   }
 
   @Test
-  void aPoolWithJtaTransactionsThatNobodyJoinsIsWarnedOf() throws SQLException {
+  void jtaPoolWithoutJoiningLogsWarning() throws SQLException {
     try (AgroalDataSource managed = AgroalJtaPools.on(DatabaseKind.H2);
         AgroalDataSource plain =
             AgroalJtaPools.on(DatabaseKind.H2, TransactionIntegration.none())) {
@@ -93,13 +96,13 @@ class ServerSettingsTest {
 
   @Test
   @RequiresMySql
-  void aUrlThatAllowsOneStatementAtATimeIsWarnedOf() {
+  void mySqlUrlWithoutMultiQueriesLogsWarning() {
     assertThat(warnings(DatabaseKind.MYSQL_ONE_BY_ONE.newDatabase(), "ordering_"))
         .anyMatch(warning -> warning.contains("allowMultiQueries=true"));
   }
 
   @Test
-  void theDriverOfMySqlOnMariaDbIsRefused() throws SQLException {
+  void mySqlDriverOnMariaDbIsRejected() throws SQLException {
     String url = ((MariaDbDataSource) MariaDbServer.NEWEST.newDatabase()).getUrl();
     var wrong = new MysqlDataSource();
     wrong.setUrl(url.replace("jdbc:mariadb:", "jdbc:mysql:"));
@@ -110,13 +113,13 @@ class ServerSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"26000", "42P05"})
-  void aPoolThatLosesPreparedStatementsIsNamed(String state) {
+  void lostPreparedStatementErrorMentionsPgBouncer(String state) {
     var lost = new SQLException("prepared statement \"S_1\" does not exist", state);
     assertThat(SqlErrorKind.exception(lost, new PostgreSql()))
         .hasMessageContainingAll(state, "PgBouncer", "prepareThreshold=0");
   }
 
-  /** What the store logs while it is built. */
+  /** Builds a store, and returns the warnings that it logs on the calling thread. */
   private static List<String> warnings(DataSource database, String prefix) {
     Schema.in(database).tablePrefix(prefix).createIfMissing();
     List<String> warnings = new ArrayList<>();
@@ -147,9 +150,9 @@ class ServerSettingsTest {
   }
 
   @Test
-  void aServerThatAnswersBeforeItHasWrittenIsWarnedOf() throws SQLException {
-    DataSource hasty = PostgreSqlServer.NEWEST.dataSource();
-    assertThat(warnings(hasty, TestDatabase.newPrefix()))
+  void nonDurableCommitSettingsLogWarning() throws SQLException {
+    DataSource nonDurable = PostgreSqlServer.NEWEST.dataSource();
+    assertThat(warnings(nonDurable, TestDatabase.newPrefix()))
         .hasSize(1)
         .allMatch(warning -> warning.contains("synchronous_commit to on"));
     assertThat(warnings(MariaDbServer.NEWEST.newDatabase(), "ordering_"))

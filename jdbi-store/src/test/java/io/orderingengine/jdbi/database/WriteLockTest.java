@@ -23,21 +23,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * On an H2 file, one transaction writes and ends at a time, even if two have no row in common and
- * belong to two stores. On other databases they do not wait for each other. {@link H2CrashTest}
- * shows why.
+ * Tests the write lock. In an H2 file, only one transaction at a time may write and commit, even if
+ * the transactions share no row and belong to different stores. Other databases need no such lock.
+ * {@link H2RollbackTest} explains the reason for it.
  */
 @Tag("everything")
 class WriteLockTest {
-  private static final int A_MOMENT_MILLIS = 250;
-  private static final int PATIENCE_SECONDS = 20;
+  private static final int SHORT_PAUSE_MILLIS = 250;
+  private static final int TIMEOUT_SECONDS = 20;
 
   private final AtomicBoolean armed = new AtomicBoolean();
   private final CountDownLatch written = new CountDownLatch(1);
-  private final CountDownLatch over = new CountDownLatch(1);
-  private final CompletableFuture<Boolean> overInTime = new CompletableFuture<>();
+  private final CountDownLatch secondCommitted = new CountDownLatch(1);
+  private final CompletableFuture<Boolean> secondCommittedInTime = new CompletableFuture<>();
 
-  private volatile int mostMillis;
+  private volatile int pauseMillis;
 
   @TempDir Path folder;
 
@@ -46,33 +46,35 @@ class WriteLockTest {
   }
 
   /**
-   * Whether another order is committed while the first is between its writes and its end, where it
-   * waits for that.
+   * Pauses one checkout between its writes and its COMMIT for up to {@code millis}, and returns
+   * whether a second checkout commits during that pause.
    */
-  private boolean writesSideBySide(DataSource database, int millis) throws Exception {
-    mostMillis = millis;
+  private boolean commitsOverlap(DataSource database, int millis) throws Exception {
+    pauseMillis = millis;
     Schema.in(database).createIfMissing();
     try (MugShopFixture one = shop(JdbcProxy.statements(database, this::execute));
         MugShopFixture other = shop(database)) {
       armed.set(true);
       CompletableFuture<Outcome<Order>> first = CompletableFuture.supplyAsync(one::buy);
-      assertThat(comes(written, PATIENCE_SECONDS * 1_000)).as("the first's writes").isTrue();
+      assertThat(await(written, TIMEOUT_SECONDS * 1_000))
+          .as("the first checkout has written")
+          .isTrue();
       other.buy().orElseThrow();
-      over.countDown();
-      assertThat(first.get(PATIENCE_SECONDS, TimeUnit.SECONDS).isAccepted()).isTrue();
-      return overInTime.join();
+      secondCommitted.countDown();
+      assertThat(first.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).isAccepted()).isTrue();
+      return secondCommittedInTime.join();
     }
   }
 
   private Object execute(String sql, Callable<Object> proceed) throws Exception {
     if (sql.equals("COMMIT") && armed.compareAndSet(true, false)) {
       written.countDown();
-      overInTime.complete(comes(over, mostMillis));
+      secondCommittedInTime.complete(await(secondCommitted, pauseMillis));
     }
     return proceed.call();
   }
 
-  private static boolean comes(CountDownLatch latch, int millis) {
+  private static boolean await(CountDownLatch latch, int millis) {
     try {
       return latch.await(millis, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
@@ -81,16 +83,16 @@ class WriteLockTest {
   }
 
   @Test
-  void oneAfterTheOtherOnAFile() throws Exception {
+  void commitsAreSerializedInH2File() throws Exception {
     DataSource database =
         H2Databases.dataSource("async:" + folder.resolve("shop") + ";WRITE_DELAY=0");
     try (var pool = TestDatabase.pool(database)) {
-      assertThat(writesSideBySide(pool, A_MOMENT_MILLIS)).isFalse();
+      assertThat(commitsOverlap(pool, SHORT_PAUSE_MILLIS)).isFalse();
     }
   }
 
   @Test
-  void sideBySideInMemory() throws Exception {
-    assertThat(writesSideBySide(H2Databases.inMemory(), PATIENCE_SECONDS * 1_000)).isTrue();
+  void commitsOverlapInMemory() throws Exception {
+    assertThat(commitsOverlap(H2Databases.inMemory(), TIMEOUT_SECONDS * 1_000)).isTrue();
   }
 }

@@ -8,29 +8,29 @@ import java.util.concurrent.Callable;
 import java.util.function.ToLongFunction;
 
 /**
- * The result of a call in another process, as a line of text.
+ * The result of a call in a child process, which is passed to the test as one line of text.
  *
- * @param call the call's name, without spaces, which is the same in both processes if they share a
- *     key
- * @param detail an id, a reason, or a stack trace
+ * @param call the call's name, without spaces; calls with the same idempotency key have the same
+ *     name in both processes
+ * @param detail an id if the call was accepted, a rejection code, or a stack trace
  */
-record CallResult(String call, Answer answer, String detail) {
+record CallResult(String call, Status status, String detail) {
   private static final String NEW_LINE = " // ";
 
-  /** How a call can end. */
-  enum Answer {
+  /** The ways in which a call can end. */
+  enum Status {
     ACCEPTED,
-    REFUSED,
+    REJECTED,
     FAILED
   }
 
-  /** Makes the call, and records its result or exception. */
+  /** Makes the call, and returns its outcome or exception as a result. */
   static <T> CallResult of(String name, Callable<Outcome<T>> call, ToLongFunction<T> id) {
     try {
       return call.call()
           .fold(
-              value -> new CallResult(name, Answer.ACCEPTED, String.valueOf(id.applyAsLong(value))),
-              reason -> refused(name, reason));
+              value -> new CallResult(name, Status.ACCEPTED, String.valueOf(id.applyAsLong(value))),
+              reason -> rejected(name, reason));
     } catch (Exception e) {
       return failed(name, e);
     }
@@ -39,34 +39,34 @@ record CallResult(String call, Answer answer, String detail) {
   static CallResult failed(String name, Exception failure) {
     var trace = new StringWriter();
     failure.printStackTrace(new PrintWriter(trace, true));
-    return new CallResult(name, Answer.FAILED, trace.toString());
+    return new CallResult(name, Status.FAILED, trace.toString());
   }
 
-  private static CallResult refused(String name, Rejection reason) {
-    return new CallResult(name, Answer.REFUSED, reason.code());
+  private static CallResult rejected(String name, Rejection reason) {
+    return new CallResult(name, Status.REJECTED, reason.code());
   }
 
   static CallResult parse(String line) {
     String[] parts = line.split(" ", 3);
-    return new CallResult(parts[0], Answer.valueOf(parts[1]), parts[2].replace(NEW_LINE, "\n"));
+    return new CallResult(parts[0], Status.valueOf(parts[1]), parts[2].replace(NEW_LINE, "\n"));
   }
 
   boolean isAccepted() {
-    return answer == Answer.ACCEPTED;
+    return status == Status.ACCEPTED;
   }
 
-  /** What was accepted. */
+  /** Returns the id that an accepted call returned. */
   long id() {
     return Long.parseLong(detail);
   }
 
-  /** Whether the call is of this kind. */
+  /** Returns whether the call's name starts with the given kind, such as {@code sure}. */
   boolean is(String kind) {
     return call.startsWith(kind + "-");
   }
 
   @Override
   public String toString() {
-    return String.join(" ", call, answer.name(), detail.strip().replace("\n", NEW_LINE));
+    return String.join(" ", call, status.name(), detail.strip().replace("\n", NEW_LINE));
   }
 }

@@ -17,15 +17,18 @@ import java.time.Clock;
 import java.time.Duration;
 
 /**
- * The second process of {@link CouponRacesTest}. It runs each line of its input as a command, and
- * prints whether the command had an effect.
+ * The second process of {@link CouponRacesTest}. It runs each input line as a command, and prints
+ * whether the command took effect.
  */
 final class CouponRaceMain {
   static final String READY = "ready";
 
   private CouponRaceMain() {}
 
-  /** The clock is an hour ahead, so this process expires orders that the other can still change. */
+  /**
+   * Runs an engine whose clock is an hour ahead, so that it expires orders that the test's process
+   * can still change.
+   */
   public static void main(String[] arguments) {
     try (HikariDataSource pool = TestDatabase.pool(DatabaseKind.at(arguments[0]));
         OrderingEngine engine =

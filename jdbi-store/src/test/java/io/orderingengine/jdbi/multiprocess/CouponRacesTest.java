@@ -38,7 +38,10 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
-/** A coupon change races with a payment, an expiry and another order in a second process. */
+/**
+ * Races {@code applyCoupon} against a second process that pays the order, expires it, or applies
+ * the same coupon to another order.
+ */
 @Tag("everything")
 class CouponRacesTest {
   private static final int ROUNDS = 16;
@@ -53,12 +56,15 @@ class CouponRacesTest {
   private UserId ada;
   private ProductOptionId mug;
 
-  /** Whether each process's command had an effect. */
+  /**
+   * The result of a race: whether this process applied the coupon, and whether the rival's command
+   * took effect.
+   */
   private record Result(boolean isApplied, boolean hasRivalWon) {}
 
   @OnEachDatabase(DatabaseKind.POSTGRESQL)
   @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void eachRaceEndsLikeOneCommandAfterTheOther(DatabaseKind kind) throws IOException {
+  void racingCommandsGiveSerializableResults(DatabaseKind kind) throws IOException {
     String prefix = kind.newPrefix();
     try (HikariDataSource pool = TestDatabase.pool(DatabaseKind.at(kind.url()))) {
       Schema.in(pool).tablePrefix(prefix).createIfMissing();
@@ -149,7 +155,10 @@ class CouponRacesTest {
     assertThat(isUsed(coupon)).isTrue();
   }
 
-  /** Some reads delay the change, so that it meets different steps of the rival's command. */
+  /**
+   * Runs one race. A varying number of reads delays {@code applyCoupon}, so that it overlaps with
+   * different steps of the rival's command.
+   */
   private Result race(OrderId order, IssuedCouponId coupon, String command, long id, long argument)
       throws IOException {
     int races = results.values().stream().mapToInt(Integer::intValue).sum();
@@ -161,9 +170,9 @@ class CouponRacesTest {
     }
     boolean isApplied = engine.orders().applyCoupon(order, coupon).isAccepted();
     results.merge(command + (isApplied ? " second" : " first"), 1, Integer::sum);
-    String answer = readLine();
-    assertThat(answer).isIn("true", "false");
-    return new Result(isApplied, Boolean.parseBoolean(answer));
+    String reply = readLine();
+    assertThat(reply).isIn("true", "false");
+    return new Result(isApplied, Boolean.parseBoolean(reply));
   }
 
   private String readLine() throws IOException {

@@ -12,20 +12,24 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.CountDownLatch;
 
-/** Delivers events on an H2 file, and waits to be killed before it deletes the first of them. */
+/**
+ * The child process of {@link EventsCrashTest}. It delivers the events in an H2 file, and then
+ * waits to be killed before it deletes any delivered event.
+ */
 final class EventsCrashMain {
-  static final String BEFORE_DELETION = "all were taken";
+  static final String BEFORE_DELETION = "all events were handled";
 
   private EventsCrashMain() {}
 
   public static void main(String[] arguments) {
     OrderingStore store =
         JdbiStore.of(TestDatabase.pool(H2Databases.dataSource(arguments[0]))).build();
-    OrderingEngine engine = OrderingEngine.builder().store(crashing(store)).events(true).build();
+    OrderingEngine engine =
+        OrderingEngine.builder().store(blockingBeforeDeletion(store)).events(true).build();
     engine.events().deliver(Delivery.to(event -> System.out.println(event.id())));
   }
 
-  private static OrderingStore crashing(OrderingStore store) {
+  private static OrderingStore blockingBeforeDeletion(OrderingStore store) {
     return (OrderingStore)
         Proxy.newProxyInstance(
             OrderingStore.class.getClassLoader(),

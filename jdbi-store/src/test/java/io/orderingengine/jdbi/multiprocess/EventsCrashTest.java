@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process is killed between the handler's return and the deletion. Starts a JVM. */
+/**
+ * Tests event delivery when a child JVM is killed after its handler has returned, but before the
+ * delivered events are deleted.
+ */
 @Tag("everything")
 class EventsCrashTest {
   private static final int EVENTS = 100;
@@ -39,7 +42,7 @@ class EventsCrashTest {
   }
 
   @Test
-  void whatItsHandlerTookIsDeliveredAgain() throws Exception {
+  void handledEventsAreRedeliveredAfterCrash() throws Exception {
     String url = "async:" + folder.resolve("shop") + ";WRITE_DELAY=0";
     DataSource database = H2Databases.dataSource(url);
     Schema.in(database).createIfMissing();
@@ -49,27 +52,30 @@ class EventsCrashTest {
       }
     }
 
-    List<Long> taken = takenUntilKilled(url);
+    List<Long> handled = deliverUntilKilled(url);
 
-    Queue<Long> again = new ConcurrentLinkedQueue<>();
-    Clock afterItsLease = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(1));
-    try (OrderingEngine engine = engine(database, afterItsLease)) {
-      engine.events().deliver(Delivery.to(event -> again.add(event.id())));
+    Queue<Long> redelivered = new ConcurrentLinkedQueue<>();
+    Clock afterLeaseExpiry = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(1));
+    try (OrderingEngine engine = engine(database, afterLeaseExpiry)) {
+      engine.events().deliver(Delivery.to(event -> redelivered.add(event.id())));
     }
-    assertThat(taken).as("events that the killed process took").hasSize(EVENTS);
-    assertThat(again).as("events after its lease").containsExactlyInAnyOrderElementsOf(taken);
-    try (var books = JdbiStore.of(database).build()) {
-      assertThat(books.queries().chunk(Table.EVENTS, 0, 1)).isEmpty();
+    assertThat(handled).as("events that the killed process handled").hasSize(EVENTS);
+    assertThat(redelivered)
+        .as("events redelivered after the lease expired")
+        .containsExactlyInAnyOrderElementsOf(handled);
+    try (var verificationStore = JdbiStore.of(database).build()) {
+      assertThat(verificationStore.queries().chunk(Table.EVENTS, 0, 1)).isEmpty();
     }
   }
 
-  private static List<Long> takenUntilKilled(String url) throws Exception {
+  private static List<Long> deliverUntilKilled(String url) throws Exception {
     Process relay =
         ChildJvm.of(EventsCrashMain.class, url)
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
-    try (BufferedReader told = relay.inputReader(StandardCharsets.UTF_8)) {
-      return told.lines()
+    try (BufferedReader output = relay.inputReader(StandardCharsets.UTF_8)) {
+      return output
+          .lines()
           .takeWhile(line -> !line.equals(EventsCrashMain.BEFORE_DELETION))
           .map(Long::valueOf)
           .toList();

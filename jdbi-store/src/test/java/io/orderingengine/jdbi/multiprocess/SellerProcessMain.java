@@ -34,11 +34,11 @@ import java.util.function.ToLongFunction;
 import javax.sql.DataSource;
 
 /**
- * One of two processes that sell the same products at the same time. It prints when it is ready,
- * starts when it is told to, and prints its callers' results at the end.
+ * A child process of {@link TwoProcessesTest}. It prints {@link #READY}, waits for an input line,
+ * runs its concurrent callers, and then prints their results.
  *
- * <p>{@link TwoProcessesFixture} has created the shop. The callers go through the same numbers in
- * both processes, and so make the same calls with the same keys at about the same time.
+ * <p>{@link TwoProcessesFixture} has already created the shop. Both processes go through the same
+ * round numbers, so they make the same calls with the same idempotency keys at about the same time.
  */
 final class SellerProcessMain {
   static final String READY = "ready";
@@ -48,13 +48,13 @@ final class SellerProcessMain {
   private static final Duration UNPAID_FOR = Duration.ofMillis(40);
 
   private final OrderingEngine engine;
-  private final int till;
+  private final int processNumber;
   private final List<UserId> users;
   private final List<ProductOptionId> skus;
   private final List<CouponId> coupons;
 
-  private SellerProcessMain(ConflictRecordingStore store, int till) {
-    this.till = till;
+  private SellerProcessMain(ConflictRecordingStore store, int processNumber) {
+    this.processNumber = processNumber;
     engine =
         OrderingEngine.builder()
             .store(store)
@@ -77,66 +77,70 @@ final class SellerProcessMain {
       var main = new SellerProcessMain(store, Integer.parseInt(arguments[2]));
       System.out.println(READY);
       new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
-      List<List<CallResult>> told = Crowd.of(CALLERS, main::sell);
-      told.forEach(one -> one.forEach(System.out::println));
+      List<List<CallResult>> results = Crowd.of(CALLERS, main::sell);
+      results.forEach(one -> one.forEach(System.out::println));
       store.conflicts().forEach(lost -> System.out.println(CallResult.failed("conflict", lost)));
       main.engine.close();
     }
   }
 
   private List<CallResult> sell(int caller) {
-    var random = new Random(1_000L * till + caller);
-    List<CallResult> told = new ArrayList<>();
+    var random = new Random(1_000L * processNumber + caller);
+    List<CallResult> results = new ArrayList<>();
     for (int round = 0; round < ROUNDS; round++) {
-      new Round(round * CALLERS + caller, random, told).run();
+      new Round(round * CALLERS + caller, random, results).run();
     }
-    return told;
+    return results;
   }
 
   /**
-   * The calls for one number. A call with a key has the same name in both processes, and the same
-   * content unless it is {@code twisted}. The name of any other call includes its process.
+   * The calls of one round. A call with an idempotency key has the same name in both processes. It
+   * also has the same arguments, except for the {@code mismatched} calls. The name of any other
+   * call includes the process number.
    */
   private final class Round {
     private final int number;
     private final Random random;
     private final Random shared;
-    private final List<CallResult> told;
+    private final List<CallResult> results;
 
-    Round(int number, Random random, List<CallResult> told) {
+    Round(int number, Random random, List<CallResult> results) {
       this.number = number;
       this.random = random;
-      this.told = told;
+      this.results = results;
       shared = new Random(number);
     }
 
     void run() {
       UserId rich = users.get(number % TwoProcessesFixture.RICH);
       UserId any = users.get(number % users.size());
-      keyed("sure-" + number, plenty(rich, 1));
-      keyed("scarce-" + number, scarce(any, shared));
-      checkout(own("own"), scarce(users.get(random.nextInt(users.size())), random));
-      checkout(own("named"), plenty(rich, 1).externalId("named-" + number));
+      checkoutWithKey("sure-" + number, plenty(rich, 1));
+      checkoutWithKey("scarce-" + number, scarce(any, shared));
+      checkout(localName("own"), scarce(users.get(random.nextInt(users.size())), random));
+      checkout(localName("named"), plenty(rich, 1).externalId("named-" + number));
       coupon(any);
-      keyed("twisted-" + number, plenty(rich, 1 + till));
+      checkoutWithKey("mismatched-" + number, plenty(rich, 1 + processNumber));
       payAndCancel(rich);
-      another(any);
+      payOrCancelLatest(any);
       topUp(any);
       if (number % 4 == 0) {
         ProductOptionId sku = skus.get(number % TwoProcessesFixture.SCARCE);
         add(
-            own("stock"),
+            localName("stock"),
             () -> engine.catalog().adjustStock(sku, 1),
             option -> option.id().value());
       }
-      add(own("expired"), () -> Outcome.accepted(engine.orders().expireUnpaid(5)), count -> count);
+      add(
+          localName("expired"),
+          () -> Outcome.accepted(engine.orders().expireUnpaid(5)),
+          count -> count);
     }
 
-    private String own(String kind) {
-      return kind + "-" + number + "@" + till;
+    private String localName(String kind) {
+      return kind + "-" + number + "@" + processNumber;
     }
 
-    /** Of several options, in any order, of which there are not enough. */
+    /** Returns a cart with several scarce options in random order. */
     private Checkout scarce(UserId user, Random any) {
       List<ProductOptionId> shuffled = new ArrayList<>(skus.subList(0, TwoProcessesFixture.SCARCE));
       Collections.shuffle(shuffled, any);
@@ -148,7 +152,7 @@ final class SellerProcessMain {
       return cart;
     }
 
-    /** Of all options of which there are enough. */
+    /** Returns a cart with all plentiful options. */
     private Checkout plenty(UserId user, long quantity) {
       Checkout cart = Checkout.by(user);
       for (ProductOptionId sku : skus.subList(TwoProcessesFixture.SCARCE, skus.size())) {
@@ -161,8 +165,8 @@ final class SellerProcessMain {
       return order(name, () -> engine.orders().checkout(cart));
     }
 
-    /** Both processes send it, under one key. */
-    private void keyed(String name, Checkout cart) {
+    /** Checks out a cart with an idempotency key that both processes use. */
+    private void checkoutWithKey(String name, Checkout cart) {
       order(name, () -> engine.orders().checkout(cart, name));
     }
 
@@ -172,11 +176,11 @@ final class SellerProcessMain {
 
     private <T> CallResult add(String name, Callable<Outcome<T>> call, ToLongFunction<T> id) {
       CallResult one = CallResult.of(name, call, id);
-      told.add(one);
+      results.add(one);
       return one;
     }
 
-    /** Both processes want the same coupon for the same user, and use it. */
+    /** Issues a coupon and uses it. Both processes do this for the same coupon and user. */
     private void coupon(UserId user) {
       CouponId coupon = coupons.get(number % coupons.size());
       CallResult issued =
@@ -185,12 +189,13 @@ final class SellerProcessMain {
               () -> engine.coupons().issue(coupon, user, "issued-" + number),
               one -> one.id().value());
       if (issued.isAccepted()) {
-        checkout(own("used"), plenty(user, 1).coupon(new IssuedCouponId(issued.id())));
+        checkout(localName("used"), plenty(user, 1).coupon(new IssuedCouponId(issued.id())));
       }
     }
 
     /**
-     * Both processes place the same order; one pays it and the other cancels it, or nobody does.
+     * Places the same order in both processes. In three of four rounds, one process then pays the
+     * order while the other cancels it.
      */
     private void payAndCancel(UserId user) {
       CallResult placed =
@@ -198,19 +203,19 @@ final class SellerProcessMain {
               "placed-" + number, () -> engine.orders().place(plenty(user, 1), "placed-" + number));
       if (placed.isAccepted() && number % 4 != 0) {
         var id = new OrderId(placed.id());
-        boolean pays = number % 2 == till;
+        boolean pays = number % 2 == processNumber;
         order(
-            own("ended"),
+            localName("ended"),
             () -> pays ? engine.orders().forUser(user).pay(id) : engine.orders().cancel(id));
       }
     }
 
-    /** Pays or cancels what the user ordered last, in whichever process. */
-    private void another(UserId user) {
+    /** Pays or cancels the user's latest order, which either process may have placed. */
+    private void payOrCancelLatest(UserId user) {
       for (Order order : engine.orders().forUser(user).page(PageRequest.newestFirst(1)).items()) {
         boolean pays = random.nextInt(4) == 0;
         order(
-            own("another"),
+            localName("another"),
             () ->
                 pays
                     ? engine.orders().pay(order.id())

@@ -7,13 +7,16 @@ import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.value.Money;
 
-/** The shop of both processes: the first users are rich, and the first options are scarce. */
+/**
+ * Creates the shop that both processes of {@link TwoProcessesTest} use. The first users have large
+ * balances, and the first options have little stock.
+ */
 final class TwoProcessesFixture {
   static final int RICH = 4;
   static final int SCARCE = 4;
   static final int TOP_UP = 20;
 
-  /** More rows than any table has. */
+  /** A query limit that exceeds the size of every table. */
   static final int ALL = 1_000_000;
 
   static final long STOCK = 100;

@@ -10,7 +10,7 @@ import io.orderingengine.jdbi.fixture.ChildJvm;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
-import io.orderingengine.jdbi.multiprocess.CallResult.Answer;
+import io.orderingengine.jdbi.multiprocess.CallResult.Status;
 import io.orderingengine.spi.OrderingStore;
 import java.io.BufferedReader;
 import java.io.Writer;
@@ -26,14 +26,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Two processes sell the same scarce products to the same users with the same keys, at the same
- * time. Takes up to ten seconds per database: two JVMs start cold, and must run long enough for
- * stocks, coupons and balances to run out while both are working.
+ * Tests two processes that concurrently sell the same scarce products to the same users with the
+ * same idempotency keys. Takes up to ten seconds per database, because two JVMs must start and then
+ * run until stock, coupons and balances are exhausted.
  */
 @Tag("everything")
 class TwoProcessesTest {
   private static final int PROCESSES = 2;
-  private static final int PATIENCE_SECONDS = 120;
+  private static final int TIMEOUT_SECONDS = 120;
 
   private final List<Process> processes = new ArrayList<>();
 
@@ -43,7 +43,7 @@ class TwoProcessesTest {
   }
 
   @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void sellTheSame(DatabaseKind kind) throws Exception {
+  void concurrentSalesStayConsistent(DatabaseKind kind) throws Exception {
     DataSource database = DatabaseKind.at(kind.url());
     String prefix = kind.newPrefix();
     try (HikariDataSource pool = TestDatabase.pool(database)) {
@@ -51,13 +51,13 @@ class TwoProcessesTest {
       TwoProcessesFixture.open(store(pool, prefix));
       start(kind.url(), prefix);
       long begin = System.nanoTime();
-      List<List<CallResult>> told = sell();
+      List<List<CallResult>> results = sell();
       double seconds = (System.nanoTime() - begin) / 1e9;
-      try (OrderingStore books = store(pool, prefix)) {
-        var check = new TwoProcessesVerifier(told, books);
-        print(kind.name(), told, check, seconds);
+      try (OrderingStore verificationStore = store(pool, prefix)) {
+        var check = new TwoProcessesVerifier(results, verificationStore);
+        print(kind.name(), results, check, seconds);
         check.assertHolds();
-        assertLiesAreFound(told, books);
+        assertCorruptionIsDetected(results, verificationStore);
       }
     }
   }
@@ -74,30 +74,30 @@ class TwoProcessesTest {
               .start());
     }
     for (Process process : processes) {
-      assertThat(within(() -> process.inputReader(StandardCharsets.UTF_8).readLine()))
+      assertThat(withTimeout(() -> process.inputReader(StandardCharsets.UTF_8).readLine()))
           .isEqualTo(SellerProcessMain.READY);
     }
   }
 
-  /** What each process was told, when all are ready and have been told to begin. */
+  /** Signals both processes to start, and returns the call results of each. */
   private List<List<CallResult>> sell() throws Exception {
     for (Process process : processes) {
       Writer in = process.outputWriter(StandardCharsets.UTF_8);
       in.write("go\n");
       in.flush();
     }
-    List<List<CallResult>> told = new ArrayList<>();
+    List<List<CallResult>> results = new ArrayList<>();
     for (Process process : processes) {
       BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
-      told.add(within(() -> out.lines().map(CallResult::parse).toList()));
-      assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+      results.add(withTimeout(() -> out.lines().map(CallResult::parse).toList()));
+      assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
       assertThat(process.exitValue()).isZero();
     }
-    return told;
+    return results;
   }
 
-  /** A process that hangs must not hang the test. */
-  private static <R> R within(Callable<R> reading) throws Exception {
+  /** Reads a process's output with a timeout, so that a hanging process cannot hang the test. */
+  private static <R> R withTimeout(Callable<R> reading) throws Exception {
     var read = new CompletableFuture<R>();
     new Thread(
             () -> {
@@ -108,12 +108,12 @@ class TwoProcessesTest {
               }
             })
         .start();
-    return read.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    return read.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   private static void print(
-      String name, List<List<CallResult>> told, TwoProcessesVerifier check, double seconds) {
-    int calls = told.stream().mapToInt(List::size).sum();
+      String name, List<List<CallResult>> results, TwoProcessesVerifier check, double seconds) {
+    int calls = results.stream().mapToInt(List::size).sum();
     System.out.printf(
         "%s: %d processes, %d callers each, %d calls, %d orders, refused %s, %.1f s, %.0f"
             + " calls/s%n",
@@ -122,46 +122,59 @@ class TwoProcessesTest {
         SellerProcessMain.CALLERS,
         calls,
         check.orders(),
-        check.refusals(),
+        check.rejectionCounts(),
         seconds,
         calls / seconds);
   }
 
-  /** The check must fail on results that a broken engine would give. */
-  private static void assertLiesAreFound(List<List<CallResult>> told, OrderingStore books) {
-    assertFound(
-        told, books, "sure-7", TwoProcessesVerifier.NO_FAILURE, one -> lie(one, Answer.FAILED, ""));
-    assertFound(
-        told,
-        books,
+  /** Asserts that the verifier fails on corrupted results, such as a broken engine would return. */
+  private static void assertCorruptionIsDetected(
+      List<List<CallResult>> results, OrderingStore verificationStore) {
+    assertDetected(
+        results,
+        verificationStore,
         "sure-7",
-        TwoProcessesVerifier.IN_THE_ROWS,
-        one -> lie(one, Answer.ACCEPTED, "5"));
-    String another = told.get(0).stream().filter(one -> one.is("sure")).toList().get(0).detail();
-    assertFound(
-        told,
-        books,
+        TwoProcessesVerifier.NO_FAILURE,
+        one -> corrupt(one, Status.FAILED, ""));
+    assertDetected(
+        results,
+        verificationStore,
+        "sure-7",
+        TwoProcessesVerifier.STORED_ORDERS,
+        one -> corrupt(one, Status.ACCEPTED, "5"));
+    String another = results.get(0).stream().filter(one -> one.is("sure")).toList().get(0).detail();
+    assertDetected(
+        results,
+        verificationStore,
         "sure-7",
         TwoProcessesVerifier.ONE_CALL,
-        one -> lie(one, Answer.ACCEPTED, another));
-    assertFound(
-        told, books, "sure-7", TwoProcessesVerifier.BOTH_TOLD, one -> lie(one, Answer.REFUSED, ""));
+        one -> corrupt(one, Status.ACCEPTED, another));
+    assertDetected(
+        results,
+        verificationStore,
+        "sure-7",
+        TwoProcessesVerifier.BOTH_RECEIVED,
+        one -> corrupt(one, Status.REJECTED, ""));
   }
 
-  private static CallResult lie(CallResult told, Answer answer, String detail) {
-    return new CallResult(told.call(), answer, detail);
+  private static CallResult corrupt(CallResult original, Status status, String detail) {
+    return new CallResult(original.call(), status, detail);
   }
 
-  private static void assertFound(
-      List<List<CallResult>> told,
-      OrderingStore books,
+  private static void assertDetected(
+      List<List<CallResult>> results,
+      OrderingStore verificationStore,
       String call,
       String assertion,
-      UnaryOperator<CallResult> lie) {
-    List<CallResult> bent =
-        told.get(1).stream().map(one -> one.call().equals(call) ? lie.apply(one) : one).toList();
+      UnaryOperator<CallResult> corrupt) {
+    List<CallResult> corrupted =
+        results.get(1).stream()
+            .map(one -> one.call().equals(call) ? corrupt.apply(one) : one)
+            .toList();
     assertThatThrownBy(
-            () -> new TwoProcessesVerifier(List.of(told.get(0), bent), books).assertHolds())
+            () ->
+                new TwoProcessesVerifier(List.of(results.get(0), corrupted), verificationStore)
+                    .assertHolds())
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(assertion);
   }

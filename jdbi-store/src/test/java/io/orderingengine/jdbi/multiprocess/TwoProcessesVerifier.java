@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.contract.Conservation;
 import io.orderingengine.event.EventType;
-import io.orderingengine.jdbi.multiprocess.CallResult.Answer;
+import io.orderingengine.jdbi.multiprocess.CallResult.Status;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
@@ -27,109 +27,120 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Compares the results that callers in two processes got with the rows and with each other. */
+/**
+ * Verifies that the call results of two processes agree with each other and with the stored rows.
+ */
 final class TwoProcessesVerifier {
   static final String NO_FAILURE = "calls that ended with an exception, and conflicts";
-  static final String IN_THE_ROWS = "orders in the rows = orders told";
-  static final String ONE_CALL = "calls that were told the same order";
-  static final String ONE_ORDER = "orders told under one key";
-  static final String BOTH_TOLD = "processes that were told the order of the key";
-  static final String ONE_CONTENT = "refusals of a key with two contents";
-  static final String TOPPED_UP_ONCE = "top-ups in the rows = keys of top-ups";
-  static final String EXPIRED_ONCE = "orders expired, as told and as the events say";
-  static final String SAME_COUPON = "answers to both processes about one coupon of one user";
-  static final String DISTINCT_IDS = "ids that two rows have";
+  static final String STORED_ORDERS = "stored orders = returned orders";
+  static final String ONE_CALL = "calls that returned the same order";
+  static final String ONE_ORDER = "orders returned for one key";
+  static final String BOTH_RECEIVED = "processes that received the key's order";
+  static final String ONE_CONTENT = "results of a key with different arguments";
+  static final String TOPPED_UP_ONCE = "stored top-ups = keys of top-ups";
+  static final String EXPIRED_ONCE = "expiry events = expired orders reported by the calls";
+  static final String SAME_COUPON = "results of issuing one coupon to one user";
+  static final String DISTINCT_IDS = "duplicate ids";
   static final String IN_ORDER = "events of an order that are out of order";
   static final String CONTENTION = "sales of scarce options that followed one of the other process";
-  static final String REFUSED = "reasons for which a process was refused";
+  static final String REJECTED = "rejection codes";
 
-  private static final Set<String> ORDERING =
-      Set.of("sure", "scarce", "own", "named", "used", "twisted", "placed");
+  private static final Set<String> ORDER_CALLS =
+      Set.of("sure", "scarce", "own", "named", "used", "mismatched", "placed");
 
   private final List<List<CallResult>> processes;
   private final List<CallResult> all;
-  private final OrderingStore books;
+  private final OrderingStore verificationStore;
   private final Set<Long> orders;
 
-  TwoProcessesVerifier(List<List<CallResult>> processes, OrderingStore books) {
+  TwoProcessesVerifier(List<List<CallResult>> processes, OrderingStore verificationStore) {
     this.processes = processes;
-    this.books = books;
+    this.verificationStore = verificationStore;
     all = processes.stream().flatMap(List::stream).toList();
     orders = rows(Table.ORDERS).stream().map(OrderRow::id).collect(toSet());
   }
 
   private <R extends Row> List<R> rows(Table<R> table) {
-    return books.queries().chunk(table, 0, TwoProcessesFixture.ALL);
+    return verificationStore.queries().chunk(table, 0, TwoProcessesFixture.ALL);
   }
 
   int orders() {
     return orders.size();
   }
 
-  /** How often each reason was given. */
-  Map<String, Integer> refusals() {
+  /** Returns the number of rejected calls per rejection code. */
+  Map<String, Integer> rejectionCounts() {
     var counts = new TreeMap<String, Integer>();
     all.stream()
-        .filter(told -> told.answer() == Answer.REFUSED)
-        .forEach(told -> counts.merge(told.detail(), 1, Integer::sum));
+        .filter(results -> results.status() == Status.REJECTED)
+        .forEach(results -> counts.merge(results.detail(), 1, Integer::sum));
     return counts;
   }
 
   void assertHolds() {
-    assertThat(all.stream().filter(told -> told.answer() == Answer.FAILED))
+    assertThat(all.stream().filter(results -> results.status() == Status.FAILED))
         .as(NO_FAILURE)
         .isEmpty();
-    ordersAreThoseTold();
-    keys();
-    coupons();
-    topUps();
-    expired();
-    ids();
-    events();
-    contention();
-    Conservation.assertHolds(books);
+    assertStoredOrdersMatchResults();
+    assertOneOrderPerKey();
+    assertSameCoupons();
+    assertOneTopUpPerKey();
+    assertOrdersExpireOnce();
+    assertUniqueIds();
+    assertEventsInOrder();
+    assertProcessesCompeted();
+    Conservation.assertHolds(verificationStore);
   }
 
-  private static Stream<CallResult> ordering(List<CallResult> told) {
-    return told.stream()
+  private static Stream<CallResult> acceptedOrders(List<CallResult> results) {
+    return results.stream()
         .filter(CallResult::isAccepted)
-        .filter(one -> ORDERING.stream().anyMatch(one::is));
+        .filter(one -> ORDER_CALLS.stream().anyMatch(one::is));
   }
 
   private Stream<CallResult> of(String kind) {
-    return all.stream().filter(told -> told.is(kind));
+    return all.stream().filter(results -> results.is(kind));
   }
 
-  private void ordersAreThoseTold() {
+  private void assertStoredOrdersMatchResults() {
     Map<Long, Set<String>> calls =
-        ordering(all).collect(groupingBy(CallResult::id, mapping(CallResult::call, toSet())));
+        acceptedOrders(all).collect(groupingBy(CallResult::id, mapping(CallResult::call, toSet())));
     assertThat(calls.values()).as(ONE_CALL).allSatisfy(names -> assertThat(names).hasSize(1));
-    assertThat(orders).as(IN_THE_ROWS).isEqualTo(calls.keySet());
+    assertThat(orders).as(STORED_ORDERS).isEqualTo(calls.keySet());
   }
 
-  /** A call without a key is made once, because its name includes its process. */
-  private void keys() {
-    Map<String, List<Long>> told =
-        ordering(all).collect(groupingBy(CallResult::call, mapping(CallResult::id, toList())));
-    told.forEach((call, ids) -> assertThat(Set.copyOf(ids)).as(ONE_ORDER + " " + call).hasSize(1));
+  /**
+   * Checks that all calls with the same name returned the same order. A call without an idempotency
+   * key occurs only once, because its name includes the process number.
+   */
+  private void assertOneOrderPerKey() {
+    Map<String, List<Long>> results =
+        acceptedOrders(all)
+            .collect(groupingBy(CallResult::call, mapping(CallResult::id, toList())));
+    results.forEach(
+        (call, ids) -> assertThat(Set.copyOf(ids)).as(ONE_ORDER + " " + call).hasSize(1));
     Stream.of("sure", "placed")
         .flatMap(this::of)
         .map(CallResult::call)
         .forEach(
             call ->
-                assertThat(told.getOrDefault(call, List.of()))
-                    .as(BOTH_TOLD + " " + call)
+                assertThat(results.getOrDefault(call, List.of()))
+                    .as(BOTH_RECEIVED + " " + call)
                     .hasSize(2));
-    Map<String, Set<Answer>> twisted =
-        of("twisted").collect(groupingBy(CallResult::call, mapping(CallResult::answer, toSet())));
-    assertThat(twisted.values())
+    Map<String, Set<Status>> mismatched =
+        of("mismatched")
+            .collect(groupingBy(CallResult::call, mapping(CallResult::status, toSet())));
+    assertThat(mismatched.values())
         .as(ONE_CONTENT)
         .isNotEmpty()
-        .containsOnly(Set.of(Answer.ACCEPTED, Answer.REFUSED));
+        .containsOnly(Set.of(Status.ACCEPTED, Status.REJECTED));
   }
 
-  /** A coupon once sold out stays so: both processes get the same one, or none. */
-  private void coupons() {
+  /**
+   * Checks that both processes got the same issued coupon or the same rejection. This holds because
+   * a sold-out coupon stays sold out.
+   */
+  private void assertSameCoupons() {
     Map<String, Set<String>> issued =
         of("issued").collect(groupingBy(CallResult::call, mapping(CallResult::detail, toSet())));
     assertThat(issued.values())
@@ -138,7 +149,7 @@ final class TwoProcessesVerifier {
         .allSatisfy(answers -> assertThat(answers).hasSize(1));
   }
 
-  private void topUps() {
+  private void assertOneTopUpPerKey() {
     long keys = of("topped-up").map(CallResult::call).distinct().count();
     assertThat(
             rows(Table.BALANCE_HISTORIES).stream()
@@ -148,19 +159,22 @@ final class TwoProcessesVerifier {
         .hasSize(Math.toIntExact(keys));
   }
 
-  private void expired() {
-    long told = of("expired").mapToLong(CallResult::id).sum();
+  private void assertOrdersExpireOnce() {
+    long results = of("expired").mapToLong(CallResult::id).sum();
     assertThat(
             rows(Table.EVENTS).stream()
                 .filter(event -> event.type() == EventType.ORDER_EXPIRED)
                 .count())
         .as(EXPIRED_ONCE)
         .isPositive()
-        .isEqualTo(told);
+        .isEqualTo(results);
   }
 
-  /** A balance has its user's id; every other id comes from the one counter. */
-  private void ids() {
+  /**
+   * Checks that ids are unique across all tables. Balances are excluded because a balance has its
+   * user's id.
+   */
+  private void assertUniqueIds() {
     var seen = new HashSet<Long>();
     List<String> twice = new ArrayList<>();
     for (Table<? extends Row> table : Table.WITH_ID) {
@@ -173,7 +187,7 @@ final class TwoProcessesVerifier {
     assertThat(twice).as(DISTINCT_IDS).isEmpty();
   }
 
-  private void events() {
+  private void assertEventsInOrder() {
     Map<Long, List<EventRow>> events =
         rows(Table.EVENTS).stream()
             .filter(event -> event.version() > 0)
@@ -189,30 +203,37 @@ final class TwoProcessesVerifier {
     }
   }
 
-  /** Only calls without a key show which process sold: no other process can have got that order. */
-  private void contention() {
+  /**
+   * Checks that the processes really competed. Sales are attributed by calls without an idempotency
+   * key, because only one process can have received such an order.
+   */
+  private void assertProcessesCompeted() {
     List<Set<Long>> own = new ArrayList<>();
-    for (List<CallResult> told : processes) {
-      own.add(ordering(told).filter(one -> one.is("own")).map(CallResult::id).collect(toSet()));
+    for (List<CallResult> results : processes) {
+      own.add(
+          acceptedOrders(results)
+              .filter(one -> one.is("own"))
+              .map(CallResult::id)
+              .collect(toSet()));
       List<String> reasons =
-          told.stream()
-              .filter(one -> one.answer() == Answer.REFUSED)
+          results.stream()
+              .filter(one -> one.status() == Status.REJECTED)
               .map(CallResult::detail)
               .distinct()
               .toList();
       assertThat(reasons)
-          .as(REFUSED)
+          .as(REJECTED)
           .contains("OUT_OF_STOCK", "COUPON_SOLD_OUT", "INSUFFICIENT_BALANCE", "KEY_REUSED")
           .contains("EXTERNAL_ID_TAKEN");
     }
-    // Only the later one is refused a used coupon: some twenty times, and it may always be the
-    // same.
-    assertThat(refusals()).as(REFUSED).containsKey("COUPON_ALREADY_USED");
-    assertThat(changesOfHands(own)).as(CONTENTION).isGreaterThan(10);
+    // Check both processes together. Only the slower process is rejected for a used coupon, about
+    // twenty times, and the same process may always be the slower one.
+    assertThat(rejectionCounts()).as(REJECTED).containsKey("COUPON_ALREADY_USED");
+    assertThat(countProcessSwitches(own)).as(CONTENTION).isGreaterThan(10);
   }
 
-  /** Returns how often two successive sales of an option came from different processes. */
-  private int changesOfHands(List<Set<Long>> own) {
+  /** Returns how often two consecutive sales of an option came from different processes. */
+  private int countProcessSwitches(List<Set<Long>> own) {
     Map<Long, List<OrderItemRow>> sales =
         rows(Table.ORDER_ITEMS).stream()
             .filter(item -> own.stream().anyMatch(orders -> orders.contains(item.orderId())))

@@ -24,11 +24,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-/** The reserve's threads end with a pool that has no {@code isClosed}, but not in an outage. */
+/**
+ * Tests the connection reserve with pools that have no {@code isClosed} method. The reserve's
+ * threads must end when such a pool is closed, but must keep running during an outage.
+ */
 @Tag("everything")
 class ClosedPoolTest {
-  /** Shorter than the time after which an idle thread ends by itself. */
-  private static final Duration SOON = Duration.ofSeconds(15);
+  /**
+   * The time allowed for threads to end. It is shorter than their idle timeout, which would end
+   * them anyway.
+   */
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(15);
 
   private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
   private final ClassLoader server = Thread.currentThread().getContextClassLoader();
@@ -78,7 +84,7 @@ class ClosedPoolTest {
   }
 
   private void assertThreadsEnd() throws Exception {
-    long end = System.nanoTime() + SOON.toNanos();
+    long end = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
     Polling.until("the threads end", () -> threads().isEmpty() || System.nanoTime() - end > 0);
     assertThat(threads()).isEmpty();
   }
@@ -96,10 +102,10 @@ class ClosedPoolTest {
   }
 
   @Test
-  void reserveRefillsAfterAnOutageWithoutACall() throws Exception {
+  void reserveRefillsInBackgroundAfterOutage() throws Exception {
     AgroalDataSource pool = agroal(5);
     var failures = new AtomicInteger();
-    var front = new DelegatingDataSource(pool);
+    var wrapper = new DelegatingDataSource(pool);
     DataSource down =
         new DelegatingDataSource(pool) {
           @Override
@@ -108,11 +114,11 @@ class ClosedPoolTest {
             throw new SQLException("This connection has been closed.", "08003");
           }
         };
-    try (JdbiStore store = store(front)) {
-      front.setTargetDataSource(down);
+    try (JdbiStore store = store(wrapper)) {
+      wrapper.setTargetDataSource(down);
       Polling.until("renewals keep failing", () -> failures.get() >= 3);
       long before = pool.getMetrics().acquireCount();
-      front.setTargetDataSource(pool);
+      wrapper.setTargetDataSource(pool);
       Polling.until("the reserve borrows", () -> pool.getMetrics().acquireCount() > before);
       assertThat(store.reserveIds(1)).isPositive();
     }
@@ -120,12 +126,12 @@ class ClosedPoolTest {
 
   @Test
   void reserveRestartsIfAWrapperGetsANewPool() throws Exception {
-    var front = new DelegatingDataSource(agroal(5));
-    try (JdbiStore store = store(front)) {
+    var wrapper = new DelegatingDataSource(agroal(5));
+    try (JdbiStore store = store(wrapper)) {
       closePool.run();
       assertThreadsEnd();
       AgroalDataSource next = agroal(5);
-      front.setTargetDataSource(next);
+      wrapper.setTargetDataSource(next);
       assertThat(store.reserveIds(1)).isPositive();
       Polling.until("the reserve is full", () -> next.getMetrics().activeCount() == 2);
     }

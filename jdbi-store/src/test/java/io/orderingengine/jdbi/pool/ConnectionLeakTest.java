@@ -32,78 +32,81 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** However a call ends, its connection returns to the pool, either usable or to be replaced. */
+/** Tests that a call returns its connection to the pool after every kind of failure. */
 @Tag("everything")
 class ConnectionLeakTest {
-  private static final int KEPT = 2;
+  private static final int RESERVE_SIZE = 2;
 
-  private final ProxiedShopFixture wired =
+  private final ProxiedShopFixture proxied =
       new ProxiedShopFixture(PostgreSqlServer.NEWEST, Duration.ofSeconds(5), settings -> settings);
 
   @AfterEach
   void close() {
-    wired.close();
+    proxied.close();
   }
 
   private void assertFails(Class<? extends Throwable> failure, ThrowingCallable call)
       throws Exception {
-    assertFails(wired.pool, failure, call);
+    assertFails(proxied.pool, failure, call);
   }
 
   private static void assertFails(
       HikariDataSource pool, Class<? extends Throwable> failure, ThrowingCallable call)
       throws Exception {
-    for (int i = 0; i <= KEPT; i++) {
+    for (int i = 0; i <= RESERVE_SIZE; i++) {
       assertThatThrownBy(call).isInstanceOf(failure);
     }
     Polling.until(
-        "only those are out that the engine keeps",
-        () -> pool.getHikariPoolMXBean().getActiveConnections() == KEPT);
+        "only the reserved connections are borrowed",
+        () -> pool.getHikariPoolMXBean().getActiveConnections() == RESERVE_SIZE);
   }
 
   private void assertStillSells() {
-    wired.shop.assertSells();
-    wired.assertSold(1);
+    proxied.shop.assertSells();
+    proxied.assertSold(1);
   }
 
   @Test
-  void afterAStatementThatFails() throws Exception {
-    wired.sql("ALTER TABLE ${prefix}payment ADD CONSTRAINT host CHECK (amount < 0) NOT VALID");
-    assertFails(DatabaseException.class, wired.shop::buy);
-    wired.sql("ALTER TABLE ${prefix}payment DROP CONSTRAINT host");
+  void failedStatementLeaksNoConnection() throws Exception {
+    proxied.sql("ALTER TABLE ${prefix}payment ADD CONSTRAINT host CHECK (amount < 0) NOT VALID");
+    assertFails(DatabaseException.class, proxied.shop::buy);
+    proxied.sql("ALTER TABLE ${prefix}payment DROP CONSTRAINT host");
     assertStillSells();
   }
 
-  /** The connection of a refused commit is rolled back and kept. */
+  /**
+   * The application's deferred trigger fails the COMMIT. The store rolls back and keeps using the
+   * connection.
+   */
   @Test
-  void afterACommitThatTheHostRefuses() throws Exception {
-    wired.sql(
+  void failedCommitLeaksNoConnection() throws Exception {
+    proxied.sql(
         "CREATE FUNCTION ${prefix}refuse() RETURNS trigger LANGUAGE plpgsql AS"
             + " $$ BEGIN RAISE EXCEPTION 'refused'; END $$");
-    wired.sql(
+    proxied.sql(
         "CREATE CONSTRAINT TRIGGER host AFTER INSERT ON ${prefix}order DEFERRABLE"
             + " INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION ${prefix}refuse()");
-    assertFails(StoreException.class, wired.shop::buy);
-    wired.sql("DROP TRIGGER host ON ${prefix}order");
+    assertFails(StoreException.class, proxied.shop::buy);
+    proxied.sql("DROP TRIGGER host ON ${prefix}order");
     assertStillSells();
   }
 
   @Test
-  void afterAMarkerThatCannotBeMade() throws Exception {
-    JdbiStore fresh = wired.newStore();
-    wired.sql("CREATE RULE host AS ON INSERT TO ${prefix}commit_marker DO INSTEAD NOTHING");
-    assertFails(StoreException.class, () -> wired.shop.startedAnew(fresh).buy());
-    wired.sql("DROP RULE host ON ${prefix}commit_marker");
+  void failedCommitMarkerInsertLeaksNoConnection() throws Exception {
+    JdbiStore fresh = proxied.newStore();
+    proxied.sql("CREATE RULE host AS ON INSERT TO ${prefix}commit_marker DO INSTEAD NOTHING");
+    assertFails(StoreException.class, () -> proxied.shop.restartedWith(fresh).buy());
+    proxied.sql("DROP RULE host ON ${prefix}commit_marker");
     assertStillSells();
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_ONE_BY_ONE})
-  void afterATriggerThatFails(DatabaseKind kind) throws Exception {
+  void failingTriggerLeaksNoConnection(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
     try (HikariDataSource pool = TestDatabase.pool(database);
         MugShopFixture shop = new MugShopFixture(JdbiStore.of(pool).build());
-        OrderingStore books = JdbiStore.of(database).build()) {
+        OrderingStore verificationStore = JdbiStore.of(database).build()) {
       for (String table : List.of("ordering_payment", "ordering_commit_marker")) {
         TestSql.execute(
             database,
@@ -111,20 +114,23 @@ class ConnectionLeakTest {
                 + table
                 + " FOR EACH ROW SIGNAL SQLSTATE '45000'");
         JdbiStore fresh = JdbiStore.of(pool).build();
-        try (MugShopFixture anew = shop.startedAnew(fresh)) {
-          assertFails(pool, DatabaseException.class, anew::buy);
+        try (MugShopFixture restarted = shop.restartedWith(fresh)) {
+          assertFails(pool, DatabaseException.class, restarted::buy);
         }
         TestSql.execute(database, "DROP TRIGGER host");
       }
       shop.assertSells();
-      shop.assertSold(books, 1);
+      shop.assertSold(verificationStore, 1);
     }
   }
 
-  /** Agroal would lend lost connections again, because it does not test them. */
+  /**
+   * The store must discard broken connections itself, because Agroal does not validate them before
+   * reuse.
+   */
   @Test
   @Timeout(60)
-  void afterTheServerHasClosedThem() throws Exception {
+  void terminatedConnectionsAreReplaced() throws Exception {
     String url = PostgreSqlServer.NEWEST.newUrl();
     DataSource server = DatabaseKind.at(url);
     Schema.in(server).createIfMissing();
@@ -140,13 +146,13 @@ class ConnectionLeakTest {
     }
   }
 
-  /** A commit counts even if its connection fails afterwards. */
+  /** A commit counts as successful even if closing its connection fails. */
   @Test
-  void byACloseThatFails() {
+  void checkoutSucceedsWhenClosingConnectionFails() {
     DataSource database = H2Databases.inMemory();
     Schema.in(database).createIfMissing();
     var failing = new AtomicBoolean();
-    DataSource host =
+    DataSource failingOnClose =
         JdbcProxy.connections(
             database,
             (method, proceed) -> {
@@ -156,11 +162,11 @@ class ConnectionLeakTest {
               }
               return result;
             });
-    try (MugShopFixture shop = new MugShopFixture(JdbiStore.of(host).build());
-        OrderingStore books = JdbiStore.of(database).build()) {
+    try (MugShopFixture shop = new MugShopFixture(JdbiStore.of(failingOnClose).build());
+        OrderingStore verificationStore = JdbiStore.of(database).build()) {
       failing.set(true);
       shop.assertSells();
-      shop.assertSold(books, 1);
+      shop.assertSold(verificationStore, 1);
     }
   }
 }

@@ -29,71 +29,74 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-/** A database that is down, and rows of the engine that were deleted. */
+/** Tests the engine while its database is down, and after its commit markers were deleted. */
 @Tag("everything")
 class DatabaseOutageTest {
-  private static final Duration PATIENCE = Duration.ofMillis(500);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofMillis(500);
 
-  /** A pool that provides no connections while its database is down. */
-  private static final class Pool extends DelegatingDataSource {
+  /** A pool whose {@code getConnection} blocks while the database is down. */
+  private static final class BlockingPool extends DelegatingDataSource {
     final Semaphore waiting = new Semaphore(0);
-    final Semaphore back = new Semaphore(0);
-    volatile boolean gone;
+    final Semaphore recovered = new Semaphore(0);
+    volatile boolean isDown;
 
-    Pool(DataSource database) {
+    BlockingPool(DataSource database) {
       super(database);
     }
 
     @Override
     public Connection getConnection() throws SQLException {
-      if (gone) {
+      if (isDown) {
         waiting.release();
-        back.acquireUninterruptibly();
+        recovered.acquireUninterruptibly();
       }
       return super.getConnection();
     }
   }
 
   @Test
-  void closeWaitsNoLongerThanACommandMayTake() throws Exception {
+  void closeDoesNotHangDuringOutage() throws Exception {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(DatabaseKind.POSTGRESQL, 10)) {
-      var pool = new Pool(shop.pool);
+      var pool = new BlockingPool(shop.pool);
       OrderingEngine engine =
-          OrderingEngine.builder().store(shop.store(pool)).commandTimeout(PATIENCE).build();
+          OrderingEngine.builder().store(shop.store(pool)).commandTimeout(COMMAND_TIMEOUT).build();
       UserId ada = shop.users.get(0);
       ProductOptionId red = shop.skus.get(0);
       engine.orders().checkout(Checkout.by(ada).item(red, 1)).orElseThrow();
-      pool.gone = true;
+      pool.isDown = true;
       CompletableFuture<?> async =
           engine.orders().checkoutAsync(Checkout.by(ada).item(red, 1)).toCompletableFuture();
       assertThat(pool.waiting.tryAcquire(2, TimeUnit.MINUTES)).isTrue();
       long begin = System.nanoTime();
       engine.close();
       assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofMinutes(1));
-      pool.back.release(100);
-      assertThat(async.handle((told, failure) -> "ended").get(2, TimeUnit.MINUTES))
+      pool.recovered.release(100);
+      assertThat(async.handle((result, failure) -> "ended").get(2, TimeUnit.MINUTES))
           .isEqualTo("ended");
     }
   }
 
   @Test
-  void aRelayThatHasNothingToDeliverIsClosedAtOnce() throws Exception {
+  void idleRelayClosesPromptlyDuringOutage() throws Exception {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(DatabaseKind.H2, 10)) {
-      var pool = new Pool(shop.pool);
+      var pool = new BlockingPool(shop.pool);
       OrderingEngine engine = OrderingEngine.builder().store(shop.store(pool)).events(true).build();
       EventRelay relay =
           engine.events().relay(Delivery.to(event -> {}).timeout(Duration.ofMinutes(2)));
-      pool.gone = true;
+      pool.isDown = true;
       assertThat(pool.waiting.tryAcquire(2, 2, TimeUnit.MINUTES)).as("both read").isTrue();
       long begin = System.nanoTime();
       relay.close();
       assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofMinutes(1));
-      pool.back.release(100);
+      pool.recovered.release(100);
       engine.close();
     }
   }
 
-  /** As Hikari does when its database is down. */
+  /**
+   * A pool that throws instead of returning a connection, as HikariCP does when the database is
+   * down.
+   */
   private static final class EmptyPool extends DelegatingDataSource {
     volatile boolean isEmpty;
 
@@ -111,11 +114,14 @@ class DatabaseOutageTest {
   }
 
   @OnEachDatabase
-  void callersLearnThatTheDatabaseIsUnreachable(DatabaseKind database) {
+  void callsThrowStoreUnavailableDuringOutage(DatabaseKind database) {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, 10)) {
       var pool = new EmptyPool(shop.pool);
       try (OrderingEngine engine =
-          OrderingEngine.builder().store(shop.store(pool)).commandTimeout(PATIENCE).build()) {
+          OrderingEngine.builder()
+              .store(shop.store(pool))
+              .commandTimeout(COMMAND_TIMEOUT)
+              .build()) {
         Orders orders = engine.orders();
         Checkout cart = Checkout.by(shop.users.get(0)).item(shop.skus.get(0), 1);
         pool.isEmpty = true;
@@ -134,9 +140,12 @@ class DatabaseOutageTest {
     }
   }
 
-  /** As after days without use: the cleanup cannot know which engines are still running. */
+  /**
+   * The cleanup deletes the commit markers of an engine that was idle for days, because it cannot
+   * detect that the engine is still running.
+   */
   @OnEachDatabase
-  void sweptCommitMarkersFailNoCall(DatabaseKind database) throws SQLException {
+  void checkoutsSucceedAfterCommitMarkersAreDeleted(DatabaseKind database) throws SQLException {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, 100);
         OrderingEngine engine = OrderingEngine.builder().store(shop.store()).build()) {
       Checkout cart = Checkout.by(shop.users.get(0)).item(shop.skus.get(0), 1);
@@ -147,8 +156,8 @@ class DatabaseOutageTest {
       for (int i = 0; i < 20; i++) {
         engine.orders().checkout(cart).orElseThrow();
       }
-      try (OrderingStore books = shop.store()) {
-        Conservation.assertHolds(books);
+      try (OrderingStore verificationStore = shop.store()) {
+        Conservation.assertHolds(verificationStore);
       }
     }
   }

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
-/** Druid's {@code wall} filter is refused at startup, and the advice in the message works. */
+/**
+ * Tests that Druid's {@code wall} filter is rejected at startup, and that the settings recommended
+ * in the error message work.
+ */
 @Tag("everything")
 class DruidWallTest {
   private static DruidDataSource pool(String url) throws SQLException {
@@ -50,7 +53,7 @@ class DruidWallTest {
   }
 
   @Test
-  void everyWayToStartNamesTheFilter() throws SQLException {
+  void storeAndSchemaRejectWallFilter() throws SQLException {
     String url = newH2();
     Schema.in(DatabaseKind.at(url)).createIfMissing();
     try (DruidDataSource pool = pool(url)) {
@@ -70,17 +73,17 @@ class DruidWallTest {
   }
 
   @Test
-  void filterThatOnlyLogsIsAccepted() throws SQLException {
+  void logOnlyFilterIsAccepted() throws SQLException {
     try (DruidDataSource pool = pool(newH2())) {
       assertThatThrownBy(Schema.in(pool)::migrate).hasMessageContaining("throwException=false");
       wall(pool).setThrowException(false);
       Schema.in(pool).migrate();
-      SchemaTestSupport.useTables(pool, "ordering_");
+      SchemaTestSupport.assertTablesUsable(pool, "ordering_");
     }
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void advisedSettingsLetAllStatementsPass(DatabaseKind kind) throws SQLException {
+  void recommendedSettingsLetAllStatementsPass(DatabaseKind kind) throws SQLException {
     String prefix = kind.newPrefix();
     String url = kind == H2 ? newH2() : kind.url();
     Throwable refusal;
@@ -90,7 +93,7 @@ class DruidWallTest {
     }
     try (DruidDataSource pool = pool(url)) {
       pool.init();
-      follow(refusal.getMessage(), wall(pool).getConfig());
+      applyAdvice(refusal.getMessage(), wall(pool).getConfig());
       Schema schema = Schema.in(pool).tablePrefix(prefix);
       OlderSchemaFixture.create(schema, 4);
       schema.migrate();
@@ -107,7 +110,7 @@ class DruidWallTest {
     }
   }
 
-  private static void follow(String advice, WallConfig config) {
+  private static void applyAdvice(String advice, WallConfig config) {
     config.setStrictSyntaxCheck(!advice.contains("strictSyntaxCheck=false"));
     config.setNoneBaseStatementAllow(advice.contains("noneBaseStatementAllow=true"));
     config.setMultiStatementAllow(advice.contains("multiStatementAllow=true"));

@@ -16,7 +16,7 @@ class HostPoolTest {
   private static final int SIZE = 40;
 
   @Test
-  void aPoolSaysHowLargeItIs() {
+  void poolSizeIsFoundThroughWrappers() {
     try (var pool = new HikariDataSource()) {
       pool.setMaximumPoolSize(SIZE);
       assertIsFound(pool, pool);
@@ -31,14 +31,14 @@ class HostPoolTest {
   }
 
   @Test
-  void aPoolMayCloseAllItsConnections() {
+  void poolWithZeroMinimumIdleMayBeEmpty() {
     try (var pool = new HikariDataSource()) {
       pool.setMinimumIdle(0);
       assertThat(HostPool.of(pool).mayBeEmpty()).isTrue();
     }
   }
 
-  /** The path to the size of an Agroal pool. */
+  /** A stub of the getter chain that leads to an Agroal pool's maximum size. */
   public interface Agroal extends DataSource {
     Agroal getConfiguration();
 
@@ -48,7 +48,7 @@ class HostPoolTest {
   }
 
   @Test
-  void anAgroalPoolSaysItElsewhere() {
+  void agroalPoolSizeIsReadFromItsConfiguration() {
     var pool = new AtomicReference<Agroal>();
     pool.set(
         JdbcProxy.of(
@@ -57,7 +57,7 @@ class HostPoolTest {
   }
 
   @Test
-  void aDriverHasNoPool() {
+  void unpooledDataSourceHasSizeZero() {
     assertThat(HostPool.of(new JdbcDataSource()).size()).isZero();
   }
 }

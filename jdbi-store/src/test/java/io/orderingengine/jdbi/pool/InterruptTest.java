@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Interrupting a caller does not cancel its command, and does not affect other callers. */
+/** Tests that interrupting a caller neither cancels its command nor affects other callers. */
 @Tag("everything")
 class InterruptTest {
   private static final int CALLERS = 4;
@@ -49,42 +49,46 @@ class InterruptTest {
   }
 
   @Test
-  void atAnyMomentOnAFile() throws Exception {
-    atAnyMoment(H2Databases.dataSource("async:" + folder.resolve("shop") + ";WRITE_DELAY=0"));
+  void randomInterruptsFailNoCheckoutOnH2File() throws Exception {
+    assertInterruptsFailNoCheckout(
+        H2Databases.dataSource("async:" + folder.resolve("shop") + ";WRITE_DELAY=0"));
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void atAnyMoment(DatabaseKind kind) throws Exception {
-    atAnyMoment(kind.newDatabase());
+  void randomInterruptsFailNoCheckoutOnInnoDb(DatabaseKind kind) throws Exception {
+    assertInterruptsFailNoCheckout(kind.newDatabase());
   }
 
-  /** Fewer connections than callers, so that some are interrupted while they wait for one. */
-  private static void atAnyMoment(DataSource database) throws Exception {
+  /**
+   * Uses fewer connections than callers, so that some callers are interrupted while they wait for a
+   * connection.
+   */
+  private static void assertInterruptsFailNoCheckout(DataSource database) throws Exception {
     try (var pool = pool(database, CALLERS);
         MugShopFixture shop = shop(pool)) {
-      crowd(shop);
-      try (OrderingStore books = JdbiStore.of(pool).build()) {
-        shop.assertSold(books, 2 * CALLERS * ORDERS);
+      runInterruptedCheckouts(shop);
+      try (OrderingStore verificationStore = JdbiStore.of(pool).build()) {
+        shop.assertSold(verificationStore, 2 * CALLERS * ORDERS);
       }
     }
   }
 
-  /** Half of the callers interrupt the others. */
-  private static void crowd(MugShopFixture shop) throws Exception {
+  /** Runs concurrent checkouts in which half of the callers interrupt the other half. */
+  private static void runInterruptedCheckouts(MugShopFixture shop) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
     try {
-      List<Thread> disturbed = new ArrayList<>();
+      List<Thread> victims = new ArrayList<>();
       List<Future<Boolean>> calls = new ArrayList<>();
       for (int i = 0; i < CALLERS; i++) {
         var random = new Random(i);
-        var call = new FutureTask<>(() -> buyDisturbed(shop, random));
+        var call = new FutureTask<>(() -> buyWhileInterrupted(shop, random));
         calls.add(call);
-        disturbed.add(new Thread(call, "disturbed"));
+        victims.add(new Thread(call, "disturbed"));
       }
-      disturbed.forEach(Thread::start);
+      victims.forEach(Thread::start);
       for (int i = 0; i < CALLERS; i++) {
         var random = new Random(CALLERS + i);
-        calls.add(threads.submit(() -> buyAndDisturb(shop, disturbed, random)));
+        calls.add(threads.submit(() -> buyAndInterrupt(shop, victims, random)));
       }
       for (Future<Boolean> call : calls) {
         assertThat(call.get(2, TimeUnit.MINUTES)).as("flags kept").isTrue();
@@ -94,16 +98,19 @@ class InterruptTest {
     }
   }
 
-  private static boolean buyAndDisturb(MugShopFixture shop, List<Thread> disturbed, Random random) {
+  private static boolean buyAndInterrupt(MugShopFixture shop, List<Thread> victims, Random random) {
     for (int i = 0; i < ORDERS; i++) {
-      disturbed.get(random.nextInt(disturbed.size())).interrupt();
+      victims.get(random.nextInt(victims.size())).interrupt();
       shop.buy().orElseThrow();
     }
     return true;
   }
 
-  /** H2 loses interrupts that arrive while it works, so only earlier ones are checked. */
-  private static boolean buyDisturbed(MugShopFixture shop, Random random) {
+  /**
+   * Returns whether the interrupt flag survived every checkout. Only interrupts from before a
+   * checkout are checked, because H2 loses interrupts that arrive while it works.
+   */
+  private static boolean buyWhileInterrupted(MugShopFixture shop, Random random) {
     boolean kept = true;
     for (int i = 0; i < ORDERS; i++) {
       boolean before = random.nextBoolean();
@@ -117,7 +124,7 @@ class InterruptTest {
   }
 
   @OnEachDatabase
-  void whileAConnectionIsWaitedFor(DatabaseKind kind) throws Exception {
+  void callWaitingForConnectionSurvivesInterrupt(DatabaseKind kind) throws Exception {
     try (var pool = pool(kind.newDatabase(), 1);
         MugShopFixture shop = shop(pool)) {
       assertFlagKept(pool, () -> shop.buy().orElseThrow());

@@ -43,8 +43,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Callers may hold every other connection of the pool while they wait for the engine, as web
- * requests do on Spring Boot with its default settings. A stall would last for the pool's timeout.
+ * Tests that the engine makes progress while its callers hold all other connections of the pool, as
+ * web requests do with Spring Boot's default settings. A stalled engine would block until the
+ * pool's timeout, which fails the test.
  */
 @Timeout(value = PoolExhaustionTest.POOL_TIMEOUT, threadMode = ThreadMode.SEPARATE_THREAD)
 @Tag("everything")
@@ -70,7 +71,7 @@ class PoolExhaustionTest {
   }
 
   @OnEachDatabase
-  void aCrowdIsServed(DatabaseKind kind) {
+  void moreCallersThanConnectionsAllSucceed(DatabaseKind kind) {
     try (TestDatabase database = kind.take();
         HikariDataSource pool = pool(database, 10);
         MugShopFixture shop = new MugShopFixture(store(database, pool))) {
@@ -95,19 +96,19 @@ class PoolExhaustionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 10})
-  void everyCallOfTwoEnginesGoesOn(int connections) throws SQLException {
+  void twoEnginesWorkWhilePoolIsExhausted(int connections) throws SQLException {
     try (TestDatabase database = DatabaseKind.POSTGRESQL.take();
         HikariDataSource pool = pool(database, connections);
         MugShopFixture shop = new MugShopFixture(store(database, pool));
-        MugShopFixture other = shop.startedAnew(store(database, pool))) {
-      List<Connection> others = takeAllOthers(pool, Math.max(1, kept(connections)));
-      everyCall(shop);
-      everyCall(other);
-      giveBack(others);
+        MugShopFixture other = shop.restartedWith(store(database, pool))) {
+      List<Connection> others = borrowAllExcept(pool, Math.max(1, reserveSize(connections)));
+      assertAllCallsSucceed(shop);
+      assertAllCallsSucceed(other);
+      closeAll(others);
     }
   }
 
-  private static void everyCall(MugShopFixture shop) {
+  private static void assertAllCallsSucceed(MugShopFixture shop) {
     Orders orders = shop.engine.orders();
     Order order = shop.buy().orElseThrow();
     assertThat(orders.forUser(shop.user).page(PageRequest.newestFirst(1)).items())
@@ -116,10 +117,10 @@ class PoolExhaustionTest {
     assertThat(orders.expireUnpaid(1)).isZero();
   }
 
-  /** A long report has a connection of its own. */
+  /** The audit takes an additional connection, so it does not occupy the connection reserve. */
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 10})
-  void everyCallGoesOnDuringAnAudit(int connections) throws Exception {
+  void callsSucceedDuringAuditWhilePoolIsExhausted(int connections) throws Exception {
     var begun = new CountDownLatch(1);
     var end = new CountDownLatch(1);
     try (TestDatabase database = DatabaseKind.POSTGRESQL.take();
@@ -134,20 +135,20 @@ class PoolExhaustionTest {
                         await(end);
                       }));
       begun.await();
-      List<Connection> others = takeAllOthers(pool, 1 + kept(connections - 1));
-      CompletableFuture<Connection> another = CompletableFuture.supplyAsync(() -> take(pool));
+      List<Connection> others = borrowAllExcept(pool, 1 + reserveSize(connections - 1));
+      CompletableFuture<Connection> another = CompletableFuture.supplyAsync(() -> borrow(pool));
       long later = System.nanoTime() + MILLISECONDS.toNanos(500);
       while (System.nanoTime() < later) {
-        everyCall(shop);
+        assertAllCallsSucceed(shop);
       }
-      giveBack(others);
+      closeAll(others);
       another.get().close();
       end.countDown();
       assertThat(audit.get().isClean()).isTrue();
     }
   }
 
-  private static Connection take(DataSource pool) {
+  private static Connection borrow(DataSource pool) {
     try {
       return pool.getConnection();
     } catch (SQLException e) {
@@ -155,9 +156,11 @@ class PoolExhaustionTest {
     }
   }
 
-  /** The connections that the engine has get old while it waits for another. */
+  /**
+   * The reserved connections become due for renewal while the audit waits for its own connection.
+   */
   @Test
-  void anAuditBeginsThoughThePoolIsSlow() {
+  void auditSucceedsWithSlowPool() {
     try (TestDatabase database = DatabaseKind.H2.take();
         var pool =
             new HikariDataSource() {
@@ -174,9 +177,12 @@ class PoolExhaustionTest {
     }
   }
 
-  /** H2 has no way for the pool to abort a connection that somebody has. */
+  /**
+   * The engine must close its connections itself, because a pool cannot abort a borrowed H2
+   * connection.
+   */
   @Test
-  void theEngineKeepsNoneOfAClosedPool() throws Exception {
+  void engineReleasesConnectionsOfClosedPool() throws Exception {
     DataSource database = DatabaseKind.H2.newDatabase();
     Schema.in(database).createIfMissing();
     HikariDataSource pool = pool(database, 10);
@@ -199,12 +205,12 @@ class PoolExhaustionTest {
   }
 
   @Test
-  void aStoreThatNobodyClosesGivesThemBack() throws Exception {
+  void unclosedStoreReturnsConnectionsWhenGarbageCollected() throws Exception {
     try (TestDatabase database = DatabaseKind.H2.take();
         HikariDataSource pool = pool(database, 10)) {
       assertThat(store(database, pool).reserveIds(1)).isPositive();
       Polling.until(
-          "all are back",
+          "all connections are returned",
           () -> {
             System.gc();
             return pool.getHikariPoolMXBean().getActiveConnections() == 0;
@@ -220,68 +226,71 @@ class PoolExhaustionTest {
     }
   }
 
-  /** The engine's own connections are lost while callers hold the others. */
+  /** The server terminates the reserved connections while callers hold all the others. */
   @Test
-  void everyCallGoesOnAfterAFailover() throws SQLException {
+  void callsSucceedAfterFailoverWhilePoolIsExhausted() throws SQLException {
     DataSource server = DatabaseKind.POSTGRESQL.newDatabase();
     Schema.in(server).createIfMissing();
     try (HikariDataSource pool = pool(server, 10);
         MugShopFixture shop = new MugShopFixture(JdbiStore.of(pool).build())) {
-      List<Connection> others = takeAllOthers(pool, kept(10));
+      List<Connection> others = borrowAllExcept(pool, reserveSize(10));
       Jdbi.create(server)
           .useHandle(
               handle ->
                   handle.execute(
                       "SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
                           + " WHERE datname = current_database() AND pid <> pg_backend_pid()"));
-      everyCall(shop);
-      giveBack(others);
+      assertAllCallsSucceed(shop);
+      closeAll(others);
     }
   }
 
-  private static int kept(int connections) {
+  private static int reserveSize(int connections) {
     return Math.min(2, connections / 2);
   }
 
-  /** Takes all connections but those that the engines have. */
-  private static List<Connection> takeAllOthers(HikariDataSource pool, int engines)
+  /**
+   * Borrows all connections of the pool except the given number, which the engines have reserved.
+   */
+  private static List<Connection> borrowAllExcept(HikariDataSource pool, int reserved)
       throws SQLException {
     List<Connection> others = new ArrayList<>();
-    for (int i = engines; i < pool.getMaximumPoolSize(); i++) {
+    for (int i = reserved; i < pool.getMaximumPoolSize(); i++) {
       others.add(pool.getConnection());
     }
     return others;
   }
 
-  private static void giveBack(List<Connection> connections) throws SQLException {
+  private static void closeAll(List<Connection> connections) throws SQLException {
     for (Connection each : connections) {
       each.close();
     }
   }
 
   /**
-   * The pool can replace old connections, and does not take them for lost, though the engine never
-   * gives back its last ones.
+   * Renewal lets the pool retire old connections, and keeps it from reporting a leak. The reserve
+   * never shrinks during a renewal.
    */
   @Test
-  void anIdleEngineRenewsItsConnections() throws Exception {
+  void idleEngineRenewsReservedConnections() throws Exception {
     try (TestDatabase database = DatabaseKind.H2.take();
         var pool = new CountingPool(database.unpooled());
         MugShopFixture shop = new MugShopFixture(store(database, pool))) {
-      Polling.until("it has its connections", () -> pool.out.get() == kept(10));
-      pool.least.set(Integer.MAX_VALUE);
-      int lent = pool.lent.get();
-      Polling.until("it has had others", () -> pool.lent.get() >= lent + 4);
-      assertThat(pool.least.get()).isEqualTo(kept(10));
+      Polling.until("the reserve is full", () -> pool.active.get() == reserveSize(10));
+      pool.minActive.set(Integer.MAX_VALUE);
+      int totalBorrowed = pool.totalBorrowed.get();
+      Polling.until(
+          "the connections were renewed", () -> pool.totalBorrowed.get() >= totalBorrowed + 4);
+      assertThat(pool.minActive.get()).isEqualTo(reserveSize(10));
       shop.assertSells();
     }
   }
 
-  /** A pool that counts what it lends. */
+  /** A pool that counts its borrowed connections. */
   private static final class CountingPool extends HikariDataSource {
-    final AtomicInteger lent = new AtomicInteger();
-    final AtomicInteger out = new AtomicInteger();
-    final AtomicInteger least = new AtomicInteger();
+    final AtomicInteger totalBorrowed = new AtomicInteger();
+    final AtomicInteger active = new AtomicInteger();
+    final AtomicInteger minActive = new AtomicInteger();
 
     CountingPool(DataSource database) {
       setDataSource(database);
@@ -290,14 +299,14 @@ class PoolExhaustionTest {
     @Override
     public Connection getConnection() throws SQLException {
       Connection connection = super.getConnection();
-      lent.incrementAndGet();
-      out.incrementAndGet();
+      totalBorrowed.incrementAndGet();
+      active.incrementAndGet();
       return JdbcProxy.of(
           Connection.class,
           connection,
           (method, proceed) -> {
             if (method.equals("close")) {
-              least.accumulateAndGet(out.decrementAndGet(), Math::min);
+              minActive.accumulateAndGet(active.decrementAndGet(), Math::min);
             }
             return proceed.call();
           });

@@ -38,10 +38,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The store follows a pool that is suspended, closed, resized or emptied at run time. */
+/**
+ * Tests that the store adapts when its pool is suspended, closed, resized or emptied at run time.
+ */
 @Tag("everything")
 class PoolLifecycleTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
   private static final Duration SHORT_TIMEOUT = Duration.ofMillis(200);
   private static final int CALLERS = 40;
 
@@ -59,7 +61,7 @@ class PoolLifecycleTest {
     return pool;
   }
 
-  /** Returns a pool that records which threads ask it for connections. */
+  /** Returns a pool that records which threads request connections. */
   private HikariDataSource watchedHikari(Set<Thread> borrowers) {
     var pool =
         new HikariDataSource() {
@@ -74,7 +76,10 @@ class PoolLifecycleTest {
     return pool;
   }
 
-  /** Like Tomcat 10.1.50, and unlike 11.0.29, it opens a new pool if it is used after close. */
+  /**
+   * Returns a Tomcat pool that reopens if it is used after {@code close}. Tomcat 10.1.50 does this,
+   * but 11.0.29 does not.
+   */
   private org.apache.tomcat.jdbc.pool.DataSource tomcat() {
     var pool =
         new org.apache.tomcat.jdbc.pool.DataSource() {
@@ -107,7 +112,10 @@ class PoolLifecycleTest {
     awaitBorrowed(count, pool.getHikariPoolMXBean()::getActiveConnections);
   }
 
-  /** The count must last, because it also changes for a moment during a renewal. */
+  /**
+   * Waits until the number of borrowed connections is stable at {@code count}. One poll is not
+   * enough, because a renewal changes the number briefly.
+   */
   private static void awaitBorrowed(int count, IntSupplier borrowed) throws Exception {
     var polls = new int[1];
     Polling.until(
@@ -119,13 +127,15 @@ class PoolLifecycleTest {
     return supplyAsync(call, task -> new Thread(task).start());
   }
 
-  /** Asserts that a command fails when its timeout is over. */
+  /**
+   * Asserts that a checkout fails with {@link StoreUnavailableException} after its command timeout.
+   */
   private static void assertUnavailable(MugShopFixture shop) {
-    try (OrderingEngine hurried =
+    try (OrderingEngine shortTimeoutEngine =
         OrderingEngine.builder().store(shop.store).commandTimeout(SHORT_TIMEOUT).build()) {
       Checkout cart = Checkout.by(shop.user).item(shop.mug, 1);
-      assertThat(inBackground(() -> hurried.orders().checkout(cart)))
-          .failsWithin(PATIENCE)
+      assertThat(inBackground(() -> shortTimeoutEngine.orders().checkout(cart)))
+          .failsWithin(MAX_WAIT)
           .withThrowableThat()
           .withCauseInstanceOf(StoreUnavailableException.class);
     }
@@ -159,7 +169,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void anIdleStoreLetsASuspendedPoolDrainAndRefillsAfterwards() throws Exception {
+  void reserveDrainsWhilePoolIsSuspendedAndThenRefills() throws Exception {
     try (HikariDataSource pool = hikari(10);
         MugShopFixture shop = shop(pool)) {
       awaitBorrowed(2, pool);
@@ -172,9 +182,9 @@ class PoolLifecycleTest {
     }
   }
 
-  /** Each caller holds a connection during its order, as web requests do. */
+  /** Each caller holds a connection during its checkout, as web requests do. */
   @Test
-  void callersWhoQueueUpDuringASuspensionAreServed() throws Exception {
+  void callersBlockedBySuspensionSucceedAfterResume() throws Exception {
     Set<Thread> borrowers = ConcurrentHashMap.newKeySet();
     try (HikariDataSource pool = watchedHikari(borrowers);
         MugShopFixture shop = shop(pool)) {
@@ -197,7 +207,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void aDisabledDruidPoolCountsAsSuspended() throws Exception {
+  void disabledDruidPoolCountsAsSuspended() throws Exception {
     try (DruidDataSource pool = druid();
         MugShopFixture shop = shop(pool)) {
       awaitBorrowed(2, pool::getActiveCount);
@@ -212,7 +222,7 @@ class PoolLifecycleTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void onlyTheApplicationReopensAClosedTomcatPool(boolean reserved) throws Exception {
+  void storeDoesNotReopenClosedTomcatPool(boolean reserved) throws Exception {
     org.apache.tomcat.jdbc.pool.DataSource pool = tomcat();
     try (MugShopFixture shop =
         new MugShopFixture(JdbiStore.of(pool).reserveConnections(reserved).build())) {
@@ -231,7 +241,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void theApplicationGetsAConnectionOfAShrunkPool() throws Exception {
+  void shrunkPoolLeavesOneConnectionForApplication() throws Exception {
     try (HikariDataSource pool = hikari(10);
         MugShopFixture shop = shop(pool)) {
       awaitBorrowed(2, pool);
@@ -251,7 +261,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void theReserveGrowsWithThePool() throws Exception {
+  void reserveGrowsWithPool() throws Exception {
     try (HikariDataSource pool = hikari(1);
         MugShopFixture shop = shop(pool)) {
       pool.setMaximumPoolSize(2);
@@ -263,7 +273,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void theReserveFollowsMinimumIdle() throws Exception {
+  void reserveIsEmptyWhileMinimumIdleIsZero() throws Exception {
     try (HikariDataSource pool = hikari(10);
         MugShopFixture shop = shop(pool)) {
       pool.setMinimumIdle(0);
@@ -275,7 +285,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void theReserveShrinksWithTomcatsPool() throws Exception {
+  void reserveShrinksWithTomcatPool() throws Exception {
     org.apache.tomcat.jdbc.pool.DataSource pool = tomcat();
     try (MugShopFixture shop = shop(pool)) {
       pool.setMaxActive(2);
@@ -287,7 +297,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void theReserveShrinksWithDruid() throws Exception {
+  void reserveShrinksWithDruidPool() throws Exception {
     try (DruidDataSource pool = druid();
         MugShopFixture shop = shop(pool)) {
       awaitBorrowed(2, pool::getActiveCount);
@@ -298,7 +308,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void theReserveShrinksWithAgroal() throws Exception {
+  void reserveShrinksWithAgroalPool() throws Exception {
     try (AgroalDataSource pool =
         AgroalJtaPools.on(DatabaseKind.H2, TransactionIntegration.none())) {
       Schema.in(pool).createIfMissing();
@@ -327,7 +337,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void withoutTheReserveEachCallBorrowsOnItsOwnThread() {
+  void callsBorrowOnTheirOwnThreadWithoutReserve() {
     Set<Thread> borrowers = ConcurrentHashMap.newKeySet();
     try (HikariDataSource pool = watchedHikari(borrowers);
         JdbiStore store = JdbiStore.of(pool).reserveConnections(false).build()) {

@@ -21,12 +21,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The reserve logs the failures that no caller sees. */
+/** Tests that the connection reserve logs background failures, which no caller sees. */
 @Tag("everything")
 class ReserveWarningsTest {
   private static final Logger LOGGER = Logger.getLogger("io.orderingengine.jdbi");
 
-  private final SQLException planted = new SQLException("planted");
+  private final SQLException injected = new SQLException("planted");
   private final List<LogRecord> warnings = new CopyOnWriteArrayList<>();
   private final AtomicInteger failures = new AtomicInteger();
   private volatile String failing = "";
@@ -35,7 +35,7 @@ class ReserveWarningsTest {
       new Handler() {
         @Override
         public void publish(LogRecord record) {
-          if (record.getThrown() == planted) {
+          if (record.getThrown() == injected) {
             warnings.add(record);
           }
         }
@@ -66,7 +66,7 @@ class ReserveWarningsTest {
   private void failIn(String method) throws SQLException {
     if (method.equals(failing)) {
       failures.incrementAndGet();
-      throw planted;
+      throw injected;
     }
   }
 
@@ -86,7 +86,8 @@ class ReserveWarningsTest {
   @Test
   void failedRenewalsAreLoggedOnce() throws Exception {
     try (JdbiStore store = JdbiStore.of(pool).build()) {
-      Polling.until("it is full", () -> pool.getHikariPoolMXBean().getActiveConnections() == 2);
+      Polling.until(
+          "the reserve is full", () -> pool.getHikariPoolMXBean().getActiveConnections() == 2);
       failing = "getConnection";
       Polling.until("two renewals have failed", () -> failures.get() >= 2);
       assertThat(store.reserveIds(1)).isPositive();
@@ -95,7 +96,7 @@ class ReserveWarningsTest {
   }
 
   @Test
-  void aConnectionThatCannotBeReturnedIsLogged() {
+  void failureToReturnConnectionIsLogged() {
     try (JdbiStore store = JdbiStore.of(pool).build()) {
       assertThat(store.reserveIds(1)).isPositive();
       failing = "close";

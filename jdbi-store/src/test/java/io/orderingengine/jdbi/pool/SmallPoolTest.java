@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 
 /**
- * A joined command needs no second connection, so more threads than connections cannot exhaust the
- * pool.
+ * Tests that a joined command needs no second connection, so that more threads than connections
+ * cannot deadlock on the pool.
  */
 @Tag("everything")
 class SmallPoolTest {
@@ -25,36 +25,36 @@ class SmallPoolTest {
   private static final int THREADS = 40;
   private static final int ORDERS = 300;
 
-  /** All wait for one mug, and a busy machine takes its time. */
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  /** A generous timeout, because all threads queue for one option and the machine may be busy. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @OnEachDatabase
-  void nobodyFails(DatabaseKind kind) throws SQLException {
+  void moreTransactionsThanConnectionsAllSucceed(DatabaseKind kind) throws SQLException {
     try (TestDatabase database = kind.take();
-        OrderingStore books = database.open();
-        MugShopFixture shop = new MugShopFixture(books, Duration.ofSeconds(10));
+        OrderingStore verificationStore = database.open();
+        MugShopFixture shop = new MugShopFixture(verificationStore, Duration.ofSeconds(10));
         HikariDataSource pool = pool(database)) {
-      TransactionFramework.Transactions host = TransactionFramework.PLAIN_JDBC.over(pool);
+      TransactionFramework.Transactions transactions = TransactionFramework.PLAIN_JDBC.over(pool);
       var left = new AtomicInteger(ORDERS);
-      JdbiStoreBuilder patient = host.joining().lockTimeout(PATIENCE);
+      JdbiStoreBuilder builder = transactions.joining().lockTimeout(TIMEOUT);
       try (MugShopFixture joined =
-          shop.startedAnew(patient.tablePrefix(database.prefix()).build())) {
+          shop.restartedWith(builder.tablePrefix(database.prefix()).build())) {
         Crowd.of(
             THREADS,
             i -> {
               while (left.getAndDecrement() > 0) {
-                buy(host, joined);
+                buy(transactions, joined);
               }
               return i;
             });
       }
-      shop.assertSold(books, ORDERS);
+      shop.assertSold(verificationStore, ORDERS);
     }
   }
 
-  private static void buy(TransactionFramework.Transactions host, MugShopFixture joined) {
+  private static void buy(TransactionFramework.Transactions transactions, MugShopFixture joined) {
     try {
-      host.run(connection -> joined.buy().orElseThrow());
+      transactions.run(connection -> joined.buy().orElseThrow());
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }
@@ -64,7 +64,7 @@ class SmallPoolTest {
     var config = new HikariConfig();
     config.setDataSource(database.unpooled());
     config.setMaximumPoolSize(CONNECTIONS);
-    config.setConnectionTimeout(PATIENCE.toMillis());
+    config.setConnectionTimeout(TIMEOUT.toMillis());
     return new HikariDataSource(config);
   }
 }

@@ -30,15 +30,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * No thread stays after {@code close}. Like an application server, the test recognizes the threads
- * of its application by their context class loader.
+ * Tests that no engine thread is left running after {@code close}. Like an application server, the
+ * test identifies the application's threads by their context class loader.
  */
 @Tag("everything")
 class ThreadLeakTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
-  /** Shorter than the time after which an idle thread ends by itself. */
-  private static final Duration SOON = Duration.ofSeconds(5);
+  /**
+   * The time allowed for threads to end. It is shorter than their idle timeout, which would end
+   * them anyway.
+   */
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
   private final ClassLoader server = Thread.currentThread().getContextClassLoader();
   private final ClassLoader application = new ClassLoader(server) {};
@@ -67,7 +70,7 @@ class ThreadLeakTest {
   }
 
   private void assertThreadsEnd() throws InterruptedException {
-    long end = System.nanoTime() + SOON.toNanos();
+    long end = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
     for (Thread thread : threads()) {
       thread.join(Math.max(1, Duration.ofNanos(end - System.nanoTime()).toMillis()));
     }
@@ -88,19 +91,19 @@ class ThreadLeakTest {
   }
 
   @Test
-  void afterAsyncCallsAndEvents() throws Exception {
+  void threadsEndAfterAsyncCallsAndEventDelivery() throws Exception {
     var delivered = new CompletableFuture<Object>();
     try (OrderingEngine engine = engine().build()) {
       engine.events().relay(Delivery.to(delivered::complete));
       MugShopFixture.assertSold(engine.orders().checkoutAsync(cart(engine)).toCompletableFuture());
-      assertThat(delivered).succeedsWithin(PATIENCE);
+      assertThat(delivered).succeedsWithin(MAX_WAIT);
       assertThat(threads()).isNotEmpty();
     }
     assertThreadsEnd();
   }
 
   @Test
-  void afterAHandlerHasClosedItsRelay() throws Exception {
+  void threadsEndAfterHandlerClosesItsRelay() throws Exception {
     var relay = new CompletableFuture<EventRelay>();
     var closed = new CompletableFuture<Object>();
     try (OrderingEngine engine = engine().build()) {
@@ -112,15 +115,15 @@ class ThreadLeakTest {
               });
       relay.complete(engine.events().relay(closing));
       engine.orders().checkout(cart(engine)).orElseThrow();
-      assertThat(closed).succeedsWithin(PATIENCE);
-      engine.events().relay(Delivery.to(event -> {})); // the engine drops its closed relays
+      assertThat(closed).succeedsWithin(MAX_WAIT);
+      engine.events().relay(Delivery.to(event -> {})); // the engine drops its closed relays here
     }
     assertThreadsEnd();
   }
 
-  /** The relay writes the handler's failure, which must not reopen the closed store. */
+  /** The relay records the handler's failure, and that write must not reopen the closed store. */
   @Test
-  void afterAHandlerWasInterrupted() throws Exception {
+  void threadsEndAfterHandlerIsInterrupted() throws Exception {
     var begun = new CompletableFuture<Object>();
     try (OrderingEngine seller = engine().build()) {
       seller.orders().checkout(cart(seller)).orElseThrow();
@@ -134,14 +137,14 @@ class ThreadLeakTest {
                     begun.complete(event);
                     new CountDownLatch(1).await();
                   }));
-      assertThat(begun).succeedsWithin(PATIENCE);
+      assertThat(begun).succeedsWithin(MAX_WAIT);
     }
     assertThreadsEnd();
   }
 
-  /** The engine polls a locked row until it is free, but not after close. */
+  /** The engine polls a locked row until the row is free, and must stop polling on close. */
   @Test
-  void whileAnotherTransactionLocksARow() throws Exception {
+  void threadsEndWhileRowIsStillLocked() throws Exception {
     try (Connection other = pool.getDataSource().getConnection();
         Statement lock = other.createStatement()) {
       Checkout cart;
@@ -151,14 +154,14 @@ class ThreadLeakTest {
       other.setAutoCommit(false);
       lock.execute("UPDATE ordering_product_details SET stock = stock + 1");
       try (OrderingEngine engine = engine().commandTimeout(Duration.ofSeconds(1)).build()) {
-        assertThat(engine.orders().checkoutAsync(cart).toCompletableFuture()).failsWithin(PATIENCE);
+        assertThat(engine.orders().checkoutAsync(cart).toCompletableFuture()).failsWithin(MAX_WAIT);
       }
       assertThreadsEnd();
     }
   }
 
   @Test
-  void whileTheReserveWaitsForThePool() throws Exception {
+  void threadsEndWhileReserveWaitsForPool() throws Exception {
     try (Connection first = pool.getConnection();
         Connection second = pool.getConnection()) {
       JdbiStore store = JdbiStore.of(pool).build();
@@ -171,20 +174,21 @@ class ThreadLeakTest {
     assertThreadsEnd();
   }
 
-  /** HikariCP releases no waiting thread before it resumes. */
+  /** A suspended HikariCP pool releases its waiting threads only when it resumes. */
   @Test
-  void afterASuspendedPoolHasResumed() throws Exception {
+  void threadsEndAfterSuspendedPoolResumes() throws Exception {
     try (JdbiStore store = JdbiStore.of(pool).build()) {
       assertThat(store.reserveIds(1)).isPositive();
       pool.getHikariPoolMXBean().suspendPool();
-      Polling.until("it drains", () -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
+      Polling.until(
+          "the reserve is empty", () -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
     }
     pool.getHikariPoolMXBean().resumePool();
     assertThreadsEnd();
   }
 
   @Test
-  void afterOnlyThePoolWasClosed() throws Exception {
+  void threadsEndIfOnlyThePoolIsClosed() throws Exception {
     try (JdbiStore store = JdbiStore.of(pool).build()) {
       assertThat(store.reserveIds(1)).isPositive();
       pool.close();

@@ -55,20 +55,23 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * Every statement of the store uses indexes, however large its tables were when it was planned.
- * Takes some seconds to fill the tables.
+ * Tests that every statement of the store uses an index, regardless of the table sizes when the
+ * statement was planned. Takes several seconds to fill the tables.
  */
 @Tag("everything")
 class IndexUsageTest {
   private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
   private static final int ROWS = 20_000;
-  private static final long FIRST = 10_000_000;
-  private static final Pattern SMALL =
+  private static final long FIRST_ID = 10_000_000;
+  private static final Pattern SMALL_TABLES =
       Pattern.compile("_(commit_marker|event_bucket\\b)", Pattern.CASE_INSENSITIVE);
   private static final String DIGEST = "0".repeat(43);
 
-  /** Rows whose ids are all the same numbers. */
-  private static final List<String> FILLING =
+  /**
+   * The INSERT statements that fill the tables. All tables use the same range of ids, so that
+   * references between them are valid.
+   */
+  private static final List<String> FILL_STATEMENTS =
       List.of(
           "user (id, name, external_id, created_at, modified_at) SELECT x, 'Eve', CONCAT('u', x),"
               + " AT, AT",
@@ -115,29 +118,33 @@ class IndexUsageTest {
           "command_key (scope, command, idempotency_key, content, result_id, created_at)"
               + " SELECT x, 'order', CONCAT('k', x), CONTENT, x, AT");
 
-  /** How a database writes what rows are filled with. */
-  private record Words(String moment, String content, String numbers) {
-    static Words standard(int rows) {
-      return new Words(
+  /**
+   * The database-specific SQL for a timestamp, a digest and a series of numbers, used to fill the
+   * tables.
+   */
+  private record FillSyntax(String timestamp, String content, String numbers) {
+    static FillSyntax standard(int rows) {
+      return new FillSyntax(
           "TIMESTAMP WITH TIME ZONE '2026-03-01 12:00:00+00'",
           "'" + DIGEST + "'",
-          " FROM GENERATE_SERIES(" + FIRST + ", " + (FIRST + rows - 1) + ") AS r(x)");
+          " FROM GENERATE_SERIES(" + FIRST_ID + ", " + (FIRST_ID + rows - 1) + ") AS r(x)");
     }
   }
 
-  private static void fill(Connection connection, String prefix, Words words) throws SQLException {
+  private static void fill(Connection connection, String prefix, FillSyntax syntax)
+      throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      for (String rows : FILLING) {
+      for (String rows : FILL_STATEMENTS) {
         statement.execute(
             ("INSERT INTO " + prefix + rows)
-                    .replaceAll("\\bAT\\b", words.moment)
-                    .replace("CONTENT", words.content)
-                + words.numbers);
+                    .replaceAll("\\bAT\\b", syntax.timestamp)
+                    .replace("CONTENT", syntax.content)
+                + syntax.numbers);
       }
     }
   }
 
-  /** Every kind of command once, each with all that it can look up. */
+  /** Runs each kind of command, with inputs that trigger all of its lookups. */
   private static void runCommands(JdbiStore store, String run) {
     var clock = SettableClock.at(START);
     OrderingEngine engine =
@@ -192,10 +199,10 @@ class IndexUsageTest {
     engine.close();
   }
 
-  /** Every query once, and everything that a command may read. */
+  /** Runs every query, and reads rows by every kind of key that a command can use. */
   private static void runQueries(JdbiStore store) {
     StoreQueries queries = store.queries();
-    long id = FIRST + 5;
+    long id = FIRST_ID + 5;
     Table.WITH_ID.forEach(table -> queries.find(table, id));
     queries.product(id);
     queries.order(id);
@@ -261,24 +268,26 @@ class IndexUsageTest {
   }
 
   /**
-   * Returns whether a plan is for a table that grows. Commit markers and event buckets stay few.
+   * Returns whether a plan is for a table that grows. The tables of commit markers and event
+   * buckets stay small.
    */
-  private static boolean isOfALargeTable(String plan) {
-    return !SMALL.matcher(plan).find();
+  private static boolean isForLargeTable(String plan) {
+    return !SMALL_TABLES.matcher(plan).find();
   }
 
-  /** Asks for the plan of every statement, just before it is run. */
-  private abstract static class Explaining implements StatementRecorder.Listener {
+  /** A listener that runs EXPLAIN for every statement on the store's tables. */
+  private abstract static class ExplainListener implements StatementRecorder.Listener {
     private final Connection connection;
     private final String prefix;
 
-    Explaining(Connection connection, String prefix) {
+    ExplainListener(Connection connection, String prefix) {
       this.connection = connection;
       this.prefix = prefix;
     }
 
     @Override
-    public void seen(String sql, List<StatementRecorder.Setting> arguments) throws SQLException {
+    public void seen(String sql, List<StatementRecorder.RecordedParameter> arguments)
+        throws SQLException {
       if (!sql.contains(prefix)) {
         return;
       }
@@ -287,18 +296,18 @@ class IndexUsageTest {
         arguments.forEach(argument -> argument.set(explain));
         try (ResultSet plan = explain.executeQuery()) {
           while (plan.next()) {
-            keep(bare, plan);
+            addPlanRow(bare, plan);
           }
         }
       }
     }
 
-    /** Keeps a row of the plan. */
-    abstract void keep(String sql, ResultSet plan) throws SQLException;
+    /** Records one row of an EXPLAIN result. */
+    abstract void addPlanRow(String sql, ResultSet plan) throws SQLException;
   }
 
-  /** The plans of H2, one text each. */
-  private static final class H2Plans extends Explaining {
+  /** Collects H2's plans, one string per statement. */
+  private static final class H2Plans extends ExplainListener {
     private final List<String> plans = new ArrayList<>();
 
     H2Plans(Connection connection) {
@@ -306,19 +315,22 @@ class IndexUsageTest {
     }
 
     @Override
-    void keep(String sql, ResultSet plan) throws SQLException {
+    void addPlanRow(String sql, ResultSet plan) throws SQLException {
       plans.add(plan.getString(1));
     }
   }
 
-  /** How MariaDB and MySQL find the rows of one table for a statement. */
+  /**
+   * One row of an EXPLAIN result on MariaDB or MySQL, which shows how a statement accesses one
+   * table.
+   */
   private record Access(
       String sql, String table, String type, String key, String length, String extra) {
     boolean locks() {
       return sql.contains("FOR UPDATE") || sql.startsWith("UPDATE");
     }
 
-    boolean isOfATable() {
+    boolean isForRealTable() {
       return table != null && !table.startsWith("<") && !extra.contains("json_table");
     }
 
@@ -331,8 +343,8 @@ class IndexUsageTest {
     }
   }
 
-  /** The plans of MariaDB and MySQL, one row for each table of a statement. */
-  private static final class InnoDbPlans extends Explaining {
+  /** Collects the plans of MariaDB and MySQL, one entry per table of each statement. */
+  private static final class InnoDbPlans extends ExplainListener {
     private final List<Access> plans = new ArrayList<>();
 
     InnoDbPlans(Connection connection) {
@@ -340,9 +352,9 @@ class IndexUsageTest {
     }
 
     @Override
-    void keep(String sql, ResultSet plan) throws SQLException {
+    void addPlanRow(String sql, ResultSet plan) throws SQLException {
       if (plan.getString("select_type").equals("INSERT")) {
-        return; // where rows go, and nothing is looked for
+        return; // the target table of an INSERT is not searched
       }
       plans.add(
           new Access(
@@ -356,83 +368,91 @@ class IndexUsageTest {
 
     private void assertLocksByPrimaryKey() {
       assertThat(plans)
-          .filteredOn(access -> access.locks() && access.isOfATable())
+          .filteredOn(access -> access.locks() && access.isForRealTable())
           .hasSizeGreaterThan(30)
           .allMatch(Access::isByPrimaryKey);
     }
   }
 
   @Test
-  void onH2() throws SQLException {
+  void statementsUseIndexesOnH2() throws SQLException {
     Connection connection = H2Databases.dataSource("mem:indexes").getConnection();
     var plans = new H2Plans(connection);
-    try (var tap = new StatementRecorder(connection, plans)) {
-      var untapped = new StatementRecorder(connection);
-      Schema.in(untapped.dataSource()).createIfMissing();
-      TestSql.execute(untapped.dataSource(), "SET REFERENTIAL_INTEGRITY FALSE");
-      fill(connection, "ordering_", Words.standard(ROWS));
-      JdbiStore store = SchemaTestSupport.store(tap.dataSource(), "ordering_");
+    try (var recorder = new StatementRecorder(connection, plans)) {
+      var setup = new StatementRecorder(connection);
+      Schema.in(setup.dataSource()).createIfMissing();
+      TestSql.execute(setup.dataSource(), "SET REFERENTIAL_INTEGRITY FALSE");
+      fill(connection, "ordering_", FillSyntax.standard(ROWS));
+      JdbiStore store = SchemaTestSupport.store(recorder.dataSource(), "ordering_");
       plans.plans.clear();
       runCommands(store, "once");
       runQueries(store);
       assertThat(plans.plans).hasSizeGreaterThan(100);
       assertThat(plans.plans)
           .filteredOn(plan -> plan.contains("tableScan"))
-          .filteredOn(IndexUsageTest::isOfALargeTable)
+          .filteredOn(IndexUsageTest::isForLargeTable)
           .isEmpty();
     }
   }
 
-  /** Reads the plans that the server sends as notices, including those for foreign keys. */
+  /**
+   * Collects the plans that {@code auto_explain} sends as notices, including the plans of foreign
+   * key checks.
+   */
   private static final class PostgreSqlPlans implements StatementRecorder.Listener {
     private final List<String> plans = new ArrayList<>();
 
     @Override
     public void after(PreparedStatement statement) throws SQLException {
-      for (SQLWarning told = statement.getWarnings(); told != null; told = told.getNextWarning()) {
-        plans.add(told.getMessage());
+      for (SQLWarning notice = statement.getWarnings();
+          notice != null;
+          notice = notice.getNextWarning()) {
+        plans.add(notice.getMessage());
       }
     }
 
     private List<String> scans() {
       return plans.stream()
           .filter(plan -> plan.contains("Seq Scan"))
-          .filter(IndexUsageTest::isOfALargeTable)
+          .filter(IndexUsageTest::isForLargeTable)
           .toList();
     }
   }
 
-  /** The worst case: tables that the planner knows to be almost empty, and plans that are kept. */
+  /**
+   * Tests the worst case: PostgreSQL caches plans while its statistics show almost empty tables.
+   */
   @Test
-  void onPostgreSqlWithPlansMadeBeforeTheTablesGrew() throws SQLException {
+  void plansCachedForSmallTablesUseIndexesOnPostgreSql() throws SQLException {
     PGSimpleDataSource dataSource = PostgreSqlServer.NEWEST.dataSource();
     dataSource.setPrepareThreshold(1);
     Connection connection = dataSource.getConnection();
     var plans = new PostgreSqlPlans();
-    try (var tap = new StatementRecorder(connection, plans);
+    try (var recorder = new StatementRecorder(connection, plans);
         Statement statement = connection.createStatement()) {
       statement.execute("LOAD 'auto_explain'");
       statement.execute("SET auto_explain.log_level = notice");
       statement.execute("SET auto_explain.log_nested_statements = on");
       Schema.in(dataSource).tablePrefix("indexes_").createIfMissing();
-      JdbiStore store = SchemaTestSupport.store(tap.dataSource(), "indexes_");
+      JdbiStore store = SchemaTestSupport.store(recorder.dataSource(), "indexes_");
       runCommands(store, "first");
       statement.execute("ANALYZE");
       runCommands(store, "second");
       runQueries(store);
-      // On another connection: this one would forget its plans.
+      // Fill the tables on another connection, because this connection would discard its cached
+      // plans.
       try (Connection other = PostgreSqlServer.NEWEST.dataSource().getConnection()) {
         other.createStatement().execute("SET session_replication_role = replica");
-        fill(other, "indexes_", Words.standard(ROWS));
+        fill(other, "indexes_", FillSyntax.standard(ROWS));
       }
       statement.execute("SET auto_explain.log_min_duration = 0");
       plans.plans.clear();
       runCommands(store, "third");
       runQueries(store);
       assertThat(plans.plans).hasSizeGreaterThan(100);
-      assertThat(plans.scans()).filteredOn(IndexUsageTest::isOfACommand).isEmpty();
+      assertThat(plans.scans()).filteredOn(IndexUsageTest::isForCommand).isEmpty();
       assertPlannedOnce(statement);
-      // Queries are planned anew when the server has looked at the tables, as it does by itself.
+      // ANALYZE, which autovacuum also runs, makes the server plan the queries again.
       statement.execute("ANALYZE");
       plans.plans.clear();
       runCommands(store, "fourth");
@@ -443,32 +463,33 @@ class IndexUsageTest {
   }
 
   /**
-   * The planner believes a table to be empty that was analyzed after its rows had been deleted, and
-   * was then filled again. A full scan for each row of another table would seem cheap then.
+   * A table that is analyzed after its rows were deleted, and then refilled, looks empty to the
+   * planner. Scanning that table once per row of another table would then seem cheap.
    */
   @Test
-  void onPostgreSqlWithTablesBelievedToBeEmpty() throws SQLException {
+  void staleStatisticsCauseNoUnindexedJoinsOnPostgreSql() throws SQLException {
     PGSimpleDataSource dataSource = PostgreSqlServer.NEWEST.dataSource();
     Connection connection = dataSource.getConnection();
     var plans = new PostgreSqlPlans();
-    try (var tap = new StatementRecorder(connection, plans);
+    try (var recorder = new StatementRecorder(connection, plans);
         Statement statement = connection.createStatement()) {
       Schema.in(dataSource).tablePrefix("emptied_").createIfMissing();
-      JdbiStore store = SchemaTestSupport.store(tap.dataSource(), "emptied_");
+      JdbiStore store = SchemaTestSupport.store(recorder.dataSource(), "emptied_");
       statement.execute("SET session_replication_role = replica");
-      fill(connection, "emptied_", Words.standard(300));
+      fill(connection, "emptied_", FillSyntax.standard(300));
       for (Table<?> table : Table.ALL) {
         statement.execute("DELETE FROM emptied_" + table.name());
         statement.execute("ANALYZE emptied_" + table.name());
       }
-      fill(connection, "emptied_", Words.standard(300));
+      fill(connection, "emptied_", FillSyntax.standard(300));
       statement.execute("LOAD 'auto_explain'");
       statement.execute("SET auto_explain.log_level = notice");
       statement.execute("SET auto_explain.log_min_duration = 0");
       runQueries(store);
-      store.atOneMoment(queries -> queries.orderChunk(FIRST, 3));
+      store.atOneMoment(queries -> queries.orderChunk(FIRST_ID, 3));
       assertThat(plans.plans).hasSizeGreaterThan(50);
-      // A table that was just filled has neither reversals nor orders from before version 6.
+      // Ignore the plans for reversals and for orders from before version 6, because the filled
+      // tables have no such rows.
       assertThat(plans.plans)
           .filteredOn(plan -> plan.contains("Join Filter") && !plan.contains("t.coupon_id IS NULL"))
           .filteredOn(plan -> !plan.contains("'REVERSAL'"))
@@ -476,8 +497,11 @@ class IndexUsageTest {
     }
   }
 
-  /** Whether a command's read or commit sends it: their items are arrays. */
-  private static boolean isOfACommand(String plan) {
+  /**
+   * Returns whether a plan belongs to a command's read or commit. Such statements take array
+   * parameters.
+   */
+  private static boolean isForCommand(String plan) {
     return plan.contains("UNNEST(") || plan.contains("= ANY($");
   }
 
@@ -492,32 +516,36 @@ class IndexUsageTest {
     }
   }
 
-  /** Scans would lock all rows that they read, and MariaDB scans small tables. */
+  /**
+   * A scan would lock every row that it reads. The test also covers small tables, because MariaDB
+   * prefers to scan them.
+   */
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void on(DatabaseKind kind) throws SQLException {
+  void statementsUseIndexesOnInnoDb(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     Connection connection = database.getConnection();
     var plans = new InnoDbPlans(connection);
-    try (var tap = new StatementRecorder(connection, plans);
+    try (var recorder = new StatementRecorder(connection, plans);
         Statement statement = connection.createStatement()) {
       if (kind == DatabaseKind.MYSQL) {
         statement.execute("SET explain_format = 'TRADITIONAL'");
       }
       Schema.in(database).tablePrefix("indexes_").createIfMissing();
-      JdbiStore store = SchemaTestSupport.store(tap.dataSource(), "indexes_");
+      JdbiStore store = SchemaTestSupport.store(recorder.dataSource(), "indexes_");
       plans.plans.clear();
       runCommands(store, "few");
       runQueries(store);
       plans.assertLocksByPrimaryKey();
       statement.execute("SET foreign_key_checks = 0");
-      statement.execute("CREATE TABLE numbers AS SELECT " + FIRST + " AS x");
+      statement.execute("CREATE TABLE numbers AS SELECT " + FIRST_ID + " AS x");
       for (int rows = 1; rows < ROWS; rows *= 2) {
         statement.execute("INSERT INTO numbers SELECT x + " + rows + " FROM numbers");
       }
       fill(
           connection,
           "indexes_",
-          new Words("TIMESTAMP '2026-03-01 12:00:00'", "'" + DIGEST + "'", " FROM numbers AS r"));
+          new FillSyntax(
+              "TIMESTAMP '2026-03-01 12:00:00'", "'" + DIGEST + "'", " FROM numbers AS r"));
       for (Table<?> table : Table.ALL) {
         statement.execute("ANALYZE TABLE indexes_" + table.name());
       }
@@ -528,13 +556,14 @@ class IndexUsageTest {
       assertThat(plans.plans).hasSizeGreaterThan(100);
       plans.assertLocksByPrimaryKey();
       assertThat(plans.plans)
-          .filteredOn(access -> access.isOfATable() && isOfALargeTable(access.sql()))
+          .filteredOn(access -> access.isForRealTable() && isForLargeTable(access.sql()))
           .filteredOn(Access::scans)
           .isEmpty();
-      // Of two columns: thousands of users may have the same coupon.
+      // The lookup must use both columns of the index, because thousands of users may have the same
+      // coupon.
       assertThat(plans.plans)
           .filteredOn(access -> access.sql().contains("t.coupon_id = d.coupon_id"))
-          .filteredOn(Access::isOfATable)
+          .filteredOn(Access::isForRealTable)
           .isNotEmpty()
           .allMatch(access -> access.length().equals(String.valueOf(2 * Long.BYTES)));
     }

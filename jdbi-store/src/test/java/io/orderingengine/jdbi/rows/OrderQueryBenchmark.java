@@ -33,17 +33,17 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Prints how long order queries take among a million orders. See docs/performance.md for the
- * command.
+ * Prints the latency of order queries on a million orders. See docs/performance.md for the command.
  */
 @EnabledIfSystemProperty(named = "query.benchmark", matches = "true")
 @Isolated
 class OrderQueryBenchmark {
   /**
-   * One order per second. The newest 5,000 are not shipped, nor is every thousandth, which was
-   * refunded. Of each 50 orders, one is cancelled and one has expired. Coupon 1 has 100,000 orders
-   * throughout, coupon 2 has 20,000 early ones, coupon 3 has 65, and coupon 4 has 20,000 from
-   * before version 6. Option 1 is in a third of the orders, and 1,000 other options share the rest.
+   * The script that generates one order per second. The newest 5,000 orders are not shipped, nor is
+   * every thousandth order, which was refunded. Of every 50 orders, one is cancelled and one has
+   * expired. Coupon 1 has 100,000 evenly spread orders, coupon 2 has 20,000 early orders, coupon 3
+   * has 65, and coupon 4 has 20,000 from before version 6. Option 1 is in a third of the orders,
+   * and 1,000 other options share the rest.
    */
   private static final String ROWS =
       """
@@ -71,14 +71,14 @@ class OrderQueryBenchmark {
       SELECT id, id, CASE state WHEN 'PLACED' THEN 'PENDING' WHEN 'SHIPPED' THEN 'PAID' ELSE state END, 1000, placed, placed FROM plan;
       """;
 
-  /** When the last order was shipped. */
+  /** The time at which the last order was shipped. */
   private static final Instant END = Instant.parse("2026-03-01T00:00:00Z").plusSeconds(995_000);
 
   private static final QueryTimer TIMER = new QueryTimer(12, 9);
 
   @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
-  void query(DatabaseKind kind) throws IOException {
+  void measureOrderQueries(DatabaseKind kind) throws IOException {
     try (var pool = new HikariDataSource()) {
       pool.setDataSource(filled(kind));
       try (var engine =
@@ -121,14 +121,19 @@ class OrderQueryBenchmark {
             + " ordering_order, ordering_order_item, ordering_payment, ordering_issued_coupon");
   }
 
-  /** Returns the statement that gives older orders their coupon. */
+  /**
+   * Returns the statement from docs/upgrades.md that backfills {@code coupon_id} in older orders.
+   */
   private static String documentedUpdate() throws IOException {
     String page = Files.readString(Path.of("../docs/upgrades.md"));
     int start = page.indexOf("UPDATE ordering_order SET coupon_id");
     return page.substring(start, page.indexOf("```", start));
   }
 
-  /** Each count is a microsecond newer than the last, so that none is ignored. */
+  /**
+   * Measures shipping queries and stock counts. Each count is a microsecond newer than the previous
+   * one, because the engine would ignore an outdated count.
+   */
   private static void measureShipping(OrderingEngine engine) {
     ProductOptionId frequent = ProductOptionId.of(1);
     pages("to ship", engine.orders(), OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT));

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Prints the median and the longest time of queries, in milliseconds. */
+/** Measures queries, and prints their median and maximum time in milliseconds. */
 record QueryTimer(int warmUp, int runs) {
   private static final int PAGE = 50;
 

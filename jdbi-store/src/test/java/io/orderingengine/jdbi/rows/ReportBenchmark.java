@@ -31,16 +31,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Prints how long reports take among a million orders. See docs/performance.md for the command. */
+/** Prints the latency of reports on a million orders. See docs/performance.md for the command. */
 @EnabledIfSystemProperty(named = "query.benchmark", matches = "true")
 @Isolated
 class ReportBenchmark {
   /**
-   * One order every 31 seconds for a year, every other one paid by card. Three days later, 5% are
-   * partly refunded, 2% cancelled and 0.3% charged back; two thirds of those chargebacks are paid
-   * again from the balance. 200 refunds are pending, and 500 unpaid orders are overdue. User 1 has
-   * 100,000 balance entries. 60 of 100,000 options have a shortage, and 1,000 of 100,000 failed
-   * deliveries are dead letters.
+   * The script that generates one order every 31 seconds for a year. Every other order is paid by
+   * card. Three days after an order, 5% are partly refunded, 2% cancelled and 0.3% charged back;
+   * two thirds of the chargebacks are then paid from the balance. 200 refunds are pending, and 500
+   * unpaid orders are overdue. User 1 has 100,000 balance entries. 60 of 100,000 options have a
+   * shortage, and 1,000 of 100,000 failed deliveries are dead letters.
    */
   private static final String ROWS =
       """
@@ -87,7 +87,7 @@ class ReportBenchmark {
 
   @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
-  void query(DatabaseKind kind) {
+  void measureReports(DatabaseKind kind) {
     try (var pool = new HikariDataSource()) {
       pool.setDataSource(filled(kind));
       Clock clock = Clock.fixed(FIRST.plusYears(1).atStartOfDay(ZONE).toInstant(), ZoneOffset.UTC);

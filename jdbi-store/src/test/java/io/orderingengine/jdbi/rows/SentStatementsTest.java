@@ -32,13 +32,13 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 /**
- * What each database gets for a coupon, a checkout and a refund, as last reviewed in {@code
- * docs/statements}. To accept changes, run it with {@code -Dstatements.accept}.
+ * Compares the SQL for issuing a coupon, a checkout and a refund with the reviewed files in {@code
+ * docs/statements}. To accept changes, run this test with {@code -Dstatements.accept}.
  */
 class SentStatementsTest {
   private static final Path DOCUMENTS = Path.of("..", "docs", "statements");
 
-  /** Times, some of which are the machine's. */
+  /** Matches timestamps, which are masked because some come from the system clock. */
   private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+");
 
   private final Queue<String> sent = new ConcurrentLinkedQueue<>();
@@ -49,17 +49,17 @@ class SentStatementsTest {
     DatabaseKind.MARIADB,
     DatabaseKind.MYSQL
   })
-  void areAsReviewed(DatabaseKind kind) throws IOException {
+  void statementsMatchReviewedFiles(DatabaseKind kind) throws IOException {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
-    DataSource heard =
+    DataSource recording =
         JdbcProxy.statements(
             database,
             (sql, proceed) -> {
               sent.add(sql);
               return proceed.call();
             });
-    String found = statements(heard);
+    String found = statements(recording);
     Path reviewed = DOCUMENTS.resolve(kind.name().toLowerCase(Locale.ROOT) + ".sql");
     if (System.getProperty("statements.accept") != null) {
       Files.createDirectories(DOCUMENTS);
@@ -83,28 +83,29 @@ class SentStatementsTest {
       List<ProductOption> options = engine.catalog().add(mugs).orElseThrow().options();
       CouponId coupon = engine.coupons().create(NewCoupon.of(Money.of(5), 10)).orElseThrow().id();
       String text = "";
-      // The first customer is there for the engine to know the rows and to have ids.
+      // The first customer only fills the row cache and reserves ids. The second customer's
+      // statements are returned.
       for (String name : List.of("Ada", "Ben")) {
         NewUser user = NewUser.named(name).openingBalance(Money.of(1_000));
         UserId id = engine.users().register(user).orElseThrow().id();
         sent.clear();
         IssuedCouponId mine = engine.coupons().issue(coupon, id, "coupon").orElseThrow().id();
-        String issue = taken("A coupon");
+        String issue = drainStatements("A coupon");
         Checkout cart = Checkout.by(id).coupon(mine);
         for (ProductOption option : options) {
           cart = cart.item(option.id(), 1);
         }
         OrderId order = engine.orders().checkout(cart, "order").orElseThrow().id();
-        String checkout = taken("A checkout of two items with a coupon");
+        String checkout = drainStatements("A checkout of two items with a coupon");
         List<ReturnedItem> back = List.of(ReturnedItem.toStock(options.get(0).id(), 1));
         engine.orders().refundItems(order, back, "refund of " + name).orElseThrow();
-        text = issue + checkout + taken("A refund of one item");
+        text = issue + checkout + drainStatements("A refund of one item");
       }
       return text;
     }
   }
 
-  private String taken(String what) {
+  private String drainStatements(String what) {
     String statements = String.join(";\n\n", sent);
     sent.clear();
     return "-- %s\n\n%s;\n\n".formatted(what, TIME.matcher(statements).replaceAll("..."));

@@ -46,30 +46,34 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * Counts the statements and round trips of each command: on a server, they are the same for fifty
- * order lines as for one. Measured on a warm connection and engine.
+ * Counts the statements and round trips of each command, on a warm connection and engine. On a
+ * database server, an order with fifty lines must take as many round trips as an order with one
+ * line.
  */
 @Tag("everything")
 class StatementCountTest {
   private static final int MANY = 50;
 
   /**
-   * What one more line or order may write. The most is for an expired order: itself, its payment,
-   * its units that are back in stock, and its event.
+   * The maximum number of rows written per additional line or order. An expired order writes the
+   * most: the order, its payment, the restocked option and the event.
    */
-  private static final int ROWS_OF_ONE_MORE = 4;
+  private static final int MAX_ROWS_PER_LINE = 4;
 
-  private static final int TIMES_BEFORE = 10;
-  private static final int TIMES = 2;
+  private static final int WARM_UP_RUNS = 10;
+  private static final int MEASURED_RUNS = 2;
 
-  /** A command's cost, commits included. */
+  /** The statements and round trips of a command, including its commit. */
   private record Cost(int statements, int roundTrips) {
     Cost minus(Cost other) {
       return new Cost(statements - other.statements, roundTrips - other.roundTrips);
     }
   }
 
-  /** Everything that commands need, and the commands. */
+  /**
+   * A shop whose methods prepare a command and return it ready to run, so that the preparation is
+   * not measured.
+   */
   private static final class Shop {
     private final SettableClock clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
     private final OrderingEngine engine;
@@ -156,13 +160,13 @@ class StatementCountTest {
     }
   }
 
-  /** A command ready to be run. */
-  private interface Ready {
-    Runnable make();
+  /** Prepares one run of a command. */
+  private interface CommandFactory {
+    Runnable prepare();
   }
 
-  private static Map<String, Cost> costs(Shop shop, Supplier<Cost> sofar) {
-    Map<String, Ready> commands = new LinkedHashMap<>();
+  private static Map<String, Cost> costs(Shop shop, Supplier<Cost> totalCost) {
+    Map<String, CommandFactory> commands = new LinkedHashMap<>();
     for (int lines : List.of(1, MANY)) {
       commands.put("checkout, lines: " + lines, () -> shop.checkout(lines));
       commands.put("place, lines: " + lines, () -> shop.place(lines));
@@ -172,28 +176,28 @@ class StatementCountTest {
     }
     commands.put("top-up", shop::topUp);
     commands.put("issue", shop::issue);
-    // All before the first is measured: whatever is made once is made then. The statements of many
-    // lines are those of one.
+    // Warm up all commands before measuring any, to exclude one-time setup. The variants with many
+    // lines are skipped because they use the same statements.
     commands.forEach(
         (name, command) -> {
           if (!name.endsWith(" " + MANY)) {
-            IntStream.range(0, TIMES_BEFORE).forEach(i -> command.make().run());
+            IntStream.range(0, WARM_UP_RUNS).forEach(i -> command.prepare().run());
           }
         });
     Map<String, Cost> costs = new LinkedHashMap<>();
-    commands.forEach((name, command) -> costs.put(name, cost(command, sofar)));
+    commands.forEach((name, command) -> costs.put(name, cost(command, totalCost)));
     return costs;
   }
 
-  /** Takes the minimum of several runs, because some commands also reserve new ids. */
-  private static Cost cost(Ready command, Supplier<Cost> sofar) {
-    return Stream.generate(command::make)
-        .limit(TIMES)
+  /** Returns the lowest cost among several runs, because some runs also reserve ids. */
+  private static Cost cost(CommandFactory command, Supplier<Cost> totalCost) {
+    return Stream.generate(command::prepare)
+        .limit(MEASURED_RUNS)
         .map(
             run -> {
-              Cost before = sofar.get();
+              Cost before = totalCost.get();
               run.run();
-              return sofar.get().minus(before);
+              return totalCost.get().minus(before);
             })
         .min(Comparator.comparingInt(Cost::roundTrips).thenComparingInt(Cost::statements))
         .orElseThrow();
@@ -206,7 +210,10 @@ class StatementCountTest {
             System.out.printf("%-28s %12d %12d%n", name, cost.statements(), cost.roundTrips()));
   }
 
-  /** Many lines may take a few statements more than one, but not one more for each. */
+  /**
+   * Asserts that many lines take no additional round trips, and fewer statements than there are
+   * lines.
+   */
   private static void assertBounded(Map<String, Cost> costs) {
     costs.forEach(
         (name, cost) -> {
@@ -220,33 +227,35 @@ class StatementCountTest {
     return costs.get(name.replace(": 1", ": " + MANY));
   }
 
-  /** No server is asked, and each row is written by itself. */
+  /**
+   * H2 is embedded, so it has no round trips, and the store writes each row with its own statement.
+   */
   @Test
-  void onH2() throws SQLException {
-    try (var tap =
+  void statementCountGrowsAtMostLinearlyOnH2() throws SQLException {
+    try (var recorder =
         new StatementRecorder(H2Databases.dataSource("mem:statements").getConnection())) {
-      Schema.in(tap.dataSource()).createIfMissing();
-      var shop = new Shop(JdbiStore.of(tap.dataSource()).build());
-      Map<String, Cost> costs = costs(shop, () -> new Cost(tap.count(), 0));
+      Schema.in(recorder.dataSource()).createIfMissing();
+      var shop = new Shop(JdbiStore.of(recorder.dataSource()).build());
+      Map<String, Cost> costs = costs(shop, () -> new Cost(recorder.count(), 0));
       print("H2", costs);
       costs.forEach(
           (name, cost) ->
               assertThat(withMany(costs, name).statements())
                   .as(name)
-                  .isLessThanOrEqualTo(cost.statements() + ROWS_OF_ONE_MORE * (MANY - 1)));
+                  .isLessThanOrEqualTo(cost.statements() + MAX_ROWS_PER_LINE * (MANY - 1)));
       shop.engine.close();
     }
   }
 
-  /** Counts round trips to a server with a proxy on a local port. */
+  /** Returns the cost of each command on a server, counting round trips with a local proxy. */
   private static Map<String, Cost> costs(String name, int port, IntFunction<DataSource> server)
       throws SQLException {
     var roundTrips = new RoundTripCounter();
     try (var proxy = new TcpProxy(port, () -> roundTrips);
-        var tap = new StatementRecorder(server.apply(proxy.port()).getConnection())) {
-      Schema.in(tap.dataSource()).tablePrefix("statements_").createIfMissing();
-      var shop = new Shop(SchemaTestSupport.store(tap.dataSource(), "statements_"));
-      Map<String, Cost> costs = costs(shop, () -> new Cost(tap.count(), roundTrips.count()));
+        var recorder = new StatementRecorder(server.apply(proxy.port()).getConnection())) {
+      Schema.in(recorder.dataSource()).tablePrefix("statements_").createIfMissing();
+      var shop = new Shop(SchemaTestSupport.store(recorder.dataSource(), "statements_"));
+      Map<String, Cost> costs = costs(shop, () -> new Cost(recorder.count(), roundTrips.count()));
       print(name, costs);
       assertBounded(costs);
       shop.engine.close();
@@ -255,7 +264,7 @@ class StatementCountTest {
   }
 
   @Test
-  void onPostgreSql() throws SQLException {
+  void roundTripsDoNotGrowWithOrderSizeOnPostgreSql() throws SQLException {
     PGSimpleDataSource dataSource = PostgreSqlServer.NEWEST.dataSource();
     dataSource.setServerNames(new String[] {"127.0.0.1"});
     Map<String, Cost> costs =
@@ -271,33 +280,40 @@ class StatementCountTest {
   }
 
   @Test
-  void onMariaDb() throws SQLException {
+  void roundTripsDoNotGrowWithOrderSizeOnMariaDb() throws SQLException {
     int port = MariaDbServer.NEWEST.port();
     String url = MariaDbServer.NEWEST.url();
-    Map<String, Cost> costs = costs("MariaDB", port, other -> by(other, port, url));
+    Map<String, Cost> costs = costs("MariaDB", port, proxyPort -> viaProxy(proxyPort, port, url));
     costs.forEach(
         (name, cost) -> assertThat(cost.roundTrips()).as(name).isEqualTo(roundTrips(name)));
   }
 
-  private static DataSource by(int other, int port, String url) {
-    return DatabaseKind.at(url.replace(":" + port, ":" + other));
-  }
-
-  /** With {@code allowMultiQueries} as on the others, without it a trip for each statement. */
-  @Test
-  @RequiresMySql
-  void onMySql() throws SQLException {
-    String url = MySqlServer.newUrl();
-    int port = URI.create(url.substring("jdbc:".length())).getPort();
-    Map<String, Cost> costs = costs("MySQL", port, other -> by(other, port, url));
-    costs.forEach(
-        (name, cost) -> assertThat(cost.roundTrips()).as(name).isEqualTo(roundTrips(name)));
-    costs("MySQL, one by one", port, other -> by(other, port, MySqlServer.oneByOne(url)));
+  private static DataSource viaProxy(int proxyPort, int port, String url) {
+    return DatabaseKind.at(url.replace(":" + port, ":" + proxyPort));
   }
 
   /**
-   * An order of known options needs no read. Others need two, to know which rows are an order's
-   * own, or the balance after the commit.
+   * With {@code allowMultiQueries}, MySQL needs as many round trips as the other servers. Without
+   * it, each statement takes its own round trip.
+   */
+  @Test
+  @RequiresMySql
+  void roundTripsDoNotGrowWithOrderSizeOnMySql() throws SQLException {
+    String url = MySqlServer.newUrl();
+    int port = URI.create(url.substring("jdbc:".length())).getPort();
+    Map<String, Cost> costs = costs("MySQL", port, proxyPort -> viaProxy(proxyPort, port, url));
+    costs.forEach(
+        (name, cost) -> assertThat(cost.roundTrips()).as(name).isEqualTo(roundTrips(name)));
+    costs(
+        "MySQL, one by one",
+        port,
+        proxyPort -> viaProxy(proxyPort, port, MySqlServer.withoutMultiQueries(url)));
+  }
+
+  /**
+   * Returns the expected round trips of a command. An order for cached options needs no read.
+   * Commands with three round trips need a second read, either to find an order's rows or to return
+   * the balance after the commit.
    */
   private static int roundTrips(String command) {
     return switch (command.replaceFirst("[, ].*", "")) {

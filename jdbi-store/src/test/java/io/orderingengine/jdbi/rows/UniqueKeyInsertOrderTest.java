@@ -19,34 +19,39 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Two commits insert rows with the same unique keys in different orders: one succeeds, and the
- * other is told that the keys are taken. If rows were inserted by id, they would deadlock.
+ * Tests two concurrent commits that insert the same unique keys in opposite order. One commit
+ * succeeds, and the other fails a guard. The commits would deadlock if the store inserted rows in
+ * order of id.
  */
 class UniqueKeyInsertOrderTest {
-  private static final int MEETINGS = 30;
+  private static final int ROUNDS = 30;
   private static final int KEYS = 8;
   private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
 
   @OnEachDatabase
-  void oneOfTwoIsTold(DatabaseKind kind) {
+  void oppositeKeyOrderFailsGuardInsteadOfDeadlocking(DatabaseKind kind) {
     TestDatabase database = kind.take();
     try (OrderingStore store = database.open()) {
-      for (int i = 0; i < MEETINGS; i++) {
-        String meeting = "meeting " + i + ", key ";
-        List<String> names = IntStream.range(0, KEYS).mapToObj(key -> meeting + key).toList();
+      for (int i = 0; i < ROUNDS; i++) {
+        String keyPrefix = "round " + i + ", key ";
+        List<String> names = IntStream.range(0, KEYS).mapToObj(key -> keyPrefix + key).toList();
         List<String> backward = new ArrayList<>(names);
         Collections.reverse(backward);
-        List<String> told = Crowd.of(2, caller -> register(store, caller == 0 ? names : backward));
-        assertThat(told)
-            .as("meeting %d", i)
-            .containsExactlyInAnyOrder("made", StoreGuardException.class.getSimpleName());
+        List<String> results =
+            Crowd.of(2, caller -> insertCoupons(store, caller == 0 ? names : backward));
+        assertThat(results)
+            .as("round %d", i)
+            .containsExactlyInAnyOrder("committed", StoreGuardException.class.getSimpleName());
       }
     }
     database.close();
   }
 
-  /** Adds coupons of these names, in ascending order of ids. */
-  private static String register(OrderingStore store, List<String> names) {
+  /**
+   * Inserts one coupon per name, with ascending ids. Returns "committed", or the simple name of the
+   * exception.
+   */
+  private static String insertCoupons(OrderingStore store, List<String> names) {
     long id = store.reserveIds(names.size());
     Changes.Builder changes = Changes.builder();
     for (String name : names) {
@@ -55,7 +60,7 @@ class UniqueKeyInsertOrderTest {
     }
     try {
       store.commit(changes.build());
-      return "made";
+      return "committed";
     } catch (StoreException e) {
       return e.getClass().getSimpleName();
     }

@@ -38,10 +38,16 @@ import javax.sql.DataSource;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
 
-/** A shop on the same model moves with one call. */
+/**
+ * Tests {@link ShopImport} on each database, with existing shops whose tables resemble the
+ * engine's.
+ */
 @Tag("everything")
 class ShopImportOnDatabasesTest {
-  /** Ada has paid an order with a coupon and cancelled another; Bob has not paid his. */
+  /**
+   * The tables of the existing shop. In {@link #ROWS}, Ada has paid one order with a coupon and
+   * cancelled another, and Bob has an unpaid order.
+   */
   static final String TABLES =
       """
       CREATE TABLE users (id BIGINT PRIMARY KEY, name VARCHAR(500), email VARCHAR(500), created_at TIMESTAMP NOT NULL, modified_at TIMESTAMP NOT NULL);
@@ -84,7 +90,7 @@ class ShopImportOnDatabasesTest {
   }
 
   @OnEachDatabase
-  void itsTablesAreCopiedAndItGoesOn(DatabaseKind kind) {
+  void importedShopKeepsItsDataAndCanSell(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     run(kind, database, TABLES + ROWS);
     Schema.in(database).createIfMissing();
@@ -119,13 +125,14 @@ class ShopImportOnDatabasesTest {
   }
 
   @OnEachDatabase
-  void aBrokenShopIsMended(DatabaseKind kind) throws IOException {
+  void inconsistentShopIsRepairedDuringImport(DatabaseKind kind) throws IOException {
     DataSource database = kind.newDatabase();
     run(kind, database, Files.readString(BROKEN_SHOP));
     Schema.in(database).createIfMissing();
     JdbiStore store = JdbiStore.of(database).build();
     ShopImport shop =
-        agreed(ShopImport.from(database).decimals(2).means("COMPLETED", OrderStatus.PAID));
+        acceptingAllSuggestions(
+            ShopImport.from(database).decimals(2).means("COMPLETED", OrderStatus.PAID));
     ImportReport report = shop.copyTo(store);
     assertThat(Objects.requireNonNull(report.audit()).drifts()).isEmpty();
     assertThat(shop.copyTo(store)).hasToString(report.toString());
@@ -156,7 +163,7 @@ class ShopImportOnDatabasesTest {
   }
 
   @OnEachDatabase
-  void omittedColumnsAreJudgedByTheirValues(DatabaseKind kind) {
+  void omittedColumnsAreReportedOnlyIfTheirValuesMatter(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     String script =
         """
@@ -174,20 +181,20 @@ class ShopImportOnDatabasesTest {
         .containsExactlyInAnyOrder("left_count", "is_active", "status", "valid_until");
   }
 
-  /** Accepts whatever the report offers. */
-  private static ShopImport agreed(ShopImport shop) {
-    String[] offers =
+  /** Returns the import with every {@code accept(...)} that its check report suggests. */
+  private static ShopImport acceptingAllSuggestions(ShopImport shop) {
+    String[] suggestions =
         Pattern.compile("accept\\(\"(\\w+)\"\\)")
             .matcher(shop.check().toString())
             .results()
             .map(found -> found.group(1))
             .toArray(String[]::new);
-    return shop.accept(offers);
+    return shop.accept(suggestions);
   }
 
   /**
-   * Two products, created at half past one in the morning on which clocks went back: before that,
-   * and after. The second one was deleted.
+   * Returns a script that creates two products at 1:30 on the night when daylight saving time
+   * ended, one before and one after the clocks went back. The second product is soft-deleted.
    */
   private static String products(DatabaseKind kind) {
     return switch (kind) {
@@ -213,7 +220,7 @@ class ShopImportOnDatabasesTest {
   }
 
   @OnEachDatabase
-  void eachDatabaseHasTypesOfItsOwn(DatabaseKind kind) {
+  void databaseSpecificColumnTypesAreImported(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     Jdbi.create(database)
         .useHandle(
@@ -238,7 +245,7 @@ class ShopImportOnDatabasesTest {
         .containsExactly(true, false);
   }
 
-  /** A shop whose ids are UUIDs. Ada has bought a mug, and Bob nothing. */
+  /** A shop whose ids are UUIDs. Ada has bought a mug, and Bob has no orders. */
   private static final String WITH_UUIDS =
       """
       CREATE TABLE users (id UUID PRIMARY KEY, name VARCHAR(50));
@@ -260,7 +267,7 @@ class ShopImportOnDatabasesTest {
       """;
 
   @OnEachDatabase
-  void aShopCanHaveUuids(DatabaseKind kind) {
+  void uuidKeysBecomeExternalIds(DatabaseKind kind) {
     boolean isInnoDb = kind == DatabaseKind.MARIADB || kind.isMySql();
     String uuid = "'a0000000-0000-0000-0000-00000000000$1'";
     String id = isInnoDb ? "UNHEX(REPLACE(" + uuid + ", '-', ''))" : uuid;
@@ -283,9 +290,12 @@ class ShopImportOnDatabasesTest {
     }
   }
 
-  /** A database converts some times itself: to which zone depends on the session. */
+  /**
+   * A database converts some timestamps itself, using the session's time zone. The imported instant
+   * must not depend on that zone.
+   */
   @OnEachDatabase
-  void aTimeIsTheSameWhoeverConvertsIt(DatabaseKind kind) {
+  void allTimestampFormatsGiveSameInstant(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     Instant time = Instant.ofEpochSecond(1_767_322_800);
     String sql =

@@ -14,19 +14,22 @@ import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A JVM whose locale writes numbers with other digits than SQL has. */
+/**
+ * Tests the store under a default locale that formats numbers with non-ASCII digits, which SQL does
+ * not accept.
+ */
 @Tag("everything")
 @Isolated("it changes the locale of the JVM")
 class DefaultLocaleTest {
   private static final Locale EGYPT = Locale.forLanguageTag("ar-EG");
 
   @OnEachDatabase
-  void changesNothing(DatabaseKind kind) {
+  void arabicDigitsLocaleGivesSameResults(DatabaseKind kind) {
     assertThat(String.format(EGYPT, "%d", 1)).isNotEqualTo("1");
-    assertThat(day(kind, EGYPT)).isEqualTo(day(kind, Locale.US));
+    assertThat(runScenario(kind, EGYPT)).isEqualTo(runScenario(kind, Locale.US));
   }
 
-  private static List<String> day(DatabaseKind kind, Locale locale) {
+  private static List<String> runScenario(DatabaseKind kind, Locale locale) {
     Locale before = Locale.getDefault();
     try (HikariDataSource pool = TestDatabase.pool(kind.newDatabase())) {
       Locale.setDefault(locale);

@@ -18,12 +18,14 @@ import io.orderingengine.value.Money;
 import java.util.List;
 import javax.sql.DataSource;
 
-/** Options whose names are as long as they can be, in the script that needs most bytes. */
+/**
+ * Tests names and keys of maximum length in Korean, which takes three bytes per character in UTF-8.
+ */
 class LongNamesTest {
   private static final String LONGEST = "김".repeat(255);
 
   @OnEachDatabase
-  void areSoldTogether(DatabaseKind kind) {
+  void checkoutSucceedsWithLongestMultibyteNames(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
     try (OrderingEngine engine =

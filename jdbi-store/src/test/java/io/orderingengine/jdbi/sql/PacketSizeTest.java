@@ -29,8 +29,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Many large orders expire in one statement, whose text must fit into one packet on MariaDB and
- * MySQL. Takes some seconds to create the orders; the packets are small, so that fewer are needed.
+ * Tests that the SQL that expires many large orders fits into {@code max_allowed_packet} on MariaDB
+ * and MySQL. Creating the orders takes several seconds, so the test lowers the packet size to need
+ * fewer orders.
  */
 @Tag("everything")
 @Isolated("it changes a setting of the server")
@@ -39,7 +40,7 @@ class PacketSizeTest {
   private static final int ORDERS = 400;
   private static final int LINES = 20;
 
-  /** Sets what connections get that are made from now on; returns what it was. */
+  /** Sets {@code max_allowed_packet} for new connections, and returns the previous value. */
   private static long setPacket(DataSource database, long bytes) throws SQLException {
     try (Connection connection = database.getConnection();
         Statement statement = connection.createStatement();
@@ -52,7 +53,7 @@ class PacketSizeTest {
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void manyLargeOrdersExpire(DatabaseKind kind) throws SQLException {
+  void manyLargeOrdersExpireWithSmallPacketSize(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
     long before = setPacket(database, PACKET);

@@ -31,26 +31,28 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A host's own tables reference the engine's: transactions of both compete for the engine's rows,
- * and none of them fails. The host writes in the engine's order: options by ascending id, and
- * orders after them.
+ * Tests application tables with foreign keys to the engine's tables. The application and the engine
+ * compete for the engine's rows, and neither may fail. The application locks rows in the same order
+ * as the engine: options by ascending id, then orders.
  *
  * <p>Databases differ in what a foreign key check locks. On PostgreSQL and H2, an open transaction
- * that has put an option into a cart does not delay checkouts of that option. On MariaDB it does:
- * it keeps a shared lock on the option's row until it ends, and checkouts wait for that.
+ * that has put an option into a cart does not delay checkouts of that option. On MariaDB, the
+ * transaction holds a shared lock on the option's row until it ends, and checkouts wait for that
+ * lock.
  *
- * <p>Takes seconds per database, because hundreds of transactions of each side must overlap.
+ * <p>Takes several seconds per database, because hundreds of transactions from each side must
+ * overlap.
  */
 @Tag("everything")
 class ApplicationForeignKeysTest {
   private static final int CALLERS = 16;
-  private static final int HOSTS = 4;
-  private static final int ENOUGH = 400;
-  private static final int AT_MOST = 20_000;
+  private static final int APPLICATION_THREADS = 4;
+  private static final int MIN_TRANSACTIONS = 400;
+  private static final int MAX_TRANSACTIONS = 20_000;
   private static final long STOCK = 1_000_000;
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
-  private static final Duration SHORT = Duration.ofMillis(500);
-  private static final String PUT =
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration SHORT_TIMEOUT = Duration.ofMillis(500);
+  private static final String INSERT_CART =
       "INSERT INTO ${prefix}cart (id, user_ref, product_detail_id, quantity) VALUES (?, ?, ?, ?)";
 
   private static void createTables(MultiOptionShopFixture shop) throws SQLException {
@@ -70,22 +72,28 @@ class ApplicationForeignKeysTest {
   }
 
   @OnEachDatabase
-  void neitherSideFails(DatabaseKind database) throws SQLException {
+  void concurrentApplicationAndEngineWritesAllSucceed(DatabaseKind database) throws SQLException {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, STOCK)) {
       createTables(shop);
       var race = new Race(shop);
       long begin = System.nanoTime();
       race.run();
       System.out.printf(
-          "%s: %d transactions of the host's and %d of the engine's in %.1f s%n",
-          database, race.hosts.get(), race.checkouts.get(), (System.nanoTime() - begin) / 1e9);
+          "%s: %d application transactions and %d checkouts in %.1f s%n",
+          database,
+          race.applicationCommits.get(),
+          race.checkouts.get(),
+          (System.nanoTime() - begin) / 1e9);
       race.assertHolds();
     }
   }
 
-  /** Each side goes on until both have done enough, or one has failed. */
+  /**
+   * Runs the application and the engine concurrently, until both have completed enough transactions
+   * or one has failed.
+   */
   private static final class Race {
-    final AtomicInteger hosts = new AtomicInteger();
+    final AtomicInteger applicationCommits = new AtomicInteger();
     final AtomicInteger checkouts = new AtomicInteger();
     private final AtomicBoolean failed = new AtomicBoolean();
     private final Queue<Order> orders = new ConcurrentLinkedQueue<>();
@@ -102,7 +110,7 @@ class ApplicationForeignKeysTest {
     void run() {
       try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
         Crowd.of(
-            CALLERS + HOSTS,
+            CALLERS + APPLICATION_THREADS,
             i -> {
               try {
                 return i < CALLERS ? sell(engine, new Random(i)) : new ApplicationThread(i).run();
@@ -114,13 +122,15 @@ class ApplicationForeignKeysTest {
       }
     }
 
-    private boolean goesOn(int done) {
-      return !failed.get() && done < AT_MOST && (hosts.get() < ENOUGH || checkouts.get() < ENOUGH);
+    private boolean shouldContinue(int done) {
+      return !failed.get()
+          && done < MAX_TRANSACTIONS
+          && (applicationCommits.get() < MIN_TRANSACTIONS || checkouts.get() < MIN_TRANSACTIONS);
     }
 
     private int sell(OrderingEngine engine, Random random) {
       int done = 0;
-      for (; goesOn(done); done++) {
+      for (; shouldContinue(done); done++) {
         Order order = engine.orders().checkout(shop.cart(random)).orElseThrow();
         orders.add(order);
         if (done % 3 == 0) {
@@ -131,10 +141,10 @@ class ApplicationForeignKeysTest {
       return done;
     }
 
-    /** One thread of the host's, with carts of its own. */
+    /** An application thread that changes only its own carts. */
     private final class ApplicationThread {
       private final Random random;
-      private final List<Long> mine = new ArrayList<>();
+      private final List<Long> ownCarts = new ArrayList<>();
       private long nextId;
 
       ApplicationThread(int number) {
@@ -146,26 +156,26 @@ class ApplicationForeignKeysTest {
         int done = 0;
         try (Connection connection = shop.pool.getConnection()) {
           connection.setAutoCommit(false);
-          for (; goesOn(done); done++) {
+          for (; shouldContinue(done); done++) {
             transaction(connection);
             connection.commit();
-            hosts.incrementAndGet();
+            applicationCommits.incrementAndGet();
           }
         }
-        carts.addAll(mine);
+        carts.addAll(ownCarts);
         return done;
       }
 
       private void transaction(Connection connection) throws SQLException {
-        if (mine.isEmpty()) {
+        if (ownCarts.isEmpty()) {
           fill(connection);
           return;
         }
-        long cart = mine.get(random.nextInt(mine.size()));
+        long cart = ownCarts.get(random.nextInt(ownCarts.size()));
         switch (random.nextInt(5)) {
           case 0 -> {
             shop.execute(connection, "DELETE FROM ${prefix}cart WHERE id = ?", cart);
-            mine.remove(cart);
+            ownCarts.remove(cart);
           }
           case 1 ->
               shop.execute(
@@ -181,13 +191,13 @@ class ApplicationForeignKeysTest {
         }
       }
 
-      /** Puts some of the options into carts, in ascending order. */
+      /** Puts a random subset of the options into carts, in ascending order of id. */
       private void fill(Connection connection) throws SQLException {
         long user = shop.users.get(0).value();
         for (ProductOptionId sku : shop.skus) {
           if (random.nextBoolean()) {
-            shop.execute(connection, PUT, ++nextId, user, sku.value(), 1);
-            mine.add(nextId);
+            shop.execute(connection, INSERT_CART, ++nextId, user, sku.value(), 1);
+            ownCarts.add(nextId);
           }
         }
       }
@@ -219,8 +229,10 @@ class ApplicationForeignKeysTest {
     }
 
     void assertHolds() throws SQLException {
-      assertThat(hosts.get()).as("transactions of the host's").isGreaterThanOrEqualTo(ENOUGH);
-      assertThat(checkouts.get()).as("checkouts").isGreaterThanOrEqualTo(ENOUGH);
+      assertThat(applicationCommits.get())
+          .as("application transactions")
+          .isGreaterThanOrEqualTo(MIN_TRANSACTIONS);
+      assertThat(checkouts.get()).as("checkouts").isGreaterThanOrEqualTo(MIN_TRANSACTIONS);
       assertThat(store.conflicts()).as("conflicts that the engine met").isEmpty();
       try (Connection connection = shop.pool.getConnection()) {
         assertThat(
@@ -239,15 +251,19 @@ class ApplicationForeignKeysTest {
             .hasSize(parcels.get())
             .isNotEmpty();
       }
-      try (OrderingStore books = shop.store()) {
-        List<OrderRow> kept = books.queries().chunk(Table.ORDERS, 0, CALLERS * AT_MOST);
+      try (OrderingStore verificationStore = shop.store()) {
+        List<OrderRow> kept =
+            verificationStore.queries().chunk(Table.ORDERS, 0, CALLERS * MAX_TRANSACTIONS);
         assertThat(kept).as("orders").hasSize(checkouts.get());
-        Conservation.assertHolds(books);
+        Conservation.assertHolds(verificationStore);
       }
     }
   }
 
-  /** Work that runs while a transaction of the host is open that has put the option into a cart. */
+  /**
+   * Work that runs after the application has put the option into a cart, while that transaction is
+   * still open.
+   */
   @FunctionalInterface
   private interface WhileOpen {
     void run(MultiOptionShopFixture shop, OrderingEngine engine, ProductOptionId sku)
@@ -258,41 +274,42 @@ class ApplicationForeignKeysTest {
       throws SQLException {
     try (MultiOptionShopFixture shop = opened;
         OrderingEngine engine =
-            OrderingEngine.builder().store(shop.store()).commandTimeout(PATIENCE).build();
-        Connection host = shop.pool.getConnection()) {
+            OrderingEngine.builder().store(shop.store()).commandTimeout(COMMAND_TIMEOUT).build();
+        Connection application = shop.pool.getConnection()) {
       createTables(shop);
       ProductOptionId sku = shop.skus.get(0);
-      host.setAutoCommit(false);
-      shop.execute(host, PUT, 1L, shop.users.get(0).value(), sku.value(), 1);
+      application.setAutoCommit(false);
+      shop.execute(application, INSERT_CART, 1L, shop.users.get(0).value(), sku.value(), 1);
       work.run(shop, engine, sku);
-      host.commit();
+      application.commit();
       assertThat(engine.orders().checkout(Checkout.by(shop.users.get(0)).item(sku, 1)))
-          .matches(outcome -> outcome.isAccepted(), "is accepted when the host has committed");
+          .matches(
+              outcome -> outcome.isAccepted(), "is accepted when the application has committed");
     }
   }
 
   private static void assertSells(
       MultiOptionShopFixture shop, OrderingEngine engine, ProductOptionId sku) {
     assertThat(engine.orders().checkout(Checkout.by(shop.users.get(1)).item(sku, 1)))
-        .matches(outcome -> outcome.isAccepted(), "is accepted while the host's is open");
+        .matches(outcome -> outcome.isAccepted(), "is accepted while the transaction is open");
   }
 
   @Test
-  void anOpenCartDelaysNoCheckoutOnH2() throws SQLException {
+  void uncommittedReferenceDoesNotBlockCheckoutOnH2() throws SQLException {
     whileACartIsOpen(
         new MultiOptionShopFixture(DatabaseKind.H2, STOCK),
         ApplicationForeignKeysTest::assertSells);
   }
 
   @Test
-  void anOpenCartDelaysNoCheckoutOnPostgreSql() throws SQLException {
+  void uncommittedReferenceDoesNotBlockCheckoutOnPostgreSql() throws SQLException {
     whileACartIsOpen(
         new MultiOptionShopFixture(DatabaseKind.POSTGRESQL, STOCK),
         ApplicationForeignKeysTest::assertSells);
   }
 
   @Test
-  void aStrongerLockWouldWaitForTheCartOnPostgreSql() throws SQLException {
+  void uncommittedReferenceBlocksSelectForUpdateOnPostgreSql() throws SQLException {
     whileACartIsOpen(
         new MultiOptionShopFixture(DatabaseKind.POSTGRESQL, STOCK),
         (shop, engine, sku) -> {
@@ -307,7 +324,7 @@ class ApplicationForeignKeysTest {
       MultiOptionShopFixture shop, ProductOptionId sku, String lock) throws SQLException {
     try (Connection other = shop.pool.getConnection()) {
       other.setAutoCommit(false);
-      shop.execute(other, "SET LOCAL lock_timeout = " + SHORT.toMillis());
+      shop.execute(other, "SET LOCAL lock_timeout = " + SHORT_TIMEOUT.toMillis());
       assertThat(
               shop.numbers(
                   other,
@@ -319,7 +336,7 @@ class ApplicationForeignKeysTest {
   }
 
   @Test
-  void aCheckoutWaitsForAnOpenCartOnMariaDb() throws SQLException {
+  void uncommittedReferenceBlocksCheckoutOnMariaDb() throws SQLException {
     whileACartIsOpen(
         new MultiOptionShopFixture(DatabaseKind.MARIADB, STOCK),
         (shop, engine, sku) ->

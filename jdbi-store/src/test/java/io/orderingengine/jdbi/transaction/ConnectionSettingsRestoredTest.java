@@ -49,9 +49,9 @@ import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
 
 /**
- * The store returns the host's connection with its original settings, whatever it was used for.
- * This is a raw connection, so that no pool can have reset it. Each case waits two seconds for a
- * locked row.
+ * Tests that every operation of the store returns the application's connection with its original
+ * settings. The test uses a raw connection, so that no pool can reset the settings. Each case
+ * includes a wait for a locked row, which takes seconds.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("everything")
@@ -83,7 +83,7 @@ class ConnectionSettingsRestoredTest {
           "transaction_read_only",
           "foreign_key_checks");
 
-  static Stream<Arguments> found() {
+  static Stream<Arguments> initialSettings() {
     return Stream.of(true, false)
         .flatMap(
             autoCommit ->
@@ -94,14 +94,14 @@ class ConnectionSettingsRestoredTest {
                     .map(isolation -> arguments(autoCommit, isolation)));
   }
 
-  /** What a host may have set, and whether a transaction is open. */
-  private interface Looking {
-    Map<String, Object> look() throws SQLException;
+  /** Reads the connection's settings, and whether it has an open transaction. */
+  private interface SettingsReader {
+    Map<String, Object> read() throws SQLException;
   }
 
   @ParameterizedTest
-  @MethodSource("found")
-  void onPostgreSql(boolean autoCommit, int isolation) throws SQLException {
+  @MethodSource("initialSettings")
+  void settingsAreRestoredOnPostgreSql(boolean autoCommit, int isolation) throws SQLException {
     DataSource database = PostgreSqlServer.NEWEST.dataSource();
     String prefix = TestDatabase.newPrefix();
     try (Connection connection = database.getConnection();
@@ -114,9 +114,9 @@ class ConnectionSettingsRestoredTest {
       connection.setNetworkTimeout(Runnable::run, 700_001);
       connection.setTransactionIsolation(isolation);
       connection.setAutoCommit(autoCommit);
-      everythingLeavesTheSettings(database, connection, prefix, () -> settings(connection));
-      try (OrderingStore books = JdbiStore.of(database).tablePrefix(prefix).build()) {
-        assertThat(MugShopFixture.orders(books)).as("orders in the rows").hasSize(2);
+      assertAllOperationsRestoreSettings(database, connection, prefix, () -> settings(connection));
+      try (OrderingStore verificationStore = JdbiStore.of(database).tablePrefix(prefix).build()) {
+        assertThat(MugShopFixture.orders(verificationStore)).as("stored orders").hasSize(2);
       }
     }
   }
@@ -144,38 +144,43 @@ class ConnectionSettingsRestoredTest {
   }
 
   @ParameterizedTest
-  @MethodSource("found")
-  void onH2(boolean autoCommit, int isolation) throws SQLException {
+  @MethodSource("initialSettings")
+  void settingsAreRestoredOnH2(boolean autoCommit, int isolation) throws SQLException {
     DataSource database = H2Databases.inMemory();
     try (Connection connection = database.getConnection();
         Statement statement = connection.createStatement()) {
       statement.execute("SET LOCK_TIMEOUT 7001");
       connection.setTransactionIsolation(isolation);
       connection.setAutoCommit(autoCommit);
-      everythingLeavesTheSettings(
+      assertAllOperationsRestoreSettings(
           database, connection, Prefix.DEFAULT.value(), () -> settingsOnH2(connection, database));
-      try (OrderingStore books = JdbiStore.of(database).build()) {
-        assertThat(MugShopFixture.orders(books)).as("orders in the rows").hasSize(2);
+      try (OrderingStore verificationStore = JdbiStore.of(database).build()) {
+        assertThat(MugShopFixture.orders(verificationStore)).as("stored orders").hasSize(2);
       }
     }
   }
 
   @ParameterizedTest
-  @MethodSource("found")
-  void onMariaDb(boolean autoCommit, int isolation) throws SQLException {
-    on(DatabaseKind.MARIADB, "max_statement_time", MARIADB, autoCommit, isolation);
+  @MethodSource("initialSettings")
+  void settingsAreRestoredOnMariaDb(boolean autoCommit, int isolation) throws SQLException {
+    assertRestoredOnInnoDb(
+        DatabaseKind.MARIADB, "max_statement_time", MARIADB, autoCommit, isolation);
   }
 
   @ParameterizedTest
-  @MethodSource("found")
+  @MethodSource("initialSettings")
   @RequiresMySql
-  void onMySql(boolean autoCommit, int isolation) throws SQLException {
+  void settingsAreRestoredOnMySql(boolean autoCommit, int isolation) throws SQLException {
     String read = "max_execution_time";
-    on(DatabaseKind.MYSQL, read, List.of(read), autoCommit, isolation);
+    assertRestoredOnInnoDb(DatabaseKind.MYSQL, read, List.of(read), autoCommit, isolation);
   }
 
-  private static void on(
-      DatabaseKind kind, String ofReads, List<String> own, boolean autoCommit, int isolation)
+  private static void assertRestoredOnInnoDb(
+      DatabaseKind kind,
+      String timeoutVariable,
+      List<String> extraVariables,
+      boolean autoCommit,
+      int isolation)
       throws SQLException {
     DataSource database = kind.dataSource();
     String prefix = kind.newPrefix();
@@ -183,27 +188,31 @@ class ConnectionSettingsRestoredTest {
     Schema.in(database).tablePrefix(prefix).createIfMissing();
     TestSql.execute(
         database, "CREATE TABLE " + notes + " (n INT)", "INSERT INTO " + notes + " VALUES (1)");
-    List<String> names = Stream.concat(MARIADB_AND_MYSQL.stream(), own.stream()).toList();
+    List<String> names =
+        Stream.concat(MARIADB_AND_MYSQL.stream(), extraVariables.stream()).toList();
     try (Connection connection = database.getConnection();
         Connection other = database.getConnection();
         Statement statement = connection.createStatement()) {
       statement.execute(
           "SET innodb_lock_wait_timeout = 71, time_zone = '-07:00',"
               + " sql_mode = 'STRICT_ALL_TABLES,ANSI_QUOTES', transaction_read_only = 1, "
-              + ofReads
+              + timeoutVariable
               + " = 72000");
       connection.setNetworkTimeout(Runnable::run, 700_001);
       connection.setTransactionIsolation(isolation);
       connection.setAutoCommit(autoCommit);
-      everythingLeavesTheSettings(
+      assertAllOperationsRestoreSettings(
           database, connection, prefix, () -> settings(connection, other, notes, names));
-      try (OrderingStore books = JdbiStore.of(database).tablePrefix(prefix).build()) {
-        assertThat(MugShopFixture.orders(books)).as("orders in the rows").hasSize(2);
+      try (OrderingStore verificationStore = JdbiStore.of(database).tablePrefix(prefix).build()) {
+        assertThat(MugShopFixture.orders(verificationStore)).as("stored orders").hasSize(2);
       }
     }
   }
 
-  /** A setting for the next transaction only cannot be queried, so that transaction is tested. */
+  /**
+   * Returns the settings on MariaDB or MySQL. Settings that apply only to the next transaction
+   * cannot be queried, so this method runs a transaction and records how it behaves.
+   */
   private static Map<String, Object> settings(
       Connection connection, Connection other, String notes, List<String> names)
       throws SQLException {
@@ -213,10 +222,10 @@ class ConnectionSettingsRestoredTest {
     String before = text(connection, "SELECT n FROM " + notes);
     settings.put(
         "other writes",
-        done(other, "SELECT n FROM " + notes + " FOR UPDATE NOWAIT")
-            && done(other, "UPDATE " + notes + " SET n = n + 1"));
+        succeeds(other, "SELECT n FROM " + notes + " FOR UPDATE NOWAIT")
+            && succeeds(other, "UPDATE " + notes + " SET n = n + 1"));
     settings.put("sees it", !text(connection, "SELECT n FROM " + notes).equals(before));
-    settings.put("writes", done(connection, "UPDATE " + notes + " SET n = 0"));
+    settings.put("writes", succeeds(connection, "UPDATE " + notes + " SET n = 0"));
     connection.rollback();
     connection.setAutoCommit(autoCommit);
     settings.put("autoCommit", autoCommit);
@@ -229,7 +238,7 @@ class ConnectionSettingsRestoredTest {
     return settings;
   }
 
-  private static boolean done(Connection connection, String sql) {
+  private static boolean succeeds(Connection connection, String sql) {
     try (Statement statement = connection.createStatement()) {
       statement.execute(sql);
       return true;
@@ -238,7 +247,10 @@ class ConnectionSettingsRestoredTest {
     }
   }
 
-  /** H2 shows an open transaction only by its locks. */
+  /**
+   * Returns the settings on H2, where an open transaction is visible only through its locks and
+   * uncommitted changes.
+   */
   private static Map<String, Object> settingsOnH2(Connection connection, DataSource database)
       throws SQLException {
     Map<String, Object> settings = new LinkedHashMap<>();
@@ -269,86 +281,86 @@ class ConnectionSettingsRestoredTest {
     }
   }
 
-  private static void everythingLeavesTheSettings(
-      DataSource database, Connection connection, String prefix, Looking looking)
+  private static void assertAllOperationsRestoreSettings(
+      DataSource database, Connection connection, String prefix, SettingsReader reader)
       throws SQLException {
-    DataSource host = SingleConnectionPool.lending(connection);
-    var before = new LinkedHashMap<>(looking.look());
-    Runnable unchanged =
+    DataSource pool = SingleConnectionPool.of(connection);
+    var before = new LinkedHashMap<>(reader.read());
+    Runnable assertUnchanged =
         () -> {
-          // borrowed, because a lane may still ask for rows that were held
-          try (Connection borrowed = host.getConnection()) {
+          // Borrow the connection first, because a commit thread may still be polling locked rows.
+          try (Connection borrowed = pool.getConnection()) {
             assertThat(borrowed.isClosed()).isFalse();
-            assertThat(looking.look()).isEqualTo(before);
+            assertThat(reader.read()).isEqualTo(before);
           } catch (SQLException e) {
             throw new IllegalStateException(e);
           }
         };
-    Schema schema = Schema.in(host).tablePrefix(prefix);
+    Schema schema = Schema.in(pool).tablePrefix(prefix);
     schema.createIfMissing();
-    unchanged.run();
+    assertUnchanged.run();
     schema.validate();
-    unchanged.run();
+    assertUnchanged.run();
     schema.createIfMissing();
-    unchanged.run();
-    var store = JdbiStore.of(host).tablePrefix(prefix).lockTimeout(Duration.ofMillis(100)).build();
-    unchanged.run();
+    assertUnchanged.run();
+    var store = JdbiStore.of(pool).tablePrefix(prefix).lockTimeout(Duration.ofMillis(100)).build();
+    assertUnchanged.run();
     try (MugShopFixture shop = new MugShopFixture(store, Duration.ofSeconds(4))) {
-      unchanged.run();
-      everyCall(shop, unchanged);
+      assertUnchanged.run();
+      runEveryCall(shop, assertUnchanged);
       assertThat(store.<Integer>atOneMoment(moment -> moment.chunk(Table.ORDERS, 0, 9).size()))
           .as("orders at one moment")
           .isEqualTo(2);
-      unchanged.run();
+      assertUnchanged.run();
       assertThatThrownBy(() -> store.atOneMoment(ConnectionSettingsRestoredTest::fail))
           .isInstanceOf(ArithmeticException.class);
-      unchanged.run();
-      TimeoutTest.whileHeld(
+      assertUnchanged.run();
+      TimeoutTest.whileRowsAreLocked(
           database,
           prefix + "product_details",
           () -> assertThatThrownBy(shop::buy).isInstanceOf(StoreTimeoutException.class));
-      unchanged.run();
+      assertUnchanged.run();
       TestSql.execute(database, "DROP TABLE " + prefix + "stock_adjustment");
       assertThatThrownBy(() -> store.queries().chunk(Table.STOCK_ADJUSTMENTS, 0, 1))
           .isInstanceOf(DatabaseException.class);
-      unchanged.run();
+      assertUnchanged.run();
     }
-    unchanged.run();
+    assertUnchanged.run();
   }
 
   private static Integer fail(StoreQueries moment) {
     moment.chunk(Table.ORDERS, 0, 9);
-    throw new ArithmeticException("of the host's own");
+    throw new ArithmeticException("thrown by the application");
   }
 
-  private static void everyCall(MugShopFixture shop, Runnable unchanged) {
+  private static void runEveryCall(MugShopFixture shop, Runnable assertUnchanged) {
     shop.buy("cart-17").orElseThrow();
-    unchanged.run();
+    assertUnchanged.run();
     shop.buy("cart-17").orElseThrow();
-    unchanged.run();
+    assertUnchanged.run();
     assertThat(shop.buyTooMany().isAccepted()).as("more mugs than there are").isFalse();
-    unchanged.run();
+    assertUnchanged.run();
     assertThat(shop.engine.orders().forUser(shop.user).page(PageRequest.newestFirst(5)).items())
         .isNotEmpty();
-    unchanged.run();
+    assertUnchanged.run();
     shop.store.reserveIds(7);
-    unchanged.run();
+    assertUnchanged.run();
     shop.store.read(RowKeys.builder().row(Table.PRODUCT_OPTIONS, shop.mug.value()).build());
-    unchanged.run();
-    assertThatThrownBy(() -> shop.store.commit(refused(shop)))
+    assertUnchanged.run();
+    assertThatThrownBy(() -> shop.store.commit(conflictingChanges(shop)))
         .isInstanceOf(StoreGuardException.class);
-    unchanged.run();
+    assertUnchanged.run();
   }
 
-  /** An update of an option that had another price when it was read. */
-  private static Changes refused(MugShopFixture shop) {
+  /** Returns changes whose guard fails, because they are based on a wrong price. */
+  private static Changes conflictingChanges(MugShopFixture shop) {
     ProductOptionRow mug = shop.store.queries().find(Table.PRODUCT_OPTIONS, shop.mug.value());
     ProductOptionRow seen = mug.withPrice(mug.price() + 1, mug.modifiedAt());
     return Changes.builder().update(Table.PRODUCT_OPTIONS, seen, seen).build();
   }
 
   @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void aPoolWithAutoCommitOff(DatabaseKind kind) throws Exception {
+  void storeWorksOnReadOnlyPoolWithAutoCommitOff(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
     var config = new HikariConfig();
     config.setDataSource(database);
@@ -357,14 +369,15 @@ class ConnectionSettingsRestoredTest {
     config.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
     config.setMaximumPoolSize(2);
     try (var pool = new HikariDataSource(config)) {
-      // MariaDB and MySQL commit each statement that makes a table; the next is read-only again.
+      // Create the tables without the pool on MariaDB and MySQL. There, each CREATE TABLE commits,
+      // and the next statement is read-only again.
       Schema.in(kind == DatabaseKind.POSTGRESQL ? pool : database).createIfMissing();
       Schema.in(pool).createIfMissing();
       OrderingStore store = JdbiStore.of(pool).build();
-      OrderingStore books = JdbiStore.of(database).build();
+      OrderingStore verificationStore = JdbiStore.of(database).build();
       try (MugShopFixture shop = new MugShopFixture(store)) {
         shop.buy().orElseThrow();
-        shop.assertSold(books, 1);
+        shop.assertSold(verificationStore, 1);
       }
       Polling.until(
           "all connections are given back",

@@ -20,36 +20,44 @@ import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * An order of the engine and a transaction of the host wait for each other's rows. The database
- * ends one of the two, and nothing of it may be left.
+ * Tests a deadlock between the engine's own transaction and a transaction of the application. The
+ * database aborts one of the two, which must leave no partial order.
  */
 class DeadlockTest {
   private static final long STOCK = 100;
   private static final ThreadLocal<Connection> TRANSACTION = new ThreadLocal<>();
 
-  /** Bob has ordered b; Ada orders a, b and c; Bob orders a. */
+  /**
+   * Bob's open transaction orders option b. Ada then orders a, b and c, and waits for b. Bob's
+   * order of a closes the cycle.
+   */
   @OnEachDatabase
-  void leavesNoHalfOrder(DatabaseKind kind) throws Exception {
+  void deadlockLeavesNoPartialOrder(DatabaseKind kind) throws Exception {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(kind, STOCK);
-        OrderingStore books = shop.store();
+        OrderingStore verificationStore = shop.store();
         OrderingEngine engine =
             OrderingEngine.builder().store(shop.joining(TRANSACTION::get)).build();
-        Connection bobs = shop.pool.getConnection()) {
-      bobs.setAutoCommit(false);
-      TRANSACTION.set(bobs);
+        Connection bobsConnection = shop.pool.getConnection()) {
+      bobsConnection.setAutoCommit(false);
+      TRANSACTION.set(bobsConnection);
       engine.orders().checkout(cart(shop, 0, 1)).orElseThrow();
       CompletableFuture<Outcome<Order>> ada =
           CompletableFuture.supplyAsync(() -> engine.orders().checkout(cart(shop, 1, 0, 1, 2)));
       RowKeys a = RowKeys.builder().row(Table.PRODUCT_OPTIONS, shop.skus.get(0).value()).build();
-      Polling.until("Ada has changed a", () -> books.held(a).size() > 0);
-      boolean bobIsDone = isDone(engine, cart(shop, 0, 0), bobs);
+      Polling.until("Ada has changed a", () -> verificationStore.held(a).size() > 0);
+      boolean bobCommitted = tryCheckoutAndCommit(engine, cart(shop, 0, 0), bobsConnection);
       assertThat(ada.get().isAccepted()).isTrue();
 
-      Conservation.assertHolds(books);
-      int bob = bobIsDone ? 1 : 0;
+      Conservation.assertHolds(verificationStore);
+      int bob = bobCommitted ? 1 : 0;
       assertThat(shop.skus)
           .extracting(
-              sku -> STOCK - books.queries().find(Table.PRODUCT_OPTIONS, sku.value()).stock())
+              sku ->
+                  STOCK
+                      - verificationStore
+                          .queries()
+                          .find(Table.PRODUCT_OPTIONS, sku.value())
+                          .stock())
           .as("sold units of a, b, c and d")
           .containsExactly(1L + bob, 1L + bob, 1L, 0L);
     } finally {
@@ -65,9 +73,11 @@ class DeadlockTest {
     return cart;
   }
 
-  /** Orders and commits, or rolls back if the database has chosen this transaction. */
-  private static boolean isDone(OrderingEngine engine, Checkout cart, Connection transaction)
-      throws SQLException {
+  /**
+   * Checks out and commits. Rolls back and returns false if the transaction is the deadlock victim.
+   */
+  private static boolean tryCheckoutAndCommit(
+      OrderingEngine engine, Checkout cart, Connection transaction) throws SQLException {
     try {
       engine.orders().checkout(cart).orElseThrow();
       transaction.commit();

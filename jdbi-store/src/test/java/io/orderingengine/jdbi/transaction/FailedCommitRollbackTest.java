@@ -24,50 +24,51 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 
 /**
- * On MariaDB and MySQL, a failed statement leaves its transaction open, with everything written
- * before it. The next commit on the same connection must not include that.
+ * Tests the rollback after a failed commit. On MariaDB and MySQL, a failed statement leaves its
+ * transaction open with all earlier writes. The next commit on the same connection must not include
+ * those writes.
  */
 @Tag("everything")
 class FailedCommitRollbackTest {
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_ONE_BY_ONE})
-  void theNextCommitTakesNothingOfIt(DatabaseKind kind) throws SQLException {
-    theNextCommitTakesNothingOfIt(kind.newDatabase(), true);
+  void nextCommitExcludesWritesOfFailedCommit(DatabaseKind kind) throws SQLException {
+    assertFailedWritesAreDiscarded(kind.newDatabase(), true);
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void notEvenIfItsRollbackIsLost(DatabaseKind kind) throws SQLException {
-    theNextCommitTakesNothingOfIt(kind.newDatabase(), false);
+  void failedWritesAreDiscardedEvenIfRollbackIsLost(DatabaseKind kind) throws SQLException {
+    assertFailedWritesAreDiscarded(kind.newDatabase(), false);
   }
 
-  private static void theNextCommitTakesNothingOfIt(DataSource database, boolean rollsBack)
+  private static void assertFailedWritesAreDiscarded(DataSource database, boolean rollsBack)
       throws SQLException {
     Schema.in(database).createIfMissing();
     try (Connection connection = database.getConnection()) {
-      Connection host =
+      Connection intercepted =
           JdbcProxy.executing(
               connection,
               (sql, proceed) -> rollsBack || !sql.equals("ROLLBACK") ? proceed.call() : false);
-      OrderingStore store = JdbiStore.of(SingleConnectionPool.lending(host)).build();
+      OrderingStore store = JdbiStore.of(SingleConnectionPool.of(intercepted)).build();
       try (MugShopFixture shop = new MugShopFixture(store);
-          OrderingStore books = JdbiStore.of(database).build()) {
-        BalanceRow rich = store.queries().find(Table.BALANCES, shop.user.value());
+          OrderingStore verificationStore = JdbiStore.of(database).build()) {
+        BalanceRow balance = store.queries().find(Table.BALANCES, shop.user.value());
         ProductOptionRow mug = store.queries().find(Table.PRODUCT_OPTIONS, shop.mug.value());
-        ProductOptionRow dearer = mug.withPrice(mug.price() + 1, mug.modifiedAt());
-        Changes refused =
+        ProductOptionRow stale = mug.withPrice(mug.price() + 1, mug.modifiedAt());
+        Changes conflicting =
             Changes.builder()
-                .update(Table.BALANCES, rich, rich.plus(7, rich.modifiedAt()))
-                .update(Table.PRODUCT_OPTIONS, dearer, dearer)
+                .update(Table.BALANCES, balance, balance.plus(7, balance.modifiedAt()))
+                .update(Table.PRODUCT_OPTIONS, stale, stale)
                 .build();
-        assertThatThrownBy(() -> store.commit(refused)).isInstanceOf(StoreGuardException.class);
+        assertThatThrownBy(() -> store.commit(conflicting)).isInstanceOf(StoreGuardException.class);
         shop.assertSells();
-        shop.assertSold(books, 1);
+        shop.assertSold(verificationStore, 1);
       }
     }
   }
 
-  /** Shows that the server commits such a half if nobody rolls it back. */
+  /** Control case: shows that the server commits the partial writes if they are not rolled back. */
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void withoutARollbackItWouldTakeHalf(DatabaseKind kind) throws SQLException {
+  void serverCommitsPartialWritesWithoutRollback(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     TestSql.execute(
         database, "CREATE TABLE notes (n INT) ENGINE = InnoDB", "INSERT INTO notes VALUES (1)");

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A separate PostgreSQL server whose commits can be made to hang: they wait for a standby that does
- * not exist, until the setting is removed.
+ * A separate PostgreSQL server on which a test can make commits hang. The commits wait for a
+ * synchronous standby that does not exist, until the test removes that setting.
  */
 final class HangingCommitServer implements AutoCloseable {
   final PostgreSqlServer server = PostgreSqlServer.withSynchronousCommit();
@@ -29,9 +29,11 @@ final class HangingCommitServer implements AutoCloseable {
     }
   }
 
-  /** Makes commits hang, and waits until a test commit does. */
+  /**
+   * Makes commits hang. Returns once a probe commit hangs, which shows that the setting is active.
+   */
   void hangCommits() throws Exception {
-    ask("nobody");
+    setSynchronousStandby("nobody");
     var seen = new AtomicBoolean();
     CompletableFuture<Void> probe = CompletableFuture.runAsync(() -> commitUntil(seen));
     Polling.until("a commit hangs", () -> hangingCommits() == 1);
@@ -50,11 +52,11 @@ final class HangingCommitServer implements AutoCloseable {
     }
   }
 
-  void letCommitsGo() throws SQLException {
-    ask("");
+  void releaseCommits() throws SQLException {
+    setSynchronousStandby("");
   }
 
-  private void ask(String standby) throws SQLException {
+  private void setSynchronousStandby(String standby) throws SQLException {
     sql(
         "ALTER SYSTEM SET synchronous_standby_names = '" + standby + "'",
         "SELECT pg_reload_conf()");
@@ -64,8 +66,8 @@ final class HangingCommitServer implements AutoCloseable {
     return count("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
   }
 
-  /** How many connections wait for the row of a commit marker. */
-  long waitingForLane() throws SQLException {
+  /** Returns the number of connections that wait for the lock on a commit marker's row. */
+  long commitMarkerWaiters() throws SQLException {
     return count(
         "SELECT count(*) FROM pg_stat_activity"
             + " WHERE wait_event_type = 'Lock' AND query LIKE '%UPDATE %commit_marker SET %'");
@@ -82,7 +84,7 @@ final class HangingCommitServer implements AutoCloseable {
 
   @Override
   public void close() throws SQLException {
-    letCommitsGo();
+    releaseCommits();
     server.stop();
   }
 }

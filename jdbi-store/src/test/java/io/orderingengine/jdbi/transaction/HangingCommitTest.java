@@ -21,85 +21,89 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Commits that hang on the server, as with synchronous replication: pending for a while, but
- * committed in the end. Takes some seconds to start its own server.
+ * Tests commits that hang on the server for a while and then succeed, as can happen with
+ * synchronous replication. Takes several seconds, because it starts its own server.
  */
 @Tag("everything")
 class HangingCommitTest {
-  private static final Duration SOON = Duration.ofMillis(300);
+  private static final Duration SHORT_TIMEOUT = Duration.ofMillis(300);
 
-  private static HangingCommitServer standby;
+  private static HangingCommitServer hanging;
 
-  private ProxiedShopFixture wired;
+  private ProxiedShopFixture proxied;
 
   @BeforeAll
   static void start() throws Exception {
-    standby = new HangingCommitServer();
+    hanging = new HangingCommitServer();
   }
 
   @AfterAll
   static void stop() throws Exception {
-    standby.close();
+    hanging.close();
   }
 
   private void open(UnaryOperator<JdbiStoreBuilder> settings) {
-    wired = new ProxiedShopFixture(standby.server, Duration.ofSeconds(10), settings);
+    proxied = new ProxiedShopFixture(hanging.server, Duration.ofSeconds(10), settings);
   }
 
   @AfterEach
   void close() throws Exception {
-    standby.letCommitsGo();
-    wired.close();
+    hanging.releaseCommits();
+    proxied.close();
   }
 
   private CompletableFuture<Outcome<Order>> buyInHangingCommit() throws Exception {
-    standby.hangCommits();
+    hanging.hangCommits();
     CompletableFuture<Outcome<Order>> outcome =
-        CompletableFuture.supplyAsync(() -> wired.shop.buy());
-    Polling.until("the commit hangs", () -> standby.hangingCommits() == 1);
+        CompletableFuture.supplyAsync(() -> proxied.shop.buy());
+    Polling.until("the commit hangs", () -> hanging.hangingCommits() == 1);
     return outcome;
   }
 
-  private void assertAskedAndThenAccepted(CompletableFuture<Outcome<Order>> outcome)
+  private void assertWaitsForCommitAndSucceeds(CompletableFuture<Outcome<Order>> outcome)
       throws Exception {
     Polling.until(
-        "it is asked for the outcome", () -> outcome.isDone() || standby.waitingForLane() > 0);
-    assertThat(outcome).as("the answer while the commit hangs").isNotDone();
-    assertThat(standby.hangingCommits()).as("commits that hang").isEqualTo(1);
-    standby.letCommitsGo();
+        "the store checks the commit marker",
+        () -> outcome.isDone() || hanging.commitMarkerWaiters() > 0);
+    assertThat(outcome).as("the outcome while the commit hangs").isNotDone();
+    assertThat(hanging.hangingCommits()).as("commits that hang").isEqualTo(1);
+    hanging.releaseCommits();
     MugShopFixture.assertSold(outcome);
-    wired.assertSold(1);
+    proxied.assertSold(1);
   }
 
   @Test
-  void theConnectionIsCutMeanwhile() throws Exception {
+  void checkoutSucceedsIfConnectionBreaksDuringHangingCommit() throws Exception {
     open(settings -> settings);
     CompletableFuture<Outcome<Order>> outcome = buyInHangingCommit();
-    wired.wire.cut();
-    assertAskedAndThenAccepted(outcome);
+    proxied.proxy.cut();
+    assertWaitsForCommitAndSucceeds(outcome);
   }
 
-  /** PostgreSQL reports success for a COMMIT that is cancelled while it waits for a standby. */
+  /**
+   * The store must not cancel the commit, because PostgreSQL reports success for a COMMIT that is
+   * cancelled while it waits for a standby.
+   */
   @Test
-  void longerThanAnyAnswerMayTake() throws Exception {
-    open(settings -> settings.lockTimeout(SOON).answerTimeout(SOON));
-    assertAskedAndThenAccepted(buyInHangingCommit());
-    assertThat(wired.wire.cancels()).as("cancellations sent").isZero();
+  void checkoutSucceedsIfCommitOutlastsAnswerTimeout() throws Exception {
+    open(settings -> settings.lockTimeout(SHORT_TIMEOUT).answerTimeout(SHORT_TIMEOUT));
+    assertWaitsForCommitAndSucceeds(buyInHangingCommit());
+    assertThat(proxied.proxy.cancels()).as("cancellations sent").isZero();
   }
 
   @Test
-  void longerThanTheOutcomeIsAskedFor() throws Exception {
-    open(settings -> settings.lockTimeout(SOON).outcomeTimeout(SOON));
-    standby.hangCommits();
+  void outcomeIsUnknownIfCommitOutlastsOutcomeTimeout() throws Exception {
+    open(settings -> settings.lockTimeout(SHORT_TIMEOUT).outcomeTimeout(SHORT_TIMEOUT));
+    hanging.hangCommits();
     CompletableFuture<Outcome<Order>> outcome =
-        CompletableFuture.supplyAsync(() -> wired.shop.buy("cart-17"));
-    Polling.until("the commit hangs", () -> standby.hangingCommits() == 1);
-    wired.wire.cut();
+        CompletableFuture.supplyAsync(() -> proxied.shop.buy("cart-17"));
+    Polling.until("the commit hangs", () -> hanging.hangingCommits() == 1);
+    proxied.proxy.cut();
     assertThatThrownBy(outcome::join).hasCauseInstanceOf(OutcomeUnknownException.class);
-    assertThatThrownBy(() -> wired.shop.buy("cart-17")).isInstanceOf(StoreTimeoutException.class);
-    standby.letCommitsGo();
-    Polling.until("no commit hangs", () -> standby.hangingCommits() == 0);
-    assertThat(wired.shop.buy("cart-17").isAccepted()).as("accepted").isTrue();
-    wired.assertSold(1);
+    assertThatThrownBy(() -> proxied.shop.buy("cart-17")).isInstanceOf(StoreTimeoutException.class);
+    hanging.releaseCommits();
+    Polling.until("no commit hangs", () -> hanging.hangingCommits() == 0);
+    assertThat(proxied.shop.buy("cart-17").isAccepted()).as("accepted").isTrue();
+    proxied.assertSold(1);
   }
 }

@@ -15,28 +15,34 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
 
-/** After a failover, a database may count the blocks of ids from an older number on. */
+/**
+ * Tests a database whose counter of id blocks has gone back to an earlier value, as can happen
+ * after a failover.
+ */
 @Tag("everything")
 class IdCounterResetTest {
   private static final int ORDERS = 60;
   private static final int BLOCKS = 250;
 
-  /** Their ids are more than a command tries, which gives up after a hundred conflicts. */
-  private static final int EARLIER = 500;
+  /**
+   * The number of orders placed before the reset. They use more ids than a command could skip by
+   * retrying, because it gives up after a hundred conflicts.
+   */
+  private static final int EARLIER_ORDERS = 500;
 
   @OnEachDatabase
-  void areNoticedAndSkipped(DatabaseKind kind) throws SQLException {
+  void usedIdsAreSkippedAfterCounterReset(DatabaseKind kind) throws SQLException {
     try (TestDatabase database = kind.take();
         OrderingStore store = database.open()) {
       var shop = new MugShopFixture(store, Duration.ofSeconds(10));
-      for (int i = 0; i < EARLIER; i++) {
+      for (int i = 0; i < EARLIER_ORDERS; i++) {
         shop.buy().orElseThrow();
       }
       for (int i = 0; i < BLOCKS; i++) {
         store.reserveIds(1);
       }
-      countFromTheFirstOrder(kind, database);
-      try (MugShopFixture another = shop.startedAnew(database.open())) {
+      resetCounterToFirstOrder(kind, database);
+      try (MugShopFixture another = shop.restartedWith(database.open())) {
         long begin = System.nanoTime();
         assertThat(IntStream.range(0, ORDERS).mapToObj(i -> another.buy()))
             .allMatch(Outcome::isAccepted);
@@ -47,7 +53,7 @@ class IdCounterResetTest {
     }
   }
 
-  private static void countFromTheFirstOrder(DatabaseKind kind, TestDatabase database) {
+  private static void resetCounterToFirstOrder(DatabaseKind kind, TestDatabase database) {
     String blocks = database.prefix() + "id_block";
     try (Handle handle = Jdbi.open(database.dataSource())) {
       long order =

@@ -12,11 +12,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 
-/** What it costs to reserve ids. */
+/** Tests the statements that reserve blocks of ids. */
 class IdTableTest {
-  /** The store would keep each text for H2, and PostgreSQL would plan each. */
+  /**
+   * A different SQL text per block would fill the store's statement cache on H2, and would be
+   * planned again on PostgreSQL.
+   */
   @OnEachDatabase({DatabaseKind.H2, DatabaseKind.POSTGRESQL})
-  void allBlocksAreCheckedWithTheSameStatement(DatabaseKind kind) {
+  void everyIdBlockUsesSameSqlText(DatabaseKind kind) {
     Set<String> texts = ConcurrentHashMap.newKeySet();
     try (TestDatabase database = kind.take();
         OrderingStore store = watched(database, texts)) {

@@ -29,9 +29,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Proves each cell of the table in docs/transactions.md with a race: hosts write their own rows and
- * call the engine in one transaction, and retry it when it is lost, while another engine works on
- * the same tables.
+ * Verifies each cell of the isolation level table in docs/transactions.md with a {@link
+ * JoinedTransactionRace}. Application threads write their own rows and call the engine in one
+ * transaction, while a second engine works on the same tables.
  */
 @Tag("everything")
 class IsolationLevelsTest {
@@ -41,7 +41,7 @@ class IsolationLevelsTest {
   private static final int CELLS = 40;
 
   @TestFactory
-  List<DynamicTest> cells() throws IOException {
+  List<DynamicTest> isolationLevelsBehaveAsDocumented() throws IOException {
     List<String> lines = Files.readAllLines(TABLE);
     int head =
         IntStream.range(0, lines.size())
@@ -78,23 +78,24 @@ class IsolationLevelsTest {
                 Stream.of(true, false)
                     .map(autoCommit -> new Cell(row.get(0), autoCommit, levels.get(i)))
                     .map(
-                        cell -> dynamicTest(cell.toString(), () -> cell.assertThatIt(row.get(i)))));
+                        cell ->
+                            dynamicTest(cell.toString(), () -> cell.assertBehaviour(row.get(i)))));
   }
 
-  /** One combination of database, isolation level and autoCommit. */
+  /** One combination of database, isolation level and auto-commit mode. */
   private record Cell(String database, boolean autoCommit, String transaction) {
-    void assertThatIt(String what) throws SQLException {
-      switch (what) {
+    void assertBehaviour(String documented) throws SQLException {
+      switch (documented) {
         case "works" -> assertWorks();
         case "refused" -> assertRefused();
-        default -> throw new IllegalArgumentException(what);
+        default -> throw new IllegalArgumentException(documented);
       }
     }
 
     private TestDatabase tables() {
       return switch (database) {
         case "H2 in memory" -> DatabaseKind.H2.take();
-        case "H2 in a file" -> H2Databases.IN_A_FILE.take();
+        case "H2 in a file" -> H2Databases.IN_FILE.take();
         case "PostgreSQL" -> DatabaseKind.POSTGRESQL.take();
         case "MariaDB" -> DatabaseKind.MARIADB.take();
         case "MySQL" -> DatabaseKind.MYSQL.take();
@@ -109,7 +110,7 @@ class IsolationLevelsTest {
     private HikariDataSource pool(TestDatabase tables) {
       var config = new HikariConfig();
       config.setDataSource(tables.unpooled());
-      config.setMaximumPoolSize(JoinedTransactionRace.HOSTS);
+      config.setMaximumPoolSize(JoinedTransactionRace.APPLICATION_THREADS);
       config.setMinimumIdle(0);
       config.setAutoCommit(autoCommit);
       if (isInTransactions()) {
@@ -131,21 +132,21 @@ class IsolationLevelsTest {
 
     private void assertRefused() throws SQLException {
       try (TestDatabase tables = tables();
-          OrderingStore books = tables.open();
-          MugShopFixture shop = new MugShopFixture(books, Duration.ofSeconds(10));
+          OrderingStore verificationStore = tables.open();
+          MugShopFixture shop = new MugShopFixture(verificationStore, Duration.ofSeconds(10));
           HikariDataSource pool = pool(tables);
           Connection connection = pool.getConnection()) {
         connection.setAutoCommit(false);
         assertThatThrownBy(
                 () -> {
                   JdbiStoreBuilder store = JdbiStore.of(pool).tablePrefix(tables.prefix());
-                  shop.startedAnew(store.joining(() -> connection).build()).buy();
+                  shop.restartedWith(store.joining(() -> connection).build()).buy();
                 })
             .isInstanceOf(IllegalStateException.class)
             .message()
             .containsAnyOf("is at READ UNCOMMITTED", "outside of the transaction");
         connection.commit();
-        shop.assertSold(books, 0);
+        shop.assertSold(verificationStore, 0);
       }
     }
   }

@@ -34,7 +34,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 
-/** Calls that change many rows work in the host's transaction, and miss no newer row. */
+/**
+ * Tests administrative calls that change many rows inside the application's transaction. They must
+ * also change rows that are newer than the transaction's snapshot.
+ */
 class JoinedAdminCallsTest {
   private TransactionalShopFixture shop;
 
@@ -49,9 +52,12 @@ class JoinedAdminCallsTest {
     return Checkout.by(user).item(shop.option(1).id(), 1).coupon(issued);
   }
 
-  /** The other process has the coupon in its row cache, and would not read it again. */
+  /**
+   * The other process has the coupon in its row cache, so its checkout does not start with a fresh
+   * read.
+   */
   @OnEachDatabase
-  void stopExpiresCouponsThatAreNewerThanTheSnapshot(DatabaseKind kind) {
+  void stopAlsoExpiresCouponsIssuedAfterSnapshot(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     CouponId coupon = shop.coupon(5);
     List<Checkout> carts = new ArrayList<>(List.of(cartWithCoupon(coupon)));
@@ -69,7 +75,7 @@ class JoinedAdminCallsTest {
   }
 
   @OnEachDatabase
-  void orderThatWaitsForAStopIsRejected(DatabaseKind kind) {
+  void checkoutRacingWithCouponStopIsRejected(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     CouponId coupon = shop.coupon(5);
     Checkout cached = cartWithCoupon(coupon);
@@ -92,7 +98,7 @@ class JoinedAdminCallsTest {
   }
 
   @OnEachDatabase
-  void rollbackUndoesAStopAndARename(DatabaseKind kind) {
+  void rollbackUndoesCouponStopAndProductRename(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     CouponId coupon = shop.coupon(5);
     Checkout cart = cartWithCoupon(coupon);
@@ -103,9 +109,9 @@ class JoinedAdminCallsTest {
                     () -> {
                       shop.engine.coupons().stop(coupon).orElseThrow();
                       shop.engine.catalog().rename(mug.productId(), "Cup").orElseThrow();
-                      throw new IllegalStateException("the host fails");
+                      throw new IllegalStateException("the application fails");
                     }))
-        .hasMessage("the host fails");
+        .hasMessage("the application fails");
     assertThat(shop.engine.orders().checkout(cart).rejection()).isEmpty();
     assertThat(shop.rows(Table.PRODUCT_OPTIONS))
         .extracting(ProductOptionRow::itemName)
@@ -129,7 +135,7 @@ class JoinedAdminCallsTest {
   }
 
   @OnEachDatabase
-  void laterEndLengthensIssuedCoupons(DatabaseKind kind) {
+  void postponingCouponEndExtendsIssuedCoupons(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     Instant end = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(1));
     NewCoupon campaign = NewCoupon.of(Money.of(10), 5).usableUntil(end);
@@ -145,7 +151,7 @@ class JoinedAdminCallsTest {
   }
 
   @OnEachDatabase
-  void renameAndBrandReachOptionsThatAreNewerThanTheSnapshot(DatabaseKind kind) {
+  void renameAlsoUpdatesOptionsAddedAfterSnapshot(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     ProductOption red = shop.option(1);
     NewProductOption blue = NewProductOption.of("blue", Money.of(100), 1);

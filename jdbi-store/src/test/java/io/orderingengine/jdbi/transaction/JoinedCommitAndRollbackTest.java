@@ -21,29 +21,31 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A command joins the host's transaction, however the host manages its transactions. */
+/**
+ * Tests that a command joins the application's transaction with each {@link TransactionFramework}.
+ */
 class JoinedCommitAndRollbackTest {
   private TestDatabase database;
-  private OrderingStore books;
+  private OrderingStore verificationStore;
   private MugShopFixture shop;
-  private TransactionFramework.Transactions host;
+  private TransactionFramework.Transactions transactions;
   private MugShopFixture joined;
 
-  static Stream<Arguments> hosts() {
+  static Stream<Arguments> frameworks() {
     return DatabaseKind.present()
         .flatMap(
             database ->
                 Arrays.stream(TransactionFramework.values())
-                    .map(host -> arguments(database, host)));
+                    .map(framework -> arguments(database, framework)));
   }
 
-  private void open(DatabaseKind kind, TransactionFramework by) throws SQLException {
+  private void open(DatabaseKind kind, TransactionFramework framework) throws SQLException {
     database = kind.take();
-    books = database.open();
-    shop = new MugShopFixture(books, Duration.ofSeconds(10));
+    verificationStore = database.open();
+    shop = new MugShopFixture(verificationStore, Duration.ofSeconds(10));
     ApplicationNotesTable.create(database);
-    host = by.over(database.dataSource());
-    joined = shop.startedAnew(host.joining().tablePrefix(database.prefix()).build());
+    transactions = framework.over(database.dataSource());
+    joined = shop.restartedWith(transactions.joining().tablePrefix(database.prefix()).build());
   }
 
   @AfterEach
@@ -54,55 +56,56 @@ class JoinedCommitAndRollbackTest {
     database.close();
   }
 
-  /** Thrown by the host to roll back its transaction. */
-  private static final class ChangedItsMind extends RuntimeException {
+  /** Thrown by the application to roll back its transaction. */
+  private static final class RollbackRequest extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
 
   @ParameterizedTest
-  @MethodSource("hosts")
-  void aCommitKeepsTheOrderAndTheHostsRow(DatabaseKind kind, TransactionFramework by)
+  @MethodSource("frameworks")
+  void commitStoresOrderAndApplicationRow(DatabaseKind kind, TransactionFramework framework)
       throws SQLException {
-    open(kind, by);
+    open(kind, framework);
     Order order =
-        host.run(
+        transactions.run(
             connection -> {
               ApplicationNotesTable.write(connection, database, 1);
               return joined.buy("key").orElseThrow();
             });
     assertThat(shop.engine.orders().find(order.id())).contains(order);
     assertThat(ApplicationNotesTable.in(database)).containsExactly(1L);
-    shop.assertSold(books, 1);
+    shop.assertSold(verificationStore, 1);
   }
 
   @ParameterizedTest
-  @MethodSource("hosts")
-  void aRollbackLeavesNothing(DatabaseKind kind, TransactionFramework by) throws SQLException {
-    open(kind, by);
+  @MethodSource("frameworks")
+  void rollbackDiscardsOrdersAndApplicationRows(DatabaseKind kind, TransactionFramework framework)
+      throws SQLException {
+    open(kind, framework);
     assertThatThrownBy(
             () ->
-                host.run(
+                transactions.run(
                     connection -> {
                       ApplicationNotesTable.write(connection, database, 1);
                       joined.buy("key").orElseThrow();
                       ApplicationNotesTable.write(connection, database, 2);
                       joined.buy().orElseThrow();
-                      throw new ChangedItsMind();
+                      throw new RollbackRequest();
                     }))
-        .isInstanceOf(ChangedItsMind.class);
+        .isInstanceOf(RollbackRequest.class);
     assertThat(shop.engine.orders().forUser(shop.user).findByKey("key")).isEmpty();
     assertThat(ApplicationNotesTable.in(database)).isEmpty();
-    shop.assertSold(books, 0);
+    shop.assertSold(verificationStore, 0);
     shop.assertSells();
   }
 
   @ParameterizedTest
-  @MethodSource("hosts")
-  void aRejectionLeavesTheTransactionUsable(DatabaseKind kind, TransactionFramework by)
+  @MethodSource("frameworks")
+  void rejectionLeavesTransactionUsable(DatabaseKind kind, TransactionFramework framework)
       throws SQLException {
-    open(kind, by);
+    open(kind, framework);
     Outcome<Order> outcome =
-        host.run(
+        transactions.run(
             connection -> {
               ApplicationNotesTable.write(connection, database, 1);
               assertThat(joined.buyTooMany().isAccepted()).isFalse();
@@ -111,15 +114,16 @@ class JoinedCommitAndRollbackTest {
             });
     assertThat(outcome.isAccepted()).isTrue();
     assertThat(ApplicationNotesTable.in(database)).containsExactly(1L, 2L);
-    shop.assertSold(books, 1);
+    shop.assertSold(verificationStore, 1);
   }
 
-  /** Others see it when the host has committed. */
+  /** Other connections see the order only after the application has committed. */
   @ParameterizedTest
-  @MethodSource("hosts")
-  void theTransactionSeesWhatItDid(DatabaseKind kind, TransactionFramework by) throws SQLException {
-    open(kind, by);
-    host.run(
+  @MethodSource("frameworks")
+  void uncommittedOrderIsVisibleOnlyInItsTransaction(
+      DatabaseKind kind, TransactionFramework framework) throws SQLException {
+    open(kind, framework);
+    transactions.run(
         connection -> {
           Order order = joined.buy("key").orElseThrow();
           assertThat(joined.engine.orders().find(order.id())).contains(order);
@@ -127,6 +131,6 @@ class JoinedCommitAndRollbackTest {
           assertThat(shop.engine.orders().find(order.id())).isEmpty();
           return order;
         });
-    shop.assertSold(books, 1);
+    shop.assertSold(verificationStore, 1);
   }
 }

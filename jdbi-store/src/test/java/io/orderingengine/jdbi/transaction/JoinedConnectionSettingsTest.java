@@ -20,14 +20,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A joined command restores all settings of the host's connection, whether it succeeds or not, in
- * the middle of the host's transaction.
+ * Tests that a command in the application's transaction restores all settings of the connection,
+ * whether the command succeeds or fails.
  */
 class JoinedConnectionSettingsTest {
-  private static final Duration SHORT = Duration.ofMillis(300);
+  private static final Duration SHORT_TIMEOUT = Duration.ofMillis(300);
 
-  /** What a host may have set for its transaction or for its session. */
-  private static List<String> hostsOwn(DatabaseKind kind) {
+  /**
+   * Returns statements with which an application might change its transaction or session settings.
+   */
+  private static List<String> applicationSettings(DatabaseKind kind) {
     return switch (kind) {
       case H2 -> List.of("SET LOCK_TIMEOUT 7001");
       case POSTGRESQL ->
@@ -43,7 +45,7 @@ class JoinedConnectionSettingsTest {
     };
   }
 
-  private static String allSettings(DatabaseKind kind) {
+  private static String settingsQuery(DatabaseKind kind) {
     return switch (kind) {
       case H2 ->
           "SELECT SETTING_NAME, SETTING_VALUE FROM INFORMATION_SCHEMA.SETTINGS WHERE SETTING_NAME"
@@ -62,7 +64,7 @@ class JoinedConnectionSettingsTest {
       throws SQLException {
     Map<String, String> settings = new TreeMap<>();
     try (Statement statement = connection.createStatement();
-        ResultSet results = statement.executeQuery(allSettings(kind))) {
+        ResultSet results = statement.executeQuery(settingsQuery(kind))) {
       while (results.next()) {
         settings.put(results.getString(1), results.getString(2));
       }
@@ -74,7 +76,7 @@ class JoinedConnectionSettingsTest {
   }
 
   @OnEachDatabase
-  void areAsFound(DatabaseKind kind) throws SQLException {
+  void settingsAreRestoredAfterEachJoinedCall(DatabaseKind kind) throws SQLException {
     try (TestDatabase database = kind.take();
         MugShopFixture shop = new MugShopFixture(database.open(), Duration.ofSeconds(5));
         Connection connection = database.unpooled().getConnection();
@@ -82,35 +84,35 @@ class JoinedConnectionSettingsTest {
       connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
       connection.setAutoCommit(false);
       MugShopFixture joined =
-          shop.startedAnew(
+          shop.restartedWith(
               JdbiStore.of(database.dataSource())
                   .joining(() -> connection)
                   .tablePrefix(database.prefix())
-                  .lockTimeout(SHORT)
+                  .lockTimeout(SHORT_TIMEOUT)
                   .build());
-      for (String sql : hostsOwn(kind)) {
+      for (String sql : applicationSettings(kind)) {
         execute(connection, sql);
       }
-      Map<String, String> found = settings(kind, connection);
+      Map<String, String> original = settings(kind, connection);
       boolean inSeconds = kind == DatabaseKind.MARIADB || kind.isMySql();
-      assertThat(found).containsValue(inSeconds ? "701" : "7001");
+      assertThat(original).containsValue(inSeconds ? "701" : "7001");
 
       joined.buy().orElseThrow();
-      assertThat(settings(kind, connection)).as("after a command").isEqualTo(found);
+      assertThat(settings(kind, connection)).as("after a command").isEqualTo(original);
       assertThat(joined.buyTooMany().isAccepted()).isFalse();
-      assertThat(settings(kind, connection)).as("after a rejection").isEqualTo(found);
+      assertThat(settings(kind, connection)).as("after a rejection").isEqualTo(original);
       assertThat(joined.engine.catalog().findOption(joined.mug)).isPresent();
-      assertThat(settings(kind, connection)).as("after a read").isEqualTo(found);
+      assertThat(settings(kind, connection)).as("after a read").isEqualTo(original);
 
       other.setAutoCommit(false);
       String balances = database.prefix() + "balance";
       connection.rollback();
-      for (String sql : hostsOwn(kind)) {
+      for (String sql : applicationSettings(kind)) {
         execute(connection, sql);
       }
       execute(other, "SELECT id FROM " + balances + " FOR UPDATE");
       assertThatThrownBy(joined::buy).isInstanceOf(StoreTimeoutException.class);
-      assertThat(settings(kind, connection)).as("after a failure").isEqualTo(found);
+      assertThat(settings(kind, connection)).as("after a failure").isEqualTo(original);
       other.rollback();
       connection.rollback();
     }

@@ -23,18 +23,21 @@ import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AfterEach;
 
-/** A host that uses JDBI hands over its {@link Jdbi}, and keeps nothing in a ThreadLocal. */
+/**
+ * Tests a store that joins the transactions of the application's {@link Jdbi}, for which the
+ * application needs no ThreadLocal.
+ */
 class JoinedJdbiHandleTest {
   private final List<String> executed = new CopyOnWriteArrayList<>();
   private final List<String> failed = new CopyOnWriteArrayList<>();
   private TestDatabase database;
-  private OrderingStore books;
+  private OrderingStore verificationStore;
   private Jdbi jdbi;
   private MugShopFixture shop;
 
   private void open(DatabaseKind kind) {
     database = kind.take();
-    books = database.open();
+    verificationStore = database.open();
     jdbi = Jdbi.create(database.dataSource());
     jdbi.setSqlLogger(
         new SqlLogger() {
@@ -56,44 +59,47 @@ class JoinedJdbiHandleTest {
   @AfterEach
   void close() throws SQLException {
     shop.close();
-    books.close();
+    verificationStore.close();
     database.close();
   }
 
-  private boolean isKept(Order order) {
+  private boolean isCommitted(Order order) {
     return CompletableFuture.supplyAsync(() -> shop.engine.orders().find(order.id()))
         .join()
         .isPresent();
   }
 
   @OnEachDatabase
-  void aCommandJoinsTheHandleThatItsThreadHasOpened(DatabaseKind kind) {
+  void commandJoinsHandleOpenedByItsThread(DatabaseKind kind) {
     open(kind);
     try (Handle handle = jdbi.open()) {
       handle.begin();
       Order undone = shop.buy().orElseThrow();
-      assertThat(isKept(undone)).as("before the host commits").isFalse();
+      assertThat(isCommitted(undone)).as("before the application commits").isFalse();
       handle.rollback();
-      assertThat(isKept(undone)).as("after the host's rollback").isFalse();
+      assertThat(isCommitted(undone)).as("after the application's rollback").isFalse();
 
       handle.begin();
       Order kept = shop.buy().orElseThrow();
       handle.commit();
-      assertThat(isKept(kept)).as("after the host's commit").isTrue();
+      assertThat(isCommitted(kept)).as("after the application's commit").isTrue();
     }
   }
 
   @OnEachDatabase
-  void aHandleWithoutATransactionIsNotJoined(DatabaseKind kind) {
+  void handleWithoutTransactionIsNotJoined(DatabaseKind kind) {
     open(kind);
     Order order = jdbi.withHandle(handle -> shop.buy().orElseThrow());
-    assertThat(isKept(order)).isTrue();
-    assertThat(isKept(shop.buy().orElseThrow())).as("once the handle is closed").isTrue();
+    assertThat(isCommitted(order)).isTrue();
+    assertThat(isCommitted(shop.buy().orElseThrow())).as("once the handle is closed").isTrue();
   }
 
-  /** JDBI never commits there, so a command in {@code withHandle} would be lost. */
+  /**
+   * With auto-commit off, JDBI never commits in {@code withHandle}, so a command there would be
+   * lost.
+   */
   @OnEachDatabase(DatabaseKind.H2)
-  void aPoolWithoutAutoCommitIsWarnedAbout(DatabaseKind kind) {
+  void poolWithoutAutoCommitLogsWarning(DatabaseKind kind) {
     open(kind);
     try (var manual = new HikariDataSource();
         var warnings = new StoreWarningCollector()) {
@@ -107,7 +113,7 @@ class JoinedJdbiHandleTest {
   }
 
   @OnEachDatabase
-  void theNewestTransactionIsJoined(DatabaseKind kind) {
+  void innermostTransactionIsJoined(DatabaseKind kind) {
     open(kind);
     try (Handle outer = jdbi.open()) {
       outer.begin();
@@ -117,13 +123,13 @@ class JoinedJdbiHandleTest {
         order = shop.buy().orElseThrow();
         inner.commit();
       }
-      assertThat(isKept(order)).isTrue();
+      assertThat(isCommitted(order)).isTrue();
       outer.rollback();
     }
   }
 
   @OnEachDatabase
-  void anotherThreadMayCloseTheHandle(DatabaseKind kind) {
+  void handleClosedByAnotherThreadIsNotJoined(DatabaseKind kind) {
     open(kind);
     Handle handle = jdbi.open();
     handle.begin();
@@ -133,15 +139,15 @@ class JoinedJdbiHandleTest {
               handle.close();
             })
         .join();
-    assertThat(isKept(shop.buy().orElseThrow())).isTrue();
+    assertThat(isCommitted(shop.buy().orElseThrow())).isTrue();
   }
 
   @OnEachDatabase
-  void itsLoggerSeesTheStatementsOfTheStore(DatabaseKind kind) {
+  void sqlLoggerSeesStoreStatements(DatabaseKind kind) {
     open(kind);
-    MugShopFixture forgetful = shop.forgetful();
+    MugShopFixture uncached = shop.withEmptyRowCache();
     executed.clear();
-    forgetful.buy().orElseThrow();
+    uncached.buy().orElseThrow();
     assertThat(executed)
         .as("one to read and one to commit")
         .hasSizeGreaterThanOrEqualTo(2)
@@ -153,6 +159,8 @@ class JoinedJdbiHandleTest {
 
     executed.clear();
     jdbi.useTransaction(handle -> shop.buy().orElseThrow());
-    assertThat(executed).as("in the host's transaction").anyMatch(sql -> sql.contains("SAVEPOINT"));
+    assertThat(executed)
+        .as("in the application's transaction")
+        .anyMatch(sql -> sql.contains("SAVEPOINT"));
   }
 }

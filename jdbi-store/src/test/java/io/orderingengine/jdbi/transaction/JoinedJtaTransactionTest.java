@@ -37,7 +37,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-/** Orders are parts of the JTA transactions of a host whose pool takes part in them. */
+/**
+ * Tests that commands join the application's JTA transactions if the pool enlists its connections.
+ */
 @Tag("everything")
 class JoinedJtaTransactionTest {
   private final List<String> warnings = new CopyOnWriteArrayList<>();
@@ -76,7 +78,7 @@ class JoinedJtaTransactionTest {
     shop.close();
     long open = pool.getMetrics().activeCount();
     pool.close();
-    assertThat(open).as("connections that nobody has closed").isZero();
+    assertThat(open).as("leaked connections").isZero();
     assertThat(warnings).as("warnings of the pool").isEmpty();
   }
 
@@ -85,7 +87,7 @@ class JoinedJtaTransactionTest {
   }
 
   @OnEachDatabase
-  void anOrderEndsWithItsTransaction(DatabaseKind kind) throws Exception {
+  void orderCommitsOrRollsBackWithTransaction(DatabaseKind kind) throws Exception {
     open(kind);
     TRANSACTIONS.begin();
     shop.buy().orElseThrow();
@@ -100,7 +102,7 @@ class JoinedJtaTransactionTest {
   }
 
   @OnEachDatabase
-  void aSuspendedTransactionIsLeftAlone(DatabaseKind kind) throws Exception {
+  void suspendedTransactionIsNotJoined(DatabaseKind kind) throws Exception {
     open(kind);
     TRANSACTIONS.begin();
     Transaction outer = TRANSACTIONS.suspend();
@@ -114,7 +116,7 @@ class JoinedJtaTransactionTest {
   }
 
   @OnEachDatabase(DatabaseKind.H2)
-  void aTransactionThatIsMarkedForRollbackNeverCommits(DatabaseKind kind) throws Exception {
+  void rollbackOnlyTransactionStoresNoOrder(DatabaseKind kind) throws Exception {
     open(kind);
     TRANSACTIONS.begin();
     TRANSACTIONS.setRollbackOnly();
@@ -130,7 +132,7 @@ class JoinedJtaTransactionTest {
   }
 
   @OnEachDatabase(DatabaseKind.H2)
-  void aTransactionThatHasTimedOutNeverCommits(DatabaseKind kind) throws Exception {
+  void timedOutTransactionStoresNoOrder(DatabaseKind kind) throws Exception {
     open(kind);
     TRANSACTIONS.setTransactionTimeout(1);
     TRANSACTIONS.begin();
@@ -144,7 +146,7 @@ class JoinedJtaTransactionTest {
   }
 
   @OnEachDatabase(DatabaseKind.H2)
-  void afterTheCommitTheEngineCommitsOnItsOwn(DatabaseKind kind) throws Exception {
+  void checkoutsInSynchronizationCallbacksAreCommitted(DatabaseKind kind) throws Exception {
     open(kind);
     List<Outcome<Order>> orders = new ArrayList<>();
     TRANSACTIONS.begin();
@@ -168,22 +170,22 @@ class JoinedJtaTransactionTest {
   }
 
   @OnEachDatabase
-  void aPoolThatTakesNoPartIsRefusedInTransactions(DatabaseKind kind) throws Exception {
+  void nonEnlistingPoolIsRejectedInTransaction(DatabaseKind kind) throws Exception {
     open(kind);
     String url = url();
     for (boolean autoCommit : List.of(true, false)) {
       try (var hikari = new HikariDataSource()) {
         hikari.setJdbcUrl(url);
         hikari.setAutoCommit(autoCommit);
-        assertRefusedInTransactions(hikari);
+        assertRejectedInTransaction(hikari);
       }
     }
     assertSold(0);
   }
 
-  /** Tomcat's pool lends the same connection again, with its transaction still open. */
+  /** Tomcat's pool hands out a returned connection with its transaction still open. */
   @OnEachDatabase
-  void aPoolThatNeverRollsBackIsRefusedInTransactions(DatabaseKind kind) throws Exception {
+  void nonEnlistingPoolWithoutRollbackOnReturnIsRejected(DatabaseKind kind) throws Exception {
     open(kind);
     String url = url();
     var tomcat = new org.apache.tomcat.jdbc.pool.DataSource();
@@ -193,16 +195,16 @@ class JoinedJtaTransactionTest {
     tomcat.setInitialSize(1);
     tomcat.setMinIdle(1);
     try {
-      assertRefusedInTransactions(tomcat);
+      assertRejectedInTransaction(tomcat);
     } finally {
       tomcat.close();
     }
     assertSold(0);
   }
 
-  private void assertRefusedInTransactions(DataSource apart) throws Exception {
+  private void assertRejectedInTransaction(DataSource nonEnlistingPool) throws Exception {
     try (MugShopFixture alone =
-        shop.startedAnew(joining(apart).reserveConnections(false).build())) {
+        shop.restartedWith(joining(nonEnlistingPool).reserveConnections(false).build())) {
       TRANSACTIONS.begin();
       assertThatThrownBy(alone::buy)
           .isInstanceOf(IllegalStateException.class)
@@ -211,9 +213,9 @@ class JoinedJtaTransactionTest {
     }
   }
 
-  /** The connections of Payara's XA pools and of Open Liberty do so. */
+  /** Payara's XA pools and Open Liberty report auto-commit on enlisted connections. */
   @OnEachDatabase
-  void anEnlistedConnectionMayReportAutoCommit(DatabaseKind kind) throws Exception {
+  void enlistedConnectionReportingAutoCommitIsJoined(DatabaseKind kind) throws Exception {
     open(kind);
     DataSource server =
         new DelegatingDataSource(pool) {
@@ -225,7 +227,7 @@ class JoinedJtaTransactionTest {
                 (method, proceed) -> method.equals("getAutoCommit") ? true : proceed.call());
           }
         };
-    try (MugShopFixture onServer = shop.startedAnew(joining(server).build())) {
+    try (MugShopFixture onServer = shop.restartedWith(joining(server).build())) {
       TRANSACTIONS.begin();
       onServer.buy().orElseThrow();
       TRANSACTIONS.rollback();
@@ -235,10 +237,10 @@ class JoinedJtaTransactionTest {
   }
 
   @OnEachDatabase
-  void anEnlistingPoolMayHaveAutoCommitOff(DatabaseKind kind) throws Exception {
+  void enlistingPoolWithAutoCommitOffIsJoined(DatabaseKind kind) throws Exception {
     open(kind);
     try (AgroalDataSource manual = AgroalJtaPools.withoutAutoCommit(url());
-        MugShopFixture onManual = shop.startedAnew(joining(manual).build())) {
+        MugShopFixture onManual = shop.restartedWith(joining(manual).build())) {
       TRANSACTIONS.begin();
       onManual.buy().orElseThrow();
       TRANSACTIONS.rollback();
@@ -255,7 +257,7 @@ class JoinedJtaTransactionTest {
   }
 
   @OnEachDatabase
-  void moreCallersThanConnectionsAreAllServed(DatabaseKind kind) throws Exception {
+  void moreCallersThanConnectionsAllSucceed(DatabaseKind kind) throws Exception {
     open(kind);
     Crowd.of(40, i -> i % 2 == 0 ? shop.buy().orElseThrow() : inTransaction(shop::buy));
     assertSold(40);

@@ -27,11 +27,11 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
-/** How long a command in the host's transaction waits for a locked row. */
+/** Tests how long a command in the application's transaction waits for a locked row. */
 @Tag("everything")
 class JoinedLockWaitsTest {
-  private static final Duration LONG = Duration.ofSeconds(60);
-  private static final Duration SOON = Duration.ofSeconds(30);
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
   private TransactionalShopFixture shop;
 
@@ -67,7 +67,7 @@ class JoinedLockWaitsTest {
               assertStillWaitsAfter(Duration.ofMillis(2_500), waiting);
               return waiting;
             });
-    assertThat(second).succeedsWithin(SOON).matches(Outcome::isAccepted);
+    assertThat(second).succeedsWithin(MAX_WAIT).matches(Outcome::isAccepted);
   }
 
   @OnEachDatabase
@@ -79,7 +79,8 @@ class JoinedLockWaitsTest {
   @OnEachDatabase
   void explicitLockTimeoutEndsTheWait(DatabaseKind kind) {
     shop =
-        new TransactionalShopFixture(kind, LONG, store -> store.lockTimeout(Duration.ofSeconds(1)));
+        new TransactionalShopFixture(
+            kind, LONG_TIMEOUT, store -> store.lockTimeout(Duration.ofSeconds(1)));
     assertTimesOutAfter(Duration.ofSeconds(1));
   }
 
@@ -99,7 +100,7 @@ class JoinedLockWaitsTest {
                     assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(timeout);
                     return buy(bob, cup);
                   });
-          return assertThat(fallback).succeedsWithin(SOON).matches(Outcome::isAccepted);
+          return assertThat(fallback).succeedsWithin(MAX_WAIT).matches(Outcome::isAccepted);
         });
   }
 
@@ -107,7 +108,7 @@ class JoinedLockWaitsTest {
   void deadlockEndsLongBeforeTheCommandTimeout(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     List<ProductOption> options = List.of(shop.option(5), shop.option(5));
-    List<CompletableFuture<Void>> haveOne =
+    List<CompletableFuture<Void>> firstLockTaken =
         List.of(new CompletableFuture<>(), new CompletableFuture<>());
     List<CompletableFuture<Boolean>> won = new ArrayList<>();
     for (int first : List.of(0, 1)) {
@@ -116,8 +117,8 @@ class JoinedLockWaitsTest {
           shop.concurrently(
                   () -> {
                     buy(user, options.get(first)).orElseThrow();
-                    haveOne.get(first).complete(null);
-                    haveOne.get(1 - first).orTimeout(1, TimeUnit.MINUTES).join();
+                    firstLockTaken.get(first).complete(null);
+                    firstLockTaken.get(1 - first).orTimeout(1, TimeUnit.MINUTES).join();
                     return buy(user, options.get(1 - first)).isAccepted();
                   })
               .exceptionally(
@@ -127,13 +128,16 @@ class JoinedLockWaitsTest {
                   }));
     }
     assertThat(won.get(0).thenCombine(won.get(1), Boolean::logicalXor))
-        .succeedsWithin(SOON)
+        .succeedsWithin(MAX_WAIT)
         .isEqualTo(true);
   }
 
-  /** The second transaction has locked the mug only for the command that waits for the cup. */
+  /**
+   * The second transaction holds the mug's lock only for its command that waits for the cup, so it
+   * can release that lock without being aborted.
+   */
   @OnEachDatabase(POSTGRESQL)
-  void cycleThroughAWaitingCommandDissolves(DatabaseKind kind) {
+  void lockCycleWithWaitingCommandResolvesWithoutAbort(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     ProductOption mug = shop.option(5);
     ProductOption cup = shop.option(5);
@@ -148,11 +152,11 @@ class JoinedLockWaitsTest {
               buy(ada, mug).orElseThrow();
               return both;
             });
-    assertThat(second).succeedsWithin(SOON).matches(Outcome::isAccepted);
+    assertThat(second).succeedsWithin(MAX_WAIT).matches(Outcome::isAccepted);
   }
 
   @OnEachDatabase(POSTGRESQL)
-  void hotRowIsNamedInOneWarning(DatabaseKind kind) {
+  void hotRowLogsOneWarning(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     ProductOption mug = shop.option(100);
     List<UserId> users = Crowd.of(40, i -> shop.user(200));
@@ -166,7 +170,9 @@ class JoinedLockWaitsTest {
                 shop.engine.catalog().adjustStock(mug.id(), 1).orElseThrow();
                 users.forEach(user -> buyers.add(shop.concurrently(() -> buy(user, mug))));
                 return assertThatCode(
-                    () -> Polling.until("it warns", () -> !warnings.containing(table).isEmpty()));
+                    () ->
+                        Polling.until(
+                            "a warning is logged", () -> !warnings.containing(table).isEmpty()));
               })
           .doesNotThrowAnyException();
       buyers.forEach(buyer -> buyer.join().orElseThrow());

@@ -30,12 +30,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Counts a checkout's round trips in the host's transaction, at the database's default isolation
- * level.
+ * Counts the round trips of a checkout in the application's transaction, at the database's default
+ * isolation level.
  */
 @Tag("everything")
 class JoinedRoundTripsTest {
-  /** Exceeds the five executions after which pgjdbc prepares a statement on the server. */
+  /**
+   * The number of checkouts, which exceeds the five executions after which pgjdbc prepares a
+   * statement on the server.
+   */
   private static final int CHECKOUTS = 10;
 
   @Test
@@ -48,7 +51,10 @@ class JoinedRoundTripsTest {
     assertThat(roundTrips(MariaDbServer.NEWEST.url())).isEqualTo(4);
   }
 
-  /** Connector/J asks the server for the isolation level, unless it may use its local state. */
+  /**
+   * Connector/J queries the server for the isolation level, unless {@code useLocalSessionState} is
+   * set.
+   */
   @Test
   @RequiresMySql
   void checkoutOnMySqlAlsoQueriesTheIsolationLevel() throws SQLException {
@@ -57,7 +63,10 @@ class JoinedRoundTripsTest {
     assertThat(roundTrips(url + "&useLocalSessionState=true")).isEqualTo(2);
   }
 
-  /** Returns the minimum of several checkouts, because some also reserve ids. */
+  /**
+   * Returns the fewest round trips among several checkouts, because some checkouts also reserve
+   * ids.
+   */
   private static int roundTrips(String url) throws SQLException {
     DataSource database = DatabaseKind.at(url);
     String prefix = TestDatabase.newPrefix();
@@ -65,20 +74,21 @@ class JoinedRoundTripsTest {
     int port = URI.create(url.substring("jdbc:".length())).getPort();
     var roundTrips = new RoundTripCounter();
     try (var proxy = new TcpProxy(port, () -> roundTrips);
-        Connection host =
+        Connection application =
             DatabaseKind.at(url.replace(":" + port, ":" + proxy.port())).getConnection();
         OrderingEngine engine =
             OrderingEngine.builder()
-                .store(JdbiStore.of(database).tablePrefix(prefix).joining(() -> host).build())
+                .store(
+                    JdbiStore.of(database).tablePrefix(prefix).joining(() -> application).build())
                 .build()) {
       Checkout cart = cart(engine);
-      host.setAutoCommit(false);
+      application.setAutoCommit(false);
       List<Integer> counts = new ArrayList<>();
       for (int i = 0; i < CHECKOUTS; i++) {
         int before = roundTrips.count();
         engine.orders().checkout(cart, "key-" + i).orElseThrow();
         counts.add(roundTrips.count() - before);
-        host.commit();
+        application.commit();
       }
       return Collections.min(counts);
     }

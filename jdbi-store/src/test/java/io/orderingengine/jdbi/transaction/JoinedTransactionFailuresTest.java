@@ -63,46 +63,50 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Errors in a host's transaction have a specific exception, and never let half of the transaction
- * be committed unnoticed.
+ * Tests failures in the application's transaction. Each failure has a specific exception, and none
+ * lets the application commit part of the transaction unnoticed.
  */
 @Tag("everything")
 class JoinedTransactionFailuresTest {
-  /** The host's own connection, and those that the engine keeps. */
+  /**
+   * The expected number of borrowed connections: one for the application, and two in the connection
+   * reserve.
+   */
   private static final int IN_USE = 3;
 
   /** The default lock timeout of MariaDB and MySQL. */
-  private static final Duration SERVERS_OWN = Duration.ofSeconds(50);
+  private static final Duration INNODB_LOCK_TIMEOUT = Duration.ofSeconds(50);
 
-  private static final Duration SHORT = Duration.ofMillis(300);
+  private static final Duration SHORT_TIMEOUT = Duration.ofMillis(300);
 
-  /** Those that wait for each other must not share one. */
-  private static final Executor ITS_OWN_THREAD = work -> new Thread(work, "another host").start();
+  /** Runs each task on a new thread, because the tasks wait for each other. */
+  private static final Executor NEW_THREAD =
+      work -> new Thread(work, "another transaction").start();
 
   private TestDatabase database;
-  private OrderingStore books;
+  private OrderingStore verificationStore;
   private MugShopFixture shop;
 
-  /** The connection that the host says it has. */
+  /** The connection that the store receives as the application's current connection. */
   private Connection current;
 
   private MugShopFixture joined;
 
   private void open(DatabaseKind kind) throws SQLException {
     database = kind.take();
-    books = database.open();
-    shop = new MugShopFixture(books, Duration.ofSeconds(4));
+    verificationStore = database.open();
+    shop = new MugShopFixture(verificationStore, Duration.ofSeconds(4));
     ApplicationNotesTable.create(database);
     current = database.dataSource().getConnection();
     joined = joined(() -> current);
   }
 
-  private MugShopFixture joined(HostConnection host) {
-    return shop.startedAnew(
+  private MugShopFixture joined(HostConnection application) {
+    return shop.restartedWith(
         JdbiStore.of(database.dataSource())
-            .joining(host)
+            .joining(application)
             .tablePrefix(database.prefix())
-            .lockTimeout(SHORT)
+            .lockTimeout(SHORT_TIMEOUT)
             .build());
   }
 
@@ -125,50 +129,55 @@ class JoinedTransactionFailuresTest {
   }
 
   @OnEachDatabase
-  void withoutATransactionTheEngineCommits(DatabaseKind kind) throws SQLException {
+  void engineCommitsItselfWithoutTransaction(DatabaseKind kind) throws SQLException {
     open(kind);
     joined.buy().orElseThrow();
     MugShopFixture without = joined(() -> null);
     without.buy().orElseThrow();
     assertThat(without.engine.catalog().findOption(joined.mug)).isPresent();
-    shop.assertSold(books, 2);
+    shop.assertSold(verificationStore, 2);
   }
 
   @OnEachDatabase
-  void withoutATransactionReadsWork(DatabaseKind kind) throws SQLException {
+  void readsWorkWithoutTransaction(DatabaseKind kind) throws SQLException {
     open(kind);
     assertThat(joined.engine.catalog().findOption(joined.mug)).isPresent();
     assertThat(current.getAutoCommit()).isTrue();
   }
 
-  /** Its connections are given back, else the pool would run dry. */
+  /** Also checks that each call returns its connection, because a leak would exhaust the pool. */
   @OnEachDatabase
-  void outsideOfSpringsTransactions(DatabaseKind kind) throws Exception {
+  void callsOutsideSpringTransactionReturnTheirConnections(DatabaseKind kind) throws Exception {
     open(kind);
     DataSource pool = database.dataSource();
     JdbiStoreBuilder joining =
-        JdbiStore.of(pool).joining(() -> TransactionFramework.inSpring(pool));
+        JdbiStore.of(pool).joining(() -> TransactionFramework.currentSpringConnection(pool));
     try (OrderingStore store = joining.tablePrefix(database.prefix()).build()) {
-      MugShopFixture springs = shop.startedAnew(store);
+      MugShopFixture springShop = shop.restartedWith(store);
       for (int i = 0; i < IN_USE; i++) {
-        springs.buy().orElseThrow();
-        assertThat(springs.engine.catalog().findOption(joined.mug)).isPresent();
+        springShop.buy().orElseThrow();
+        assertThat(springShop.engine.catalog().findOption(joined.mug)).isPresent();
       }
-      Polling.until("the others are given back", () -> database.connectionsInUse() == IN_USE);
+      Polling.until(
+          "the other connections are returned", () -> database.connectionsInUse() == IN_USE);
     }
   }
 
-  /** Spring has bound a connection to the thread then, but nobody will commit it. */
+  /**
+   * In {@code afterCompletion} and with {@code PROPAGATION_SUPPORTS}, Spring binds a connection to
+   * the thread but never commits it.
+   */
   @OnEachDatabase
-  void aConnectionOfSpringsIsNoTransaction(DatabaseKind kind) throws SQLException {
+  void springConnectionWithoutTransactionIsNotJoined(DatabaseKind kind) throws SQLException {
     open(kind);
     var config = new HikariConfig();
     config.setDataSource(database.unpooled());
     config.setAutoCommit(false);
     try (HikariDataSource pool = new HikariDataSource(config)) {
       JdbiStoreBuilder joining =
-          JdbiStore.of(pool).joining(() -> TransactionFramework.inSpring(pool));
-      MugShopFixture springs = shop.startedAnew(joining.tablePrefix(database.prefix()).build());
+          JdbiStore.of(pool).joining(() -> TransactionFramework.currentSpringConnection(pool));
+      MugShopFixture springShop =
+          shop.restartedWith(joining.tablePrefix(database.prefix()).build());
       var template = new TransactionTemplate(new DataSourceTransactionManager(pool));
       template.executeWithoutResult(
           status ->
@@ -176,32 +185,32 @@ class JoinedTransactionFailuresTest {
                   new TransactionSynchronization() {
                     @Override
                     public void afterCompletion(int outcome) {
-                      springs.buy().orElseThrow();
+                      springShop.buy().orElseThrow();
                     }
                   }));
       template.setPropagationBehavior(TransactionDefinition.PROPAGATION_SUPPORTS);
       template.executeWithoutResult(
           status -> {
             assertThat(DataSourceUtils.getConnection(pool)).isNotNull();
-            springs.buy().orElseThrow();
+            springShop.buy().orElseThrow();
           });
     }
-    shop.assertSold(books, 2);
+    shop.assertSold(verificationStore, 2);
   }
 
   @OnEachDatabase
-  void aClosedConnection(DatabaseKind kind) throws SQLException {
+  void closedConnectionThrowsTransactionLost(DatabaseKind kind) throws SQLException {
     open(kind);
     begin(current);
     current.rollback();
     current.close();
     assertLost();
-    shop.assertSold(books, 0);
+    shop.assertSold(verificationStore, 0);
   }
 
-  /** A database that fails a command for a reason of its own, such as a check of the host's. */
+  /** The application's own check constraint makes the database reject the command. */
   @OnEachDatabase
-  void aConstraintErrorLeavesTheTransactionUsable(DatabaseKind kind) throws SQLException {
+  void constraintViolationLeavesTransactionUsable(DatabaseKind kind) throws SQLException {
     open(kind);
     String payment = database.prefix() + "payment";
     execute("ALTER TABLE " + payment + " ADD CONSTRAINT host_wants_none CHECK (amount < 2)");
@@ -221,7 +230,7 @@ class JoinedTransactionFailuresTest {
       execute("ALTER TABLE " + payment + " DROP CONSTRAINT host_wants_none");
     }
     assertThat(ApplicationNotesTable.in(database)).containsExactly(1L, 2L);
-    shop.assertSold(books, 1);
+    shop.assertSold(verificationStore, 1);
   }
 
   private void execute(String sql) throws SQLException {
@@ -232,7 +241,7 @@ class JoinedTransactionFailuresTest {
   }
 
   @OnEachDatabase
-  void aRowThatIsHeldTooLongLeavesTheTransactionUsable(DatabaseKind kind) throws SQLException {
+  void lockTimeoutLeavesTransactionUsable(DatabaseKind kind) throws SQLException {
     open(kind);
     begin(current);
     ApplicationNotesTable.write(current, database, 1);
@@ -246,12 +255,12 @@ class JoinedTransactionFailuresTest {
     joined.buy().orElseThrow();
     current.commit();
     assertThat(ApplicationNotesTable.in(database)).containsExactly(1L);
-    shop.assertSold(books, 1);
+    shop.assertSold(verificationStore, 1);
   }
 
-  /** Where a query locks what it reads. */
+  /** At SERIALIZABLE, InnoDB locks the rows that a query reads. */
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_ONE_BY_ONE})
-  void aQueryWaitsNoLongerForARowThanACommand(DatabaseKind kind) throws SQLException {
+  void lockTimeoutAlsoAppliesToQueries(DatabaseKind kind) throws SQLException {
     open(kind);
     begin(current);
     current.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
@@ -262,16 +271,20 @@ class JoinedTransactionFailuresTest {
       long begin = System.nanoTime();
       assertThatThrownBy(() -> joined.engine.catalog().findOption(joined.mug))
           .isInstanceOf(StoreTimeoutException.class);
-      assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(SERVERS_OWN.dividedBy(2));
+      assertThat(Duration.ofNanos(System.nanoTime() - begin))
+          .isLessThan(INNODB_LOCK_TIMEOUT.dividedBy(2));
       other.rollback();
     }
     assertThat(joined.engine.catalog().findOption(joined.mug)).isPresent();
     current.commit();
   }
 
-  /** The error of a trigger of the host: READ COMMITTED itself causes none. */
+  /**
+   * A proxy injects the serialization failure. At READ COMMITTED, only a trigger of the application
+   * would raise one.
+   */
   @OnEachDatabase
-  void aSerializationFailureLosesTheTransaction(DatabaseKind kind) throws SQLException {
+  void serializationFailureThrowsTransactionLost(DatabaseKind kind) throws SQLException {
     open(kind);
     var failing = new AtomicBoolean(true);
     Connection connection = current;
@@ -294,7 +307,7 @@ class JoinedTransactionFailuresTest {
     joined.buy().orElseThrow();
     connection.commit();
     assertThat(ApplicationNotesTable.in(database)).isEmpty();
-    shop.assertSold(books, 1);
+    shop.assertSold(verificationStore, 1);
   }
 
   private void assertLost() {
@@ -304,7 +317,7 @@ class JoinedTransactionFailuresTest {
   }
 
   @OnEachDatabase
-  void aLostConnectionLosesTheTransaction(DatabaseKind kind) throws Exception {
+  void killedConnectionThrowsTransactionLost(DatabaseKind kind) throws Exception {
     open(kind);
     current.close();
     current = database.unpooled().getConnection();
@@ -315,45 +328,48 @@ class JoinedTransactionFailuresTest {
     assertLost();
     current.abort(Runnable::run);
     assertThat(ApplicationNotesTable.in(database)).isEmpty();
-    shop.assertSold(books, 0);
+    shop.assertSold(verificationStore, 0);
   }
 
   /**
-   * Two hosts top up two users each, in opposite orders. The database aborts one of them, or both
-   * time out where it detects deadlocks too late. A host that loses but commits anyway keeps
-   * nothing of what it did. It then tops up the users in a fixed order, so that the deadlock cannot
-   * happen again.
+   * Two transactions top up the same two users in opposite order. The database aborts one
+   * transaction, or both time out if it detects the deadlock too late. An aborted transaction
+   * stores nothing, even if the application commits it. The retry tops up the users in a fixed
+   * order, so that the deadlock cannot recur.
    */
   @OnEachDatabase
-  void aDeadlockOfTwoHostsEnds(DatabaseKind kind) throws Exception {
+  void deadlockedTransactionsSucceedOnRetry(DatabaseKind kind) throws Exception {
     open(kind);
-    TransactionFramework.Transactions hosts =
+    TransactionFramework.Transactions transactions =
         TransactionFramework.PLAIN_JDBC.over(database.dataSource());
-    JdbiStoreBuilder joining = hosts.joining().tablePrefix(database.prefix());
-    try (MugShopFixture both = shop.startedAnew(joining.build())) {
+    JdbiStoreBuilder joining = transactions.joining().tablePrefix(database.prefix());
+    try (MugShopFixture both = shop.restartedWith(joining.build())) {
       UserId bob = shop.engine.users().register(NewUser.named("Bob")).orElseThrow().id();
-      var haveOne = new CyclicBarrier(2);
+      var firstLockTaken = new CyclicBarrier(2);
       var lost = new AtomicInteger();
       CompletableFuture<Void> one =
           CompletableFuture.runAsync(
-              () -> topUp(hosts, both, 1, List.of(both.user, bob), haveOne, lost), ITS_OWN_THREAD);
+              () -> topUp(transactions, both, 1, List.of(both.user, bob), firstLockTaken, lost),
+              NEW_THREAD);
       CompletableFuture<Void> other =
           CompletableFuture.runAsync(
-              () -> topUp(hosts, both, 2, List.of(bob, both.user), haveOne, lost), ITS_OWN_THREAD);
+              () -> topUp(transactions, both, 2, List.of(bob, both.user), firstLockTaken, lost),
+              NEW_THREAD);
       CompletableFuture.allOf(one, other).get(1, TimeUnit.MINUTES);
       assertThat(lost.get()).as("transactions that were run again").isBetween(1, 2);
       assertThat(ApplicationNotesTable.in(database)).containsExactly(1L, 2L);
-      assertThat(books.queries().find(Table.BALANCES, bob.value()).balance()).isEqualTo(2);
-      shop.assertSold(books, 0);
+      assertThat(verificationStore.queries().find(Table.BALANCES, bob.value()).balance())
+          .isEqualTo(2);
+      shop.assertSold(verificationStore, 0);
     }
   }
 
   private void topUp(
-      TransactionFramework.Transactions hosts,
+      TransactionFramework.Transactions transactions,
       MugShopFixture shop,
       long note,
       List<UserId> users,
-      CyclicBarrier haveOne,
+      CyclicBarrier firstLockTaken,
       AtomicInteger lost) {
     try {
       boolean done = false;
@@ -362,19 +378,19 @@ class JoinedTransactionFailuresTest {
         List<UserId> order =
             first ? users : users.stream().sorted(Comparator.comparing(UserId::value)).toList();
         done =
-            hosts.run(
+            transactions.run(
                 connection -> {
                   ApplicationNotesTable.write(connection, database, note);
                   try {
                     shop.engine.balances().topUp(order.get(0), Money.of(1)).orElseThrow();
                     if (first) {
-                      await(haveOne);
+                      await(firstLockTaken);
                     }
                     shop.engine.balances().topUp(order.get(1), Money.of(1)).orElseThrow();
                     return true;
                   } catch (HostTransactionLostException e) {
                     lost.incrementAndGet();
-                    commitAllTheSame(connection);
+                    commitLostTransaction(connection);
                     assertThat(ApplicationNotesTable.in(database)).doesNotContain(note);
                     return false;
                   } catch (StoreTimeoutException e) {
@@ -389,8 +405,11 @@ class JoinedTransactionFailuresTest {
     }
   }
 
-  /** Some databases reject the commit, and others have nothing to commit. */
-  private void commitAllTheSame(Connection connection) throws SQLException {
+  /**
+   * Commits a lost transaction. Some databases reject the commit, and the others have nothing left
+   * to commit.
+   */
+  private void commitLostTransaction(Connection connection) throws SQLException {
     if (!connection.getMetaData().getDatabaseProductName().equals("H2")) {
       assertThatThrownBy(() -> ApplicationNotesTable.write(connection, database, 99))
           .as("a write after the loss")
@@ -411,21 +430,27 @@ class JoinedTransactionFailuresTest {
     }
   }
 
-  /** Two hosts register the same user: the second waits for the first, and then finds its user. */
+  /**
+   * Two transactions register the same user. The second waits for the first, and then returns the
+   * user that the first created.
+   */
   @OnEachDatabase
-  void aTakenKeyLeavesTheTransactionUsable(DatabaseKind kind) throws Exception {
+  void duplicateExternalIdLeavesTransactionUsable(DatabaseKind kind) throws Exception {
     open(kind);
-    TransactionFramework.Transactions hosts =
+    TransactionFramework.Transactions transactions =
         TransactionFramework.PLAIN_JDBC.over(database.dataSource());
-    JdbiStoreBuilder joining = hosts.joining().tablePrefix(database.prefix());
+    JdbiStoreBuilder joining = transactions.joining().tablePrefix(database.prefix());
     NewUser bob = NewUser.named("Bob").externalId("bob");
     try (MugShopFixture both =
-        shop.startedAnew(joining.lockTimeout(Duration.ofSeconds(20)).build())) {
+        shop.restartedWith(joining.lockTimeout(Duration.ofSeconds(20)).build())) {
       begin(current);
       joined.engine.users().register(bob).orElseThrow();
       CompletableFuture<UserId> second =
-          CompletableFuture.supplyAsync(() -> registerTwice(hosts, both, bob), ITS_OWN_THREAD);
-      Polling.until("the second has met the first", () -> second.isDone() || someoneWrites(kind));
+          CompletableFuture.supplyAsync(
+              () -> registerInTransaction(transactions, both, bob), NEW_THREAD);
+      Polling.until(
+          "the second transaction waits for the first",
+          () -> second.isDone() || isInsertWaiting(kind));
       current.commit();
       UserId found = shop.engine.users().findByExternalId("bob").orElseThrow().id();
       assertThat(second.get(1, TimeUnit.MINUTES)).isEqualTo(found);
@@ -433,10 +458,10 @@ class JoinedTransactionFailuresTest {
     }
   }
 
-  private UserId registerTwice(
-      TransactionFramework.Transactions hosts, MugShopFixture shop, NewUser user) {
+  private UserId registerInTransaction(
+      TransactionFramework.Transactions transactions, MugShopFixture shop, NewUser user) {
     try {
-      return hosts.run(
+      return transactions.run(
           connection -> {
             ApplicationNotesTable.write(connection, database, 1);
             return shop.engine.users().register(user).orElseThrow().id();
@@ -446,7 +471,7 @@ class JoinedTransactionFailuresTest {
     }
   }
 
-  private boolean someoneWrites(DatabaseKind kind) {
+  private boolean isInsertWaiting(DatabaseKind kind) {
     String ours = " LIKE '%" + database.prefix() + "%'";
     String writing =
         switch (kind) {
@@ -461,11 +486,12 @@ class JoinedTransactionFailuresTest {
   }
 
   /**
-   * The snapshot shows a user without money, who has since been topped up and has bought a mug.
-   * {@link StaleSnapshotTest} covers the databases that can read past their snapshot.
+   * The transaction's snapshot shows a user with an empty balance, who has since topped up and
+   * bought a mug. A retry of that checkout must not be rejected for insufficient balance. {@link
+   * StaleSnapshotTest} covers the databases that can read past their snapshot.
    */
   @OnEachDatabase({DatabaseKind.H2, DatabaseKind.POSTGRESQL})
-  void anOldSnapshotRejectsNoRetry(DatabaseKind kind) throws SQLException {
+  void staleSnapshotDoesNotRejectRetriedCheckout(DatabaseKind kind) throws SQLException {
     open(kind);
     UserId bob = shop.engine.users().register(NewUser.named("Bob")).orElseThrow().id();
     Checkout cart = Checkout.by(bob).item(shop.mug, 1);
@@ -478,7 +504,8 @@ class JoinedTransactionFailuresTest {
         .as("without a key")
         .containsInstanceOf(InsufficientBalance.class);
     try {
-      // H2 takes its snapshot of a table when that is first read, and so may know the key.
+      // H2 takes a table's snapshot when the table is first read, so it may see the idempotency
+      // key.
       assertThat(joined.engine.orders().checkout(cart, "cart-17").orElseThrow()).isEqualTo(first);
       assertThat(kind).isEqualTo(DatabaseKind.H2);
     } catch (HostTransactionLostException old) {
@@ -487,12 +514,12 @@ class JoinedTransactionFailuresTest {
     current.rollback();
     assertThat(joined.engine.orders().checkout(cart, "cart-17").orElseThrow()).isEqualTo(first);
     current.commit();
-    shop.assertSold(books, 1);
+    shop.assertSold(verificationStore, 1);
   }
 
-  /** H2 shows the key, but not its order. */
+  /** On H2, the transaction sees the idempotency key, but not the key's order. */
   @OnEachDatabase({DatabaseKind.H2, DatabaseKind.POSTGRESQL})
-  void anOldSnapshotOfTheOrdersLosesTheTransaction(DatabaseKind kind) throws SQLException {
+  void replayOfOrderOutsideSnapshotThrowsTransactionLost(DatabaseKind kind) throws SQLException {
     open(kind);
     Checkout cart = Checkout.by(shop.user).item(shop.mug, 1);
     begin(current);
@@ -504,11 +531,11 @@ class JoinedTransactionFailuresTest {
     current.rollback();
     assertThat(joined.engine.orders().checkout(cart, "cart-17").orElseThrow()).isEqualTo(first);
     current.commit();
-    shop.assertSold(books, 1);
+    shop.assertSold(verificationStore, 1);
   }
 
   @OnEachDatabase
-  void asyncCallsAreRefused(DatabaseKind kind) throws SQLException {
+  void asyncCallsInTransactionAreUnsupported(DatabaseKind kind) throws SQLException {
     open(kind);
     begin(current);
     assertThatThrownBy(
@@ -520,7 +547,7 @@ class JoinedTransactionFailuresTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aProxyOfSpringsIsNoPool(boolean wrapped) {
+  void transactionAwareDataSourceProxyIsRejected(boolean wrapped) {
     DataSource pool = H2Databases.inMemory();
     Schema.in(pool).createIfMissing();
     var proxy = new TransactionAwareDataSourceProxy(pool);

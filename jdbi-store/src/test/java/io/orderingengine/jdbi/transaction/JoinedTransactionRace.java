@@ -40,15 +40,15 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
- * Hosts that sell in their own transactions, next to callers of an engine that commits by itself.
- * Each host transaction writes a receipt that references the order. One in four is rolled back, and
- * lost ones are retried.
+ * A race between application threads that check out in their own transactions, and callers of an
+ * engine that commits by itself. Each application transaction also writes a receipt that references
+ * the order. About one transaction in four is rolled back, and lost transactions are retried.
  */
 final class JoinedTransactionRace implements AutoCloseable {
-  static final int HOSTS = 6;
+  static final int APPLICATION_THREADS = 6;
   private static final int CALLERS = 4;
   private static final int CALLS = 24;
-  private static final int MAX_RUNS = 500;
+  private static final int MAX_ATTEMPTS = 500;
   private static final long STOCK = 60;
   private static final ThreadLocal<Connection> CURRENT = new ThreadLocal<>();
 
@@ -56,20 +56,23 @@ final class JoinedTransactionRace implements AutoCloseable {
   private final DataSource pool;
   private final boolean inTransactions;
 
-  /** Each user has money for one order, which everybody sends under one key. */
+  /**
+   * Users who can afford exactly one order. All threads send that order with the same idempotency
+   * key.
+   */
   private final List<UserId> poor;
 
   private final List<UserId> rich;
   private final List<ProductOptionId> scarce;
   private final ProductOptionId plenty;
 
-  private final Map<Integer, Set<Outcome<OrderId>>> once = new ConcurrentHashMap<>();
+  private final Map<Integer, Set<Outcome<OrderId>>> sharedKeyOutcomes = new ConcurrentHashMap<>();
   private final Set<OrderId> orders = ConcurrentHashMap.newKeySet();
   private final Map<Long, OrderId> receipts = new ConcurrentHashMap<>();
   private final AtomicInteger rolledBack = new AtomicInteger();
   private final AtomicInteger lost = new AtomicInteger();
-  private final AtomicInteger late = new AtomicInteger();
-  private final AtomicInteger refused = new AtomicInteger();
+  private final AtomicInteger timedOut = new AtomicInteger();
+  private final AtomicInteger rejected = new AtomicInteger();
 
   JoinedTransactionRace(TestDatabase tables, DataSource pool, boolean inTransactions)
       throws SQLException {
@@ -117,14 +120,14 @@ final class JoinedTransactionRace implements AutoCloseable {
                 .events(true)
                 .build()) {
       Crowd.of(
-          HOSTS + CALLERS,
+          APPLICATION_THREADS + CALLERS,
           i -> {
             var random = new Random(i);
             for (int call = 0; call < CALLS; call++) {
-              if (i < HOSTS && inTransactions) {
-                host(joined, random, call, 1_000L * i + call);
+              if (i < APPLICATION_THREADS && inTransactions) {
+                checkoutInTransaction(joined, random, call, 1_000L * i + call);
               } else {
-                keep(call, call(i < HOSTS ? joined : own, random, call));
+                recordOutcome(call, call(i < APPLICATION_THREADS ? joined : own, random, call));
               }
             }
             return i;
@@ -132,9 +135,12 @@ final class JoinedTransactionRace implements AutoCloseable {
     }
   }
 
-  /** Every second call is the same for all. */
+  /**
+   * Makes one checkout. For even call numbers, all threads send the same cart with the same
+   * idempotency key.
+   */
   private Outcome<OrderId> call(OrderingEngine engine, Random random, int call) {
-    if (isOnce(call)) {
+    if (usesSharedKey(call)) {
       Checkout cart = Checkout.by(poor.get(call)).item(plenty, 1);
       return engine.orders().checkout(cart, "once").map(Order::id);
     }
@@ -147,43 +153,43 @@ final class JoinedTransactionRace implements AutoCloseable {
     return engine.orders().checkout(cart).map(Order::id);
   }
 
-  private static boolean isOnce(int call) {
+  private static boolean usesSharedKey(int call) {
     return call % 2 == 0;
   }
 
-  private void keep(int call, Outcome<OrderId> told) {
-    if (isOnce(call)) {
-      once.computeIfAbsent(call, none -> ConcurrentHashMap.newKeySet()).add(told);
+  private void recordOutcome(int call, Outcome<OrderId> outcome) {
+    if (usesSharedKey(call)) {
+      sharedKeyOutcomes.computeIfAbsent(call, none -> ConcurrentHashMap.newKeySet()).add(outcome);
     }
-    told.fold(orders::add, no -> refused.incrementAndGet());
+    outcome.fold(orders::add, rejection -> rejected.incrementAndGet());
   }
 
-  private void host(OrderingEngine joined, Random random, int call, long receipt) {
-    boolean changesItsMind = random.nextInt(4) == 0;
+  private void checkoutInTransaction(OrderingEngine joined, Random random, int call, long receipt) {
+    boolean rollsBack = random.nextInt(4) == 0;
     long seed = random.nextLong();
-    for (int run = 1; run <= MAX_RUNS; run++) {
+    for (int run = 1; run <= MAX_ATTEMPTS; run++) {
       try (Connection connection = pool.getConnection()) {
         connection.setAutoCommit(false);
         CURRENT.set(connection);
         try {
-          Outcome<OrderId> told = call(joined, new Random(seed), call);
-          if (told.isAccepted()) {
-            write(connection, receipt, told.orElseThrow());
+          Outcome<OrderId> outcome = call(joined, new Random(seed), call);
+          if (outcome.isAccepted()) {
+            write(connection, receipt, outcome.orElseThrow());
           }
-          if (changesItsMind) {
+          if (rollsBack) {
             connection.rollback();
             rolledBack.incrementAndGet();
           } else {
             connection.commit();
-            keep(call, told);
-            told.fold(order -> receipts.put(receipt, order), no -> null);
+            recordOutcome(call, outcome);
+            outcome.fold(order -> receipts.put(receipt, order), rejection -> null);
           }
           return;
         } catch (HostTransactionLostException | SQLException e) {
           lost.incrementAndGet();
           connection.rollback();
         } catch (StoreTimeoutException e) {
-          late.incrementAndGet();
+          timedOut.incrementAndGet();
           connection.rollback();
         } finally {
           CURRENT.remove();
@@ -192,7 +198,7 @@ final class JoinedTransactionRace implements AutoCloseable {
         throw new IllegalStateException(e);
       }
     }
-    throw new AssertionError("a transaction was lost " + MAX_RUNS + " times");
+    throw new AssertionError("a transaction was lost " + MAX_ATTEMPTS + " times");
   }
 
   private void write(Connection connection, long receipt, OrderId order) throws SQLException {
@@ -205,19 +211,19 @@ final class JoinedTransactionRace implements AutoCloseable {
   }
 
   void assertHolds() throws SQLException {
-    assertThat(once).as("calls that all have made").hasSize(CALLS / 2);
-    assertThat(once.values())
-        .as("what is told under one key: always the one order, never a no")
-        .allSatisfy(told -> assertThat(told).singleElement().matches(Outcome::isAccepted));
-    assertThat(refused.get()).as("refused for the stock").isPositive();
+    assertThat(sharedKeyOutcomes).as("calls with a shared key").hasSize(CALLS / 2);
+    assertThat(sharedKeyOutcomes.values())
+        .as("outcomes per idempotency key")
+        .allSatisfy(outcome -> assertThat(outcome).singleElement().matches(Outcome::isAccepted));
+    assertThat(rejected.get()).as("rejected as out of stock").isPositive();
     assertThat(rolledBack.get() > 0).as("rolled back").isEqualTo(inTransactions);
-    assertThat(kept()).as("the host's rows").isEqualTo(receipts);
-    try (OrderingStore books = tables.open()) {
-      assertThat(books.queries().chunk(Table.ORDERS, 0, 10_000))
-          .as("orders in the rows, and those told and committed")
+    assertThat(storedReceipts()).as("stored receipts").isEqualTo(receipts);
+    try (OrderingStore verificationStore = tables.open()) {
+      assertThat(verificationStore.queries().chunk(Table.ORDERS, 0, 10_000))
+          .as("stored orders")
           .extracting(row -> OrderId.of(row.id()))
           .containsExactlyInAnyOrderElementsOf(orders);
-      Conservation.assertHolds(books);
+      Conservation.assertHolds(verificationStore);
     }
   }
 
@@ -226,27 +232,27 @@ final class JoinedTransactionRace implements AutoCloseable {
     execute("DROP TABLE " + receipt());
   }
 
-  private Map<Long, OrderId> kept() throws SQLException {
-    Map<Long, OrderId> kept = new HashMap<>();
+  private Map<Long, OrderId> storedReceipts() throws SQLException {
+    Map<Long, OrderId> storedReceipts = new HashMap<>();
     try (Connection connection = tables.dataSource().getConnection();
         Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery("SELECT id, order_id FROM " + receipt())) {
       while (rows.next()) {
-        kept.put(rows.getLong(1), OrderId.of(rows.getLong(2)));
+        storedReceipts.put(rows.getLong(1), OrderId.of(rows.getLong(2)));
       }
     }
-    return kept;
+    return storedReceipts;
   }
 
   @Override
   public String toString() {
-    return "%d orders, %d refused; hosts: %d committed, %d rolled back, %d lost, %d timed out"
+    return "%d orders, %d rejected; application: %d committed, %d rolled back, %d lost, %d timed out"
         .formatted(
             orders.size(),
-            refused.get(),
+            rejected.get(),
             receipts.size(),
             rolledBack.get(),
             lost.get(),
-            late.get());
+            timedOut.get());
   }
 }

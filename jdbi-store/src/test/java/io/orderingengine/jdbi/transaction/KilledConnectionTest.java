@@ -18,79 +18,82 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 
-/** The server kills the connection before each message in turn. Orders have no key. */
+/**
+ * Tests calls whose connection the server kills just before a statement is sent. The orders have no
+ * idempotency key, so a command that ran twice would sell twice.
+ */
 class KilledConnectionTest {
-  private static final Set<String> SENDING =
+  private static final Set<String> SENDING_METHODS =
       Set.of("setAutoCommit", "prepareStatement", "createStatement");
 
-  private final AtomicInteger toGo = new AtomicInteger();
+  private final AtomicInteger callsUntilKill = new AtomicInteger();
   private DatabaseKind kind;
   private DataSource tables;
   private MugShopFixture shop;
-  private OrderingStore books;
+  private OrderingStore verificationStore;
 
   private void open(DatabaseKind database) {
     kind = database;
     tables = kind.newDatabase();
     Schema.in(tables).createIfMissing();
-    DataSource host =
+    DataSource killing =
         JdbcProxy.of(
             DataSource.class,
             tables,
             (method, proceed) ->
                 method.equals("getConnection")
-                    ? mortal((Connection) proceed.call())
+                    ? killable((Connection) proceed.call())
                     : proceed.call());
-    shop = new MugShopFixture(JdbiStore.of(host).build(), Duration.ofSeconds(10));
-    books = JdbiStore.of(tables).build();
+    shop = new MugShopFixture(JdbiStore.of(killing).build(), Duration.ofSeconds(10));
+    verificationStore = JdbiStore.of(tables).build();
   }
 
   @AfterEach
   void close() {
-    if (books != null) {
+    if (verificationStore != null) {
       shop.close();
-      books.close();
+      verificationStore.close();
     }
   }
 
-  private Connection mortal(Connection connection) {
+  private Connection killable(Connection connection) {
     return JdbcProxy.of(
         Connection.class, connection, (method, proceed) -> send(connection, method, proceed));
   }
 
   private Object send(Connection connection, String method, Callable<Object> proceed)
       throws Exception {
-    if (SENDING.contains(method) && toGo.getAndDecrement() == 1) {
+    if (SENDING_METHODS.contains(method) && callsUntilKill.getAndDecrement() == 1) {
       kind.kill(connection, tables);
     }
     return proceed.call();
   }
 
-  private void assertSellsWithout(int sending, MugShopFixture selling) {
-    toGo.set(sending);
+  private void assertSellsDespiteKillAt(int callNumber, MugShopFixture selling) {
+    callsUntilKill.set(callNumber);
     selling.assertSells();
-    assertThat(toGo).as("killed").hasNonPositiveValue();
-    shop.assertSold(books, 1);
+    assertThat(callsUntilKill).as("killed").hasNonPositiveValue();
+    shop.assertSold(verificationStore, 1);
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_ONE_BY_ONE})
-  void inTheRoundThatReads(DatabaseKind database) {
+  void checkoutSurvivesKillBeforeRead(DatabaseKind database) {
     open(database);
-    assertSellsWithout(1, shop.forgetful());
+    assertSellsDespiteKillAt(1, shop.withEmptyRowCache());
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_ONE_BY_ONE})
-  void inTheRoundThatWrites(DatabaseKind database) {
+  void checkoutSurvivesKillBeforeWrite(DatabaseKind database) {
     open(database);
-    assertSellsWithout(1, shop);
+    assertSellsDespiteKillAt(1, shop);
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_ONE_BY_ONE})
-  void inAQuery(DatabaseKind database) {
+  void querySurvivesKilledConnection(DatabaseKind database) {
     open(database);
     Order order = shop.buy().orElseThrow();
-    toGo.set(1);
+    callsUntilKill.set(1);
     assertThat(shop.engine.orders().find(order.id())).contains(order);
-    assertThat(toGo).as("killed").hasNonPositiveValue();
+    assertThat(callsUntilKill).as("killed").hasNonPositiveValue();
   }
 }

@@ -30,25 +30,29 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Another session locks one user's balance: only commands that need that row wait. Takes as long as
- * the row is locked.
+ * Tests that a balance row locked by another session delays only the commands that need this row.
+ * Each test lasts as long as the lock is held.
  */
 @Tag("everything")
 class LockedRowTest {
   private static final int CALLERS = 32;
   private static final int ASYNC = 1_000;
 
-  /** MySQL ends a wait of at most one second after up to two, if others wait for locks as well. */
-  private static final Duration HELD = Duration.ofSeconds(4);
+  /**
+   * How long the row stays locked. MySQL can take two seconds to end a lock wait with a one-second
+   * timeout if other sessions also wait for locks.
+   */
+  private static final Duration LOCK_DURATION = Duration.ofSeconds(4);
 
-  private static final Duration PATIENCE = Duration.ofMillis(4_200);
-  private static final String HOLD =
+  private static final Duration COMMAND_TIMEOUT = Duration.ofMillis(4_200);
+  private static final String LOCK_BALANCE =
       "UPDATE ${prefix}balance SET balance = balance + 0 WHERE id = ?";
 
-  private static Connection hold(MultiOptionShopFixture shop, UserId user) throws SQLException {
+  private static Connection lockBalance(MultiOptionShopFixture shop, UserId user)
+      throws SQLException {
     Connection holder = shop.pool.getConnection();
     holder.setAutoCommit(false);
-    assertThat(shop.execute(holder, HOLD, user.value())).isEqualTo(1);
+    assertThat(shop.execute(holder, LOCK_BALANCE, user.value())).isEqualTo(1);
     return holder;
   }
 
@@ -56,29 +60,29 @@ class LockedRowTest {
     return Checkout.by(user).item(shop.skus.get(0), 1);
   }
 
-  private static void assertBooks(MultiOptionShopFixture shop, int sold) {
-    try (OrderingStore books = shop.store()) {
-      assertThat(books.queries().chunk(Table.ORDERS, 0, Integer.MAX_VALUE))
+  private static void assertConsistent(MultiOptionShopFixture shop, int sold) {
+    try (OrderingStore verificationStore = shop.store()) {
+      assertThat(verificationStore.queries().chunk(Table.ORDERS, 0, Integer.MAX_VALUE))
           .as("orders")
           .hasSize(sold);
-      Conservation.assertHolds(books);
+      Conservation.assertHolds(verificationStore);
     }
   }
 
   @OnEachDatabase
-  void delaysOnlyWhoWantsIt(DatabaseKind database) throws Exception {
+  void lockedRowDelaysOnlyCommandsThatNeedIt(DatabaseKind database) throws Exception {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, 1_000_000);
         OrderingEngine engine =
-            OrderingEngine.builder().store(shop.store()).commandTimeout(PATIENCE).build()) {
-      UserId held = shop.users.get(0);
-      Connection holder = hold(shop, held);
+            OrderingEngine.builder().store(shop.store()).commandTimeout(COMMAND_TIMEOUT).build()) {
+      UserId lockedUser = shop.users.get(0);
+      Connection holder = lockBalance(shop, lockedUser);
       var free = new AtomicBoolean();
-      var told = new AtomicInteger();
+      var accepted = new AtomicInteger();
       var longest = new AtomicLong();
       CompletableFuture<Void> release =
           CompletableFuture.runAsync(
               () -> free.set(true),
-              CompletableFuture.delayedExecutor(HELD.toMillis(), TimeUnit.MILLISECONDS));
+              CompletableFuture.delayedExecutor(LOCK_DURATION.toMillis(), TimeUnit.MILLISECONDS));
       Crowd.of(
           CALLERS + 1,
           i -> {
@@ -86,10 +90,10 @@ class LockedRowTest {
             while (!free.get()) {
               long begin = System.nanoTime();
               if (i == CALLERS) {
-                assertThatItWaitsInVain(engine, cart(shop, user));
+                assertCheckoutTimesOut(engine, cart(shop, user));
               } else {
                 engine.orders().checkout(cart(shop, user)).orElseThrow();
-                told.incrementAndGet();
+                accepted.incrementAndGet();
                 longest.accumulateAndGet(System.nanoTime() - begin, Math::max);
               }
             }
@@ -100,37 +104,42 @@ class LockedRowTest {
       holder.close();
       System.out.printf(
           "%s: %d checkouts of others in %s, the longest took %d ms%n",
-          database, told.get(), HELD, TimeUnit.NANOSECONDS.toMillis(longest.get()));
+          database, accepted.get(), LOCK_DURATION, TimeUnit.NANOSECONDS.toMillis(longest.get()));
       assertThat(Duration.ofNanos(longest.get()))
-          .as("the longest wait of a stranger")
-          .isLessThan(HELD);
-      assertThat(engine.orders().checkout(cart(shop, held)).isAccepted())
-          .as("whether the row's user goes on")
+          .as("the longest checkout of another user")
+          .isLessThan(LOCK_DURATION);
+      assertThat(engine.orders().checkout(cart(shop, lockedUser)).isAccepted())
+          .as("checkout of the locked user after the release")
           .isTrue();
-      assertBooks(shop, told.get() + 1);
+      assertConsistent(shop, accepted.get() + 1);
     }
   }
 
-  private static void assertThatItWaitsInVain(OrderingEngine engine, Checkout cart) {
+  private static void assertCheckoutTimesOut(OrderingEngine engine, Checkout cart) {
     assertThatThrownBy(() -> engine.orders().checkout(cart))
         .isInstanceOf(StoreTimeoutException.class);
   }
 
-  /** The common pool limits how many of its threads may block. */
+  /**
+   * The common pool limits how many of its threads may block, and exceeding that limit must not
+   * fail a checkout.
+   */
   @OnEachDatabase
-  void refusesNobodyOnTheCommonPool(DatabaseKind database) throws Exception {
+  void checkoutsOnCommonPoolSucceedAfterLockIsReleased(DatabaseKind database) throws Exception {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, 1_000_000);
         OrderingEngine engine =
             OrderingEngine.builder()
                 .store(shop.store())
                 .commandTimeout(Duration.ofSeconds(60))
                 .build()) {
-      Connection holder = hold(shop, shop.users.get(0));
+      Connection holder = lockBalance(shop, shop.users.get(0));
       CompletableFuture<Void> release =
           CompletableFuture.runAsync(
               () -> rollBack(holder),
               CompletableFuture.delayedExecutor(
-                  HELD.toMillis(), TimeUnit.MILLISECONDS, task -> new Thread(task).start()));
+                  LOCK_DURATION.toMillis(),
+                  TimeUnit.MILLISECONDS,
+                  task -> new Thread(task).start()));
       List<CompletableFuture<Outcome<Order>>> calls = new ArrayList<>();
       for (int i = 0; i < ASYNC; i++) {
         Checkout cart = cart(shop, shop.users.get(i % shop.users.size()));
@@ -142,7 +151,7 @@ class LockedRowTest {
         assertThat(call.get(2, TimeUnit.MINUTES).isAccepted()).isTrue();
       }
       release.join();
-      assertBooks(shop, ASYNC);
+      assertConsistent(shop, ASYNC);
     }
   }
 

@@ -24,14 +24,18 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Somebody else has locked a whole table, as an ALTER TABLE behind a forgotten transaction does.
+ * Tests the engine while another session locks a whole table, as an ALTER TABLE does when it waits
+ * for a forgotten transaction.
  */
 @Tag("everything")
 class LockedTableTest {
-  /** On InnoDB a lock is waited for in whole seconds, and a top-up may meet the order twice. */
-  private static final Duration PATIENCE = Duration.ofSeconds(8);
+  /**
+   * The command timeout. It is long because InnoDB's lock timeouts are whole seconds, and the
+   * blocked order can delay the top-up twice.
+   */
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(8);
 
-  private static final Duration BOUND = Duration.ofSeconds(40);
+  private static final Duration MAX_DURATION = Duration.ofSeconds(40);
   private static final int QUERIES = 4;
 
   private static void whileLocked(
@@ -48,11 +52,11 @@ class LockedTableTest {
   }
 
   @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void delaysOnlyWhoWantsIt(DatabaseKind kind) throws SQLException {
+  void lockedTableDelaysOnlyCommandsThatNeedIt(DatabaseKind kind) throws SQLException {
     try (TestDatabase database = kind.take();
         OrderingStore store =
             JdbiStore.of(database.dataSource()).tablePrefix(database.prefix()).build();
-        MugShopFixture shop = new MugShopFixture(store, PATIENCE)) {
+        MugShopFixture shop = new MugShopFixture(store, COMMAND_TIMEOUT)) {
       whileLocked(
           database,
           kind,
@@ -64,14 +68,16 @@ class LockedTableTest {
                 .as("a top-up, which needs no order item")
                 .isTrue();
             assertThatThrownBy(order::join).hasCauseInstanceOf(StoreTimeoutException.class);
-            assertThat(Duration.ofNanos(System.nanoTime() - begin)).as("time").isLessThan(BOUND);
+            assertThat(Duration.ofNanos(System.nanoTime() - begin))
+                .as("time")
+                .isLessThan(MAX_DURATION);
           });
       shop.assertSells();
     }
   }
 
   @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void leavesNoQueriesBehind(DatabaseKind kind) throws SQLException {
+  void timedOutQueriesDoNotKeepRunningOnServer(DatabaseKind kind) throws SQLException {
     try (TestDatabase database = kind.take();
         OrderingStore store =
             JdbiStore.of(database.dataSource())
@@ -88,19 +94,23 @@ class LockedTableTest {
               assertThatThrownBy(() -> shop.engine.catalog().find(ProductId.of(1)))
                   .isInstanceOf(StoreException.class);
             }
-            assertThat(running(database, kind)).as("queries left in the server").isZero();
+            assertThat(countRunningQueries(database, kind))
+                .as("queries left in the server")
+                .isZero();
           });
     }
   }
 
-  /** Else one command would keep all others from asking, for as long as a lock may take. */
+  /**
+   * Waiting would let one command block all other searches for locked rows until the lock timeout.
+   */
   @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void isNotWaitedForToFindLockedRows(DatabaseKind kind) throws SQLException {
+  void searchForLockedRowsDoesNotWaitForTableLock(DatabaseKind kind) throws SQLException {
     try (TestDatabase database = kind.take();
         OrderingStore store =
             JdbiStore.of(database.dataSource())
                 .tablePrefix(database.prefix())
-                .lockTimeout(BOUND)
+                .lockTimeout(MAX_DURATION)
                 .build();
         MugShopFixture shop = new MugShopFixture(store)) {
       RowKeys mug = RowKeys.builder().row(Table.PRODUCT_OPTIONS, shop.mug.value()).build();
@@ -113,12 +123,12 @@ class LockedTableTest {
             assertThatThrownBy(() -> store.held(mug)).isInstanceOf(StoreTimeoutException.class);
             assertThat(Duration.ofNanos(System.nanoTime() - begin))
                 .as("time")
-                .isLessThan(BOUND.dividedBy(2));
+                .isLessThan(MAX_DURATION.dividedBy(2));
           });
     }
   }
 
-  private static int running(TestDatabase database, DatabaseKind kind) {
+  private static int countRunningQueries(TestDatabase database, DatabaseKind kind) {
     String sql =
         kind == DatabaseKind.POSTGRESQL
             ? "SELECT COUNT(*) FROM pg_stat_activity WHERE state = 'active' AND query LIKE 'SELECT %1$s'"

@@ -10,7 +10,7 @@ import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy;
-import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Fate;
+import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Action;
 import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Message;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.ProxiedShopFixture;
@@ -36,50 +36,53 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Many callers buy the same mug over connections that lose commits or their responses. */
+/**
+ * Tests concurrent checkouts of one option over connections that randomly lose a commit or its
+ * response.
+ */
 @Tag("everything")
 class LostCommitsRaceTest {
   private static final int CALLERS = 16;
   private static final int ORDERS = 12;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final double SHARE = 0.1;
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
+  private static final double CUT_PROBABILITY = 0.1;
 
   private final Random random = new Random(20_260_301);
-  private final AtomicInteger before = new AtomicInteger();
-  private final AtomicInteger after = new AtomicInteger();
+  private final AtomicInteger lostCommits = new AtomicInteger();
+  private final AtomicInteger lostResponses = new AtomicInteger();
   private final AtomicBoolean cutting = new AtomicBoolean();
 
-  private Fate fate(Message message) {
+  private Action actionFor(Message message) {
     if (PostgreSqlFaultProxy.COMMIT.test(message)) {
-      return cut(before);
+      return maybeCut(lostCommits);
     }
-    return PostgreSqlFaultProxy.COMMITTED.test(message) ? cut(after) : Fate.PASS;
+    return PostgreSqlFaultProxy.COMMITTED.test(message) ? maybeCut(lostResponses) : Action.PASS;
   }
 
-  private synchronized Fate cut(AtomicInteger cuts) {
-    if (random.nextDouble() < SHARE) {
+  private synchronized Action maybeCut(AtomicInteger cuts) {
+    if (random.nextDouble() < CUT_PROBABILITY) {
       cuts.incrementAndGet();
-      return Fate.CUT;
+      return Action.CUT;
     }
-    return Fate.PASS;
+    return Action.PASS;
   }
 
   @Test
-  void onPostgreSql() throws Exception {
-    try (var wired =
-        new ProxiedShopFixture(PostgreSqlServer.NEWEST, PATIENCE, settings -> settings)) {
-      wired.wire.obey(this::fate);
-      List<Order> told = race(wired.shop);
-      wired.wire.obey(message -> Fate.PASS);
-      assertEveryAnswerAgreesWithTheRows(told, wired.shop, wired.books);
+  void eachCheckoutCommitsOnceOnPostgreSql() throws Exception {
+    try (var proxied =
+        new ProxiedShopFixture(PostgreSqlServer.NEWEST, COMMAND_TIMEOUT, settings -> settings)) {
+      proxied.proxy.setRule(this::actionFor);
+      List<Order> returned = race(proxied.shop);
+      proxied.proxy.setRule(message -> Action.PASS);
+      assertStoredOrdersMatch(returned, proxied.shop, proxied.verificationStore);
     }
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void on(DatabaseKind kind) throws Exception {
+  void eachCheckoutCommitsOnceOnInnoDb(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
-    DataSource host =
+    DataSource flaky =
         JdbcProxy.of(
             DataSource.class,
             database,
@@ -87,27 +90,27 @@ class LostCommitsRaceTest {
                 method.equals("getConnection")
                     ? cutting((Connection) proceed.call())
                     : proceed.call());
-    try (HikariDataSource pool = TestDatabase.pool(host);
-        MugShopFixture shop = new MugShopFixture(JdbiStore.of(pool).build(), PATIENCE);
-        OrderingStore books = JdbiStore.of(database).build()) {
+    try (HikariDataSource pool = TestDatabase.pool(flaky);
+        MugShopFixture shop = new MugShopFixture(JdbiStore.of(pool).build(), COMMAND_TIMEOUT);
+        OrderingStore verificationStore = JdbiStore.of(database).build()) {
       cutting.set(true);
-      List<Order> told = race(shop);
+      List<Order> returned = race(shop);
       cutting.set(false);
-      assertEveryAnswerAgreesWithTheRows(told, shop, books);
+      assertStoredOrdersMatch(returned, shop, verificationStore);
     }
   }
 
-  /** A connection that is cut before or after some of its commits. */
+  /** Wraps a connection so that it is aborted before or after some of its commits. */
   private Connection cutting(Connection connection) {
     return JdbcProxy.executing(
         connection,
         (sql, proceed) -> {
           boolean atRisk = sql.contains("COMMIT") && cutting.get();
-          if (atRisk && cut(before) == Fate.CUT) {
+          if (atRisk && maybeCut(lostCommits) == Action.CUT) {
             connection.abort(Runnable::run);
           }
           Object result = proceed.call();
-          if (atRisk && cut(after) == Fate.CUT) {
+          if (atRisk && maybeCut(lostResponses) == Action.CUT) {
             connection.abort(Runnable::run);
             throw new SQLNonTransientConnectionException("the answer is lost", "08000");
           }
@@ -115,16 +118,16 @@ class LostCommitsRaceTest {
         });
   }
 
-  private void assertEveryAnswerAgreesWithTheRows(
-      List<Order> told, MugShopFixture shop, OrderingStore books) {
-    assertThat(before).as("commits that were lost").hasPositiveValue();
-    assertThat(after).as("answers that were lost").hasPositiveValue();
-    assertThat(told).as("orders told").doesNotHaveDuplicates().hasSize(CALLERS * ORDERS);
-    assertThat(MugShopFixture.orders(books))
+  private void assertStoredOrdersMatch(
+      List<Order> returned, MugShopFixture shop, OrderingStore verificationStore) {
+    assertThat(lostCommits).as("commits that were lost").hasPositiveValue();
+    assertThat(lostResponses).as("responses that were lost").hasPositiveValue();
+    assertThat(returned).as("returned orders").doesNotHaveDuplicates().hasSize(CALLERS * ORDERS);
+    assertThat(MugShopFixture.orders(verificationStore))
         .extracting(OrderRow::id)
-        .as("orders in the rows, and those told")
-        .containsAll(told.stream().map(order -> order.id().value()).toList());
-    shop.assertSold(books, CALLERS * ORDERS);
+        .as("stored orders")
+        .containsAll(returned.stream().map(order -> order.id().value()).toList());
+    shop.assertSold(verificationStore, CALLERS * ORDERS);
   }
 
   private static List<Order> race(MugShopFixture shop) throws Exception {
@@ -142,22 +145,22 @@ class LostCommitsRaceTest {
                 }));
       }
       start.countDown();
-      List<Order> told = new ArrayList<>();
+      List<Order> returned = new ArrayList<>();
       for (Future<List<Order>> call : calls) {
-        told.addAll(call.get(60, TimeUnit.SECONDS));
+        returned.addAll(call.get(60, TimeUnit.SECONDS));
       }
-      return told;
+      return returned;
     } finally {
       threads.shutdownNow();
     }
   }
 
-  /** With or without keys: the rows show whether a command took effect twice. */
+  /** Runs one caller's checkouts, with idempotency keys unless {@code key} is null. */
   private static List<Order> buy(MugShopFixture shop, @Nullable String key) {
-    List<Order> told = new ArrayList<>();
+    List<Order> returned = new ArrayList<>();
     for (int i = 0; i < ORDERS; i++) {
-      told.add((key == null ? shop.buy() : shop.buy(key + i)).orElseThrow());
+      returned.add((key == null ? shop.buy() : shop.buy(key + i)).orElseThrow());
     }
-    return told;
+    return returned;
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy;
-import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Fate;
+import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Action;
 import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Message;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.ProxiedShopFixture;
@@ -20,95 +20,98 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Connections that are lost outside of a commit. Orders have no key. */
+/**
+ * Tests connections that break at any point other than the COMMIT. The orders have no idempotency
+ * key, so a command that ran twice would sell twice.
+ */
 @Tag("everything")
 class LostConnectionTest {
-  private static final Duration BOUND = Duration.ofSeconds(20);
+  private static final Duration MAX_DURATION = Duration.ofSeconds(20);
 
-  private final ProxiedShopFixture wired =
+  private final ProxiedShopFixture proxied =
       new ProxiedShopFixture(PostgreSqlServer.NEWEST, Duration.ofSeconds(5), settings -> settings);
 
   @AfterEach
   void close() {
-    wired.close();
+    proxied.close();
   }
 
   private void assertSoldOneDespiteCutAt(Predicate<Message> message) {
-    assertSoldOneDespiteCutAt(message, wired.shop);
+    assertSoldOneDespiteCutAt(message, proxied.shop);
   }
 
   private void assertSoldOneDespiteCutAt(Predicate<Message> message, MugShopFixture shop) {
-    CountDownLatch fault = wired.wire.next(message, Fate.CUT);
+    CountDownLatch fault = proxied.proxy.next(message, Action.CUT);
     shop.assertSells();
-    assertThat(fault.getCount()).as("faults that are yet to come").isZero();
-    wired.assertSold(1);
+    assertThat(fault.getCount()).as("faults not yet injected").isZero();
+    proxied.assertSold(1);
   }
 
   @Test
-  void amidTheRead() {
+  void checkoutSurvivesDisconnectDuringRead() {
     assertSoldOneDespiteCutAt(
-        PostgreSqlFaultProxy.statement(wired.prefix + "product_details AS t WHERE"),
-        wired.shop.forgetful());
+        PostgreSqlFaultProxy.statement(proxied.prefix + "product_details AS t WHERE"),
+        proxied.shop.withEmptyRowCache());
   }
 
   @Test
-  void amidTheWrites() {
+  void checkoutSurvivesDisconnectDuringWrites() {
     assertSoldOneDespiteCutAt(
-        PostgreSqlFaultProxy.statement("INSERT INTO " + wired.prefix + "payment"));
+        PostgreSqlFaultProxy.statement("INSERT INTO " + proxied.prefix + "payment"));
   }
 
   @Test
-  void amidTheAnswerToTheWrites() {
+  void checkoutSurvivesDisconnectDuringWriteResponse() {
     assertSoldOneDespiteCutAt(
         message ->
             message.fromServer() && message.type() == 'C' && message.body().startsWith("SELECT"));
   }
 
   private void terminateAll() throws SQLException {
-    wired.sql(
+    proxied.sql(
         "SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHERE application_name = '"
-            + wired.wire.name()
+            + proxied.proxy.name()
             + "'");
   }
 
   @Test
-  void betweenTwoCommands() throws SQLException {
+  void checkoutSurvivesDisconnectBetweenCommands() throws SQLException {
     terminateAll();
-    wired.shop.assertSells();
-    wired.assertSold(1);
+    proxied.shop.assertSells();
+    proxied.assertSold(1);
   }
 
   @Test
-  void beforeTheFirstIdsAreReserved() throws SQLException {
-    try (MugShopFixture anew = wired.shop.startedAnew(wired.newStore())) {
+  void checkoutSurvivesDisconnectBeforeFirstIdReservation() throws SQLException {
+    try (MugShopFixture restarted = proxied.shop.restartedWith(proxied.newStore())) {
       terminateAll();
-      anew.assertSells();
+      restarted.assertSells();
     }
-    wired.assertSold(1);
+    proxied.assertSold(1);
   }
 
   @Test
-  void beforeARead() throws SQLException {
-    Order order = wired.shop.buy().orElseThrow();
+  void querySurvivesEarlierDisconnect() throws SQLException {
+    Order order = proxied.shop.buy().orElseThrow();
     terminateAll();
-    assertThat(wired.shop.engine.orders().find(order.id())).contains(order);
+    assertThat(proxied.shop.engine.orders().find(order.id())).contains(order);
   }
 
   private void assertFailsInTime(ThrowingCallable call) {
     long begin = System.nanoTime();
     assertThatThrownBy(call).isInstanceOf(StoreException.class);
-    assertThat(Duration.ofNanos(System.nanoTime() - begin)).as("time").isLessThan(BOUND);
+    assertThat(Duration.ofNanos(System.nanoTime() - begin)).as("time").isLessThan(MAX_DURATION);
   }
 
-  /** Takes seconds: each call waits for a connection as long as the pool does. */
+  /** Takes several seconds, because each call waits for the pool's connection timeout. */
   @Test
-  void forGood() throws Exception {
-    try (MugShopFixture anew = wired.shop.startedAnew(wired.newStore())) {
-      wired.wire.close();
-      assertFailsInTime(wired.shop.forgetful()::buy);
-      assertFailsInTime(anew::buy);
-      assertFailsInTime(() -> wired.shop.engine.catalog().findOption(wired.shop.mug));
+  void callsFailInTimeAfterPermanentDisconnect() throws Exception {
+    try (MugShopFixture restarted = proxied.shop.restartedWith(proxied.newStore())) {
+      proxied.proxy.close();
+      assertFailsInTime(proxied.shop.withEmptyRowCache()::buy);
+      assertFailsInTime(restarted::buy);
+      assertFailsInTime(() -> proxied.shop.engine.catalog().findOption(proxied.shop.mug));
     }
-    wired.assertSold(0);
+    proxied.assertSold(0);
   }
 }

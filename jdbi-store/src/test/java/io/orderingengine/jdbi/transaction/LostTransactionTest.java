@@ -47,8 +47,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
 /**
- * A host that catches a {@link HostTransactionLostException} and commits keeps none of its work,
- * also if the database has reported no error. All transactions are at REPEATABLE READ.
+ * Tests that nothing is stored if the application catches a {@link HostTransactionLostException}
+ * and commits, even if the database itself reported no error. All transactions run at REPEATABLE
+ * READ.
  */
 @Tag("everything")
 class LostTransactionTest {
@@ -81,7 +82,10 @@ class LostTransactionTest {
     joined.orders().refund(order, Money.of(1)).orElseThrow();
   }
 
-  /** Returns calls that lose a transaction by changing an order that is newer than its snapshot. */
+  /**
+   * Returns calls that lose their transaction, because they refund an order that has changed since
+   * the snapshot.
+   */
   private Consumer<OrderingEngine> staleOrder() {
     Checkout cart = Checkout.by(other.user).item(other.mug, 100);
     OrderId order = other.engine.orders().checkout(cart).orElseThrow().id();
@@ -91,14 +95,17 @@ class LostTransactionTest {
   @OnEachDatabase
   void staleOrderAbortsTheTransaction(DatabaseKind kind) throws SQLException {
     open(kind);
-    assertEachHostKeepsNothing(staleOrder());
+    assertNoFrameworkCommitsAnything(staleOrder());
   }
 
-  /** PostgreSQL fails the key's guard. H2 shows the key, but not its order. */
+  /**
+   * On PostgreSQL, the idempotency key's guard fails. On H2, the transaction sees the key, but not
+   * the key's order.
+   */
   @OnEachDatabase({H2, POSTGRESQL})
   void keyUsedSinceTheSnapshotAbortsTheTransaction(DatabaseKind kind) throws SQLException {
     open(kind);
-    assertEachHostKeepsNothing(this::retryHiddenCheckout);
+    assertNoFrameworkCommitsAnything(this::retryHiddenCheckout);
   }
 
   private void retryHiddenCheckout(OrderingEngine joined) {
@@ -114,7 +121,7 @@ class LostTransactionTest {
     List<UserId> poor =
         Stream.generate(this::register).limit(TransactionFramework.values().length).toList();
     Iterator<UserId> users = poor.iterator();
-    assertEachHostKeepsNothing(
+    assertNoFrameworkCommitsAnything(
         joined -> {
           UserId bob = users.next();
           Checkout cart = Checkout.by(bob).item(other.mug, 1);
@@ -143,7 +150,10 @@ class LostTransactionTest {
     assertThat(ApplicationNotesTable.in(database)).isEmpty();
   }
 
-  /** Simulates a snapshot of the coupons that is older than the snapshot of the issued coupons. */
+  /**
+   * A store that hides all coupons, to simulate a snapshot of the coupons that is older than the
+   * snapshot of the issued coupons.
+   */
   private static final class WithoutCoupons extends ForwardingStore {
     WithoutCoupons(OrderingStore store) {
       super(store);
@@ -168,35 +178,39 @@ class LostTransactionTest {
     }
   }
 
-  /** With this setting, pgjdbc rolls back a failed statement, and the transaction continues. */
+  /**
+   * With {@code autosave=always}, pgjdbc rolls back only the failed statement, so the transaction
+   * would continue.
+   */
   @OnEachDatabase(POSTGRESQL)
   void autosaveDoesNotRescueTheTransaction(DatabaseKind kind) throws SQLException {
     open(kind);
     DataSource autosaving = DatabaseKind.at(kind.url() + "&autosave=always");
-    assertEachHostKeepsNothing(autosaving, this::retryHiddenCheckout);
+    assertNoFrameworkCommitsAnything(autosaving, this::retryHiddenCheckout);
   }
 
   private UserId register() {
     return other.engine.users().register(NewUser.named("Bob")).orElseThrow().id();
   }
 
-  private void assertEachHostKeepsNothing(Consumer<OrderingEngine> calls) throws SQLException {
-    assertEachHostKeepsNothing(database.dataSource(), calls);
+  private void assertNoFrameworkCommitsAnything(Consumer<OrderingEngine> calls)
+      throws SQLException {
+    assertNoFrameworkCommitsAnything(database.dataSource(), calls);
   }
 
-  private void assertEachHostKeepsNothing(DataSource pool, Consumer<OrderingEngine> calls)
+  private void assertNoFrameworkCommitsAnything(DataSource pool, Consumer<OrderingEngine> calls)
       throws SQLException {
-    for (TransactionFramework host : TransactionFramework.values()) {
-      TransactionFramework.Transactions transactions = host.over(pool);
+    for (TransactionFramework framework : TransactionFramework.values()) {
+      TransactionFramework.Transactions transactions = framework.over(pool);
       try (OrderingEngine joined = engine(transactions.joining())) {
         transactions.run(
             connection -> {
               connection.setTransactionIsolation(TRANSACTION_REPEATABLE_READ);
               loseAndContinue(connection, () -> calls.accept(joined));
-              return host;
+              return framework;
             });
       }
-      assertThat(ApplicationNotesTable.in(database)).as("committed by %s", host).isEmpty();
+      assertThat(ApplicationNotesTable.in(database)).as("committed by %s", framework).isEmpty();
     }
   }
 
@@ -204,7 +218,10 @@ class LostTransactionTest {
     return OrderingEngine.builder().store(store.tablePrefix(database.prefix()).build()).build();
   }
 
-  /** H2 cannot refuse the writes that follow a rollback. */
+  /**
+   * Writes a note, asserts that the calls lose the transaction, and tries to write another note.
+   * Skips the second write on H2, which cannot reject writes after a rollback.
+   */
   private void loseAndContinue(Connection connection, Runnable calls) throws SQLException {
     ApplicationNotesTable.write(connection, database, 1);
     assertThatThrownBy(calls::run).isInstanceOf(HostTransactionLostException.class);
@@ -214,7 +231,7 @@ class LostTransactionTest {
   }
 
   @OnEachDatabase
-  void jtaTransactionKeepsNothing(DatabaseKind kind) throws Exception {
+  void lostJtaTransactionStoresNothing(DatabaseKind kind) throws Exception {
     open(kind);
     for (boolean xa : List.of(false, true)) {
       try (AgroalDataSource pool = AgroalJtaPools.atRepeatableRead(kind, url(), xa);
@@ -232,7 +249,7 @@ class LostTransactionTest {
   }
 
   @OnEachDatabase
-  void jtaTransactionIsMarkedForRollback(DatabaseKind kind) throws Exception {
+  void lostJtaTransactionIsMarkedForRollback(DatabaseKind kind) throws Exception {
     open(kind);
     for (boolean xa : List.of(false, true)) {
       try (AgroalDataSource pool = AgroalJtaPools.atRepeatableRead(kind, url(), xa);

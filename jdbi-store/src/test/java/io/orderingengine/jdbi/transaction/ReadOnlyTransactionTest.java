@@ -15,22 +15,23 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * The transaction of a method that has inherited {@code @Transactional(readOnly = true)} from its
- * class.
+ * Tests calls in a read-only transaction, such as that of a method that inherits
+ * {@code @Transactional(readOnly = true)} from its class.
  */
 class ReadOnlyTransactionTest {
   @OnEachDatabase
-  void readsWorkAndACommandSaysWhatToDo(DatabaseKind kind) {
+  void readsSucceedAndCommandFailsWithAdvice(DatabaseKind kind) {
     try (TestDatabase database = kind.take();
-        OrderingStore books = database.open();
-        MugShopFixture shop = new MugShopFixture(books, Duration.ofSeconds(5))) {
+        OrderingStore verificationStore = database.open();
+        MugShopFixture shop = new MugShopFixture(verificationStore, Duration.ofSeconds(5))) {
       var readOnly =
           new TransactionTemplate(new DataSourceTransactionManager(database.dataSource()));
       readOnly.setReadOnly(true);
       MugShopFixture joined =
-          shop.startedAnew(
+          shop.restartedWith(
               JdbiStore.of(database.dataSource())
-                  .joining(() -> TransactionFramework.inSpring(database.dataSource()))
+                  .joining(
+                      () -> TransactionFramework.currentSpringConnection(database.dataSource()))
                   .tablePrefix(database.prefix())
                   .build());
 
@@ -46,7 +47,7 @@ class ReadOnlyTransactionTest {
             }
             assertThat(joined.engine.catalog().findOption(joined.mug)).isPresent();
           });
-      shop.assertSold(books, kind == DatabaseKind.H2 ? 1 : 0);
+      shop.assertSold(verificationStore, kind == DatabaseKind.H2 ? 1 : 0);
       joined.close();
     }
   }

@@ -40,8 +40,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
 /**
- * At InnoDB's default isolation level, a command gives the result that {@code SELECT ... FOR
- * UPDATE} would, although the transaction's snapshot is older than another process's change.
+ * Tests commands in a transaction whose snapshot is older than another process's change, at
+ * InnoDB's default isolation level. Each command must give the same result as it would with {@code
+ * SELECT ... FOR UPDATE}.
  */
 @Tag("everything")
 class StaleSnapshotTest {
@@ -71,21 +72,21 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void lastUnitTakenIsOutOfStock(DatabaseKind kind) {
+  void orderIsRejectedIfLastUnitWasSold(DatabaseKind kind) {
     open(kind, 1_000, 1);
     Outcome<Order> late = shop.after(() -> otherBuys(cart), () -> engine.orders().place(cart, "k"));
     assertThat(late.rejection()).contains(new OutOfStock(mug, 1, 0));
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void spentBalanceIsInsufficient(DatabaseKind kind) {
+  void checkoutIsRejectedIfBalanceWasSpent(DatabaseKind kind) {
     open(kind, 100, 5);
     assertThat(shop.after(() -> otherBuys(cart), () -> engine.orders().checkout(cart)).rejection())
         .containsInstanceOf(InsufficientBalance.class);
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void lastCouponTakenIsSoldOut(DatabaseKind kind) {
+  void issueIsRejectedIfLastCouponWasTaken(DatabaseKind kind) {
     open(kind, 0, 1);
     CouponId coupon = shop.coupon(1);
     UserId bob = shop.user(0);
@@ -97,7 +98,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void secondIssueToOneUserIsAlreadyIssued(DatabaseKind kind) {
+  void secondIssueToSameUserIsRejected(DatabaseKind kind) {
     open(kind, 0, 1);
     for (long quantity : List.of(1L, 5L)) {
       CouponId coupon = shop.coupon(quantity);
@@ -140,7 +141,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void topUpAndRestockCount(DatabaseKind kind) {
+  void checkoutSeesNewerTopUpAndRestock(DatabaseKind kind) {
     open(kind, 0, 0);
     Outcome<Order> order =
         shop.after(
@@ -167,14 +168,14 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void setStockSetsTheLatestStock(DatabaseKind kind) {
+  void setStockOverwritesLatestStock(DatabaseKind kind) {
     open(kind, 1_000, 10);
     shop.after(() -> otherBuys(cart), () -> engine.catalog().setStock(mug, 5).orElseThrow());
     assertThat(other.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(5);
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void retryUnderAKeyReturnsTheFirstOrder(DatabaseKind kind) {
+  void retryWithSameKeyReturnsFirstOrder(DatabaseKind kind) {
     open(kind, 1_000, 2);
     for (String key : List.of("with stock left", "the last unit")) {
       var first = new AtomicReference<Order>();
@@ -232,9 +233,12 @@ class StaleSnapshotTest {
     assertThat(other.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(5);
   }
 
-  /** The transaction's next command would see the order's new version without the first refund. */
+  /**
+   * If the refund succeeded, the transaction's next command would see the order's new version, but
+   * not the other process's refund.
+   */
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void secondChangeOfAnOrderLosesTheTransaction(DatabaseKind kind) {
+  void refundOfStaleOrderThrowsTransactionLost(DatabaseKind kind) {
     open(kind, 100, 5);
     OrderId id = other.orders().checkout(cart).orElseThrow().id();
     assertThatThrownBy(
@@ -246,7 +250,10 @@ class StaleSnapshotTest {
     assertThat(other.balances().find(ada).orElseThrow().amount()).isEqualTo(Money.of(30));
   }
 
-  /** MySQL would keep a gap lock for each insert that was rolled back. */
+  /**
+   * A rejected checkout must not hold gap locks, which MySQL keeps for each insert that was rolled
+   * back.
+   */
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
   void rejectedBuyerDoesNotBlockOtherProducts(DatabaseKind kind) {
     open(kind, 1_000, 1);
@@ -262,7 +269,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void keyedRejectionDoesNotBlockOtherKeys(DatabaseKind kind) {
+  void rejectionWithIdempotencyKeyDoesNotBlockOtherKeys(DatabaseKind kind) {
     open(kind, 1_000, 0);
     Checkout unrelated = Checkout.by(shop.user(100)).item(shop.option(1).id(), 1);
     shop.inTransaction(
@@ -330,7 +337,7 @@ class StaleSnapshotTest {
         .containsInstanceOf(OrderNotFound.class);
   }
 
-  /** MariaDB has this setting on by default from 11.6.2. */
+  /** MariaDB enables {@code innodb_snapshot_isolation} by default from version 11.6.2. */
   @OnEachDatabase(MARIADB)
   void snapshotIsolationOfMariaDbDoesNotAbortTheTransaction(DatabaseKind kind) {
     open(kind, 1_000, 2);

@@ -12,7 +12,7 @@ import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Fate;
+import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Action;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.ProxiedShopFixture;
 import io.orderingengine.spi.OrderingStore;
@@ -28,38 +28,44 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Every wait ends with a timeout, and nothing is written. */
+/**
+ * Tests that every kind of wait ends with a timeout, and that a timed-out command writes nothing.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("everything")
 class TimeoutTest {
-  private static final Duration SHORT = Duration.ofMillis(300);
-  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final Duration SHORT_TIMEOUT = Duration.ofMillis(300);
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(60);
 
-  /** Of a command, which is tried again until then. */
-  private static final Duration PATIENCE = Duration.ofSeconds(4);
+  /** The command timeout. The engine retries a command until this time has passed. */
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(4);
 
-  private static final Duration BOUND = Duration.ofSeconds(45);
+  private static final Duration MAX_DURATION = Duration.ofSeconds(45);
 
-  private static ProxiedShopFixture wired(UnaryOperator<JdbiStoreBuilder> settings) {
-    return new ProxiedShopFixture(PostgreSqlServer.NEWEST, PATIENCE, settings);
+  private static ProxiedShopFixture proxied(UnaryOperator<JdbiStoreBuilder> settings) {
+    return new ProxiedShopFixture(PostgreSqlServer.NEWEST, COMMAND_TIMEOUT, settings);
   }
 
-  private static void assertEndsAfterShort(
+  private static void assertFailsAfterTimeout(
       Class<? extends Exception> failure, ThrowingCallable call) {
     long begin = System.nanoTime();
     assertThatThrownBy(call).isInstanceOf(failure);
     assertThat(Duration.ofNanos(System.nanoTime() - begin))
         .as("time")
-        .isBetween(SHORT.minusMillis(10), BOUND);
+        .isBetween(SHORT_TIMEOUT.minusMillis(10), MAX_DURATION);
   }
 
   /** Runs work while another transaction has locked all rows of a table. */
-  static void whileHeld(DataSource database, String table, Runnable work) throws SQLException {
-    afterwards(database, "SELECT * FROM " + table + " FOR UPDATE", work);
+  static void whileRowsAreLocked(DataSource database, String table, Runnable work)
+      throws SQLException {
+    whileTransactionIsOpen(database, "SELECT * FROM " + table + " FOR UPDATE", work);
   }
 
-  /** Another connection has run a statement in a transaction that is still open. */
-  private static void afterwards(DataSource database, String sql, Runnable work)
+  /**
+   * Runs work while another connection keeps a transaction open in which it has executed {@code
+   * sql}.
+   */
+  private static void whileTransactionIsOpen(DataSource database, String sql, Runnable work)
       throws SQLException {
     try (Connection connection = database.getConnection();
         Statement statement = connection.createStatement()) {
@@ -70,21 +76,23 @@ class TimeoutTest {
     }
   }
 
-  private static void assertTimesOutAfter(ProxiedShopFixture wired, String sql)
+  private static void assertTimesOutAfter(ProxiedShopFixture proxied, String sql)
       throws SQLException {
-    afterwards(
-        wired.server.dataSource(),
-        sql.formatted(wired.prefix + "product_details"),
-        () -> assertEndsAfterShort(StoreTimeoutException.class, wired.shop.forgetful()::buy));
-    wired.assertSold(0);
-    wired.shop.assertSells();
+    whileTransactionIsOpen(
+        proxied.server.dataSource(),
+        sql.formatted(proxied.prefix + "product_details"),
+        () ->
+            assertFailsAfterTimeout(
+                StoreTimeoutException.class, proxied.shop.withEmptyRowCache()::buy));
+    proxied.assertSold(0);
+    proxied.shop.assertSells();
   }
 
   @Test
-  void aHeldRowOnPostgreSql() throws SQLException {
-    try (ProxiedShopFixture wired =
-        wired(settings -> settings.lockTimeout(SHORT).answerTimeout(LONG))) {
-      assertTimesOutAfter(wired, "SELECT * FROM %s FOR UPDATE");
+  void lockWaitTimesOutOnPostgreSql() throws SQLException {
+    try (ProxiedShopFixture proxied =
+        proxied(settings -> settings.lockTimeout(SHORT_TIMEOUT).answerTimeout(LONG_TIMEOUT))) {
+      assertTimesOutAfter(proxied, "SELECT * FROM %s FOR UPDATE");
     }
   }
 
@@ -93,86 +101,91 @@ class TimeoutTest {
       throws SQLException {
     Schema.in(database).createIfMissing();
     OrderingStore store = settings.apply(JdbiStore.of(database)).build();
-    try (MugShopFixture shop = new MugShopFixture(store, PATIENCE)) {
-      afterwards(
+    try (MugShopFixture shop = new MugShopFixture(store, COMMAND_TIMEOUT)) {
+      whileTransactionIsOpen(
           database,
           sql.formatted("ordering_product_details"),
-          () -> assertEndsAfterShort(StoreTimeoutException.class, shop.forgetful()::buy));
+          () ->
+              assertFailsAfterTimeout(StoreTimeoutException.class, shop.withEmptyRowCache()::buy));
       shop.assertSold(store, 0);
       shop.assertSells();
     }
   }
 
   @Test
-  void aHeldRowOnH2() throws SQLException {
-    // H2's own lock timeout is not in the way.
+  void lockWaitTimesOutOnH2() throws SQLException {
+    // H2's own lock timeout is long, so that only the store's timeout can end the wait.
     DataSource database =
-        H2Databases.dataSource("mem:held;DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=" + LONG.toMillis());
+        H2Databases.dataSource(
+            "mem:held;DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=" + LONG_TIMEOUT.toMillis());
     assertTimesOutAfter(
-        database, "SELECT * FROM %s FOR UPDATE", settings -> settings.lockTimeout(SHORT));
+        database, "SELECT * FROM %s FOR UPDATE", settings -> settings.lockTimeout(SHORT_TIMEOUT));
   }
 
-  /** It waits for a whole second. */
+  /** InnoDB waits a whole second, because its lock timeout is in seconds. */
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void aHeldRow(DatabaseKind kind) throws SQLException {
+  void lockWaitTimesOutOnInnoDb(DatabaseKind kind) throws SQLException {
     assertTimesOutAfter(
         kind.newDatabase(),
         "SELECT * FROM %s FOR UPDATE",
-        settings -> settings.lockTimeout(SHORT).answerTimeout(LONG));
+        settings -> settings.lockTimeout(SHORT_TIMEOUT).answerTimeout(LONG_TIMEOUT));
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void aLongRead(DatabaseKind kind) throws SQLException {
+  void blockedReadTimesOutOnInnoDb(DatabaseKind kind) throws SQLException {
     assertTimesOutAfter(
         kind.newDatabase(),
         "LOCK TABLES %s WRITE",
-        settings -> settings.lockTimeout(LONG).answerTimeout(SHORT));
+        settings -> settings.lockTimeout(LONG_TIMEOUT).answerTimeout(SHORT_TIMEOUT));
   }
 
-  /** A new process looks at all tables before it gives out ids. */
+  /** A new store reads all tables before it hands out its first ids. */
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void aLongReadBeforeTheFirstIds(DatabaseKind kind) throws SQLException {
+  void blockedFirstIdReservationTimesOut(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
     JdbiStoreBuilder settings = JdbiStore.of(database).answerTimeout(Duration.ofSeconds(1));
-    try (MugShopFixture shop = new MugShopFixture(settings.build(), PATIENCE);
-        MugShopFixture anew = shop.startedAnew(settings.build())) {
-      afterwards(
+    try (MugShopFixture shop = new MugShopFixture(settings.build(), COMMAND_TIMEOUT);
+        MugShopFixture restarted = shop.restartedWith(settings.build())) {
+      whileTransactionIsOpen(
           database,
           "LOCK TABLES ordering_coupon WRITE",
-          () -> assertEndsAfterShort(StoreTimeoutException.class, anew::buy));
-      anew.assertSells();
+          () -> assertFailsAfterTimeout(StoreTimeoutException.class, restarted::buy));
+      restarted.assertSells();
     }
   }
 
   @Test
-  void aLongRead() throws SQLException {
-    try (ProxiedShopFixture wired =
-        wired(settings -> settings.lockTimeout(PATIENCE).answerTimeout(SHORT))) {
-      assertTimesOutAfter(wired, "LOCK TABLE %s");
+  void blockedReadTimesOutOnPostgreSql() throws SQLException {
+    try (ProxiedShopFixture proxied =
+        proxied(settings -> settings.lockTimeout(COMMAND_TIMEOUT).answerTimeout(SHORT_TIMEOUT))) {
+      assertTimesOutAfter(proxied, "LOCK TABLE %s");
     }
   }
 
-  /** Its locks go with it: the command is run again on another connection. */
+  /**
+   * The store abandons the unresponsive connection, which releases its locks, and the command runs
+   * again on another connection.
+   */
   @Test
-  void aSilentConnection() {
-    try (ProxiedShopFixture wired =
-        wired(settings -> settings.lockTimeout(SHORT).answerTimeout(SHORT))) {
-      wired.wire.next(
-          message -> message.fromServer() && message.body().startsWith("SELECT"), Fate.HOLD);
-      wired.shop.assertSells();
-      wired.assertSold(1);
+  void commandIsRetriedIfConnectionStopsResponding() {
+    try (ProxiedShopFixture proxied =
+        proxied(settings -> settings.lockTimeout(SHORT_TIMEOUT).answerTimeout(SHORT_TIMEOUT))) {
+      proxied.proxy.next(
+          message -> message.fromServer() && message.body().startsWith("SELECT"), Action.DISCARD);
+      proxied.shop.assertSells();
+      proxied.assertSold(1);
     }
   }
 
-  /** Takes some seconds: the pool's new connections get no answer either. */
+  /** Takes several seconds, because the pool's new connections get no response either. */
   @Test
-  void aSilentServer() {
-    try (ProxiedShopFixture wired =
-        wired(settings -> settings.lockTimeout(SHORT).answerTimeout(SHORT))) {
-      wired.wire.obey(message -> message.fromServer() ? Fate.HOLD : Fate.PASS);
-      assertEndsAfterShort(StoreException.class, wired.shop.forgetful()::buy);
-      wired.assertSold(0);
+  void commandFailsIfServerStopsResponding() {
+    try (ProxiedShopFixture proxied =
+        proxied(settings -> settings.lockTimeout(SHORT_TIMEOUT).answerTimeout(SHORT_TIMEOUT))) {
+      proxied.proxy.setRule(message -> message.fromServer() ? Action.DISCARD : Action.PASS);
+      assertFailsAfterTimeout(StoreException.class, proxied.shop.withEmptyRowCache()::buy);
+      proxied.assertSold(0);
     }
   }
 }

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
 /**
- * A hundred requests at once, each in a transaction that reads before it calls the engine. None
- * retries, and none may get an exception.
+ * Tests a hundred concurrent requests, each in a transaction that reads before it calls the engine.
+ * The requests do not retry, and none may get an exception.
  */
 @Tag("everything")
 class TransactionalSaleTest {
@@ -45,15 +45,17 @@ class TransactionalSaleTest {
     shop.close();
   }
 
-  /** Counts the outcomes by the name of their rejection. */
+  /** Runs all requests concurrently, and counts their outcomes by rejection type. */
   private Map<String, Long> race(IntFunction<Outcome<?>> request) {
     return Crowd.of(BUYERS, i -> shop.inTransaction(() -> request.apply(i))).stream()
-        .map(outcome -> outcome.fold(value -> ACCEPTED, no -> no.getClass().getSimpleName()))
+        .map(
+            outcome ->
+                outcome.fold(value -> ACCEPTED, rejection -> rejection.getClass().getSimpleName()))
         .collect(Collectors.groupingBy(name -> name, Collectors.counting()));
   }
 
   @OnEachDatabase
-  void twentyUnitsAreSold(DatabaseKind kind) {
+  void hundredBuyersGetExactlyTwentyUnits(DatabaseKind kind) {
     open(kind);
     ProductOptionId mug = shop.option(20).id();
     assertThat(race(i -> shop.engine.orders().place(Checkout.by(users.get(i)).item(mug, 1))))
@@ -62,7 +64,7 @@ class TransactionalSaleTest {
   }
 
   @OnEachDatabase
-  void twentyCouponsAreIssued(DatabaseKind kind) {
+  void hundredUsersGetExactlyTwentyCoupons(DatabaseKind kind) {
     open(kind);
     CouponId coupon = shop.coupon(20);
     assertThat(race(i -> shop.engine.coupons().issue(coupon, users.get(i), "key")))
@@ -70,9 +72,12 @@ class TransactionalSaleTest {
     assertThat(shop.rows(Table.ISSUED_COUPONS)).hasSize(20);
   }
 
-  /** Two requests of each of 50 customers, with keys and coupons, for four limited products. */
+  /**
+   * Each of 50 customers sends two requests with a coupon, for one of four products with a purchase
+   * limit. Half of the customers use the same idempotency key for both requests.
+   */
   @OnEachDatabase
-  void balancesLimitsAndDuplicatesHold(DatabaseKind kind) {
+  void duplicateRequestsCreateOneOrderPerCustomer(DatabaseKind kind) {
     open(kind);
     NewProductOption limited = NewProductOption.of("red", Money.of(50), 100).perCustomer(1);
     List<ProductOption> options = Stream.generate(() -> shop.option(limited)).limit(4).toList();
@@ -95,9 +100,12 @@ class TransactionalSaleTest {
     assertThat(shop.rows(Table.ORDERS)).hasSize(50);
   }
 
-  /** All snapshots show an empty balance, so all decide again, and then insert a key. */
+  /**
+   * Every snapshot shows an insufficient balance, so every command decides again on locking reads,
+   * and then inserts its idempotency key.
+   */
   @OnEachDatabase
-  void buyersWhoHaveJustToppedUpDoNotDeadlock(DatabaseKind kind) {
+  void checkoutsAfterRecentTopUpsDoNotDeadlock(DatabaseKind kind) {
     open(kind);
     List<ProductOption> options = Stream.generate(() -> shop.option(100)).limit(10).toList();
     Map<String, Long> outcomes =

@@ -29,11 +29,11 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * A shop whose engine joins Spring transactions at the database's default isolation level, and a
- * second process on the same tables.
+ * A shop with two engines on the same tables. One engine joins Spring transactions at the
+ * database's default isolation level, and the other simulates a second process.
  */
 final class TransactionalShopFixture implements AutoCloseable {
-  /** Other tests share the machine. */
+  /** A generous timeout, because other tests share the machine. */
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(60);
 
   final TestDatabase tables;
@@ -53,7 +53,7 @@ final class TransactionalShopFixture implements AutoCloseable {
     JdbiStoreBuilder store =
         JdbiStore.of(pool)
             .tablePrefix(tables.prefix())
-            .joining(() -> TransactionFramework.inSpring(pool));
+            .joining(() -> TransactionFramework.currentSpringConnection(pool));
     engine =
         OrderingEngine.builder()
             .store(settings.apply(store).build())
@@ -71,7 +71,9 @@ final class TransactionalShopFixture implements AutoCloseable {
     transactions = new TransactionTemplate(new DataSourceTransactionManager(pool));
   }
 
-  /** Runs work in a transaction that has already read something, and so may have a snapshot. */
+  /**
+   * Runs work in a transaction that has already read a table, and therefore may have a snapshot.
+   */
   <R> R inTransaction(Supplier<R> work) {
     return transactions.execute(
         status -> {
@@ -80,7 +82,10 @@ final class TransactionalShopFixture implements AutoCloseable {
         });
   }
 
-  /** Runs work in a transaction whose snapshot is older than a change of the other process. */
+  /**
+   * Takes a snapshot in a new transaction, runs the other process's {@code change}, and then runs
+   * {@code work} in that transaction.
+   */
   <R> R after(Runnable change, Supplier<R> work) {
     return inTransaction(
         () -> {
@@ -89,7 +94,7 @@ final class TransactionalShopFixture implements AutoCloseable {
         });
   }
 
-  /** Runs work in a transaction on a thread of its own. */
+  /** Runs work in a transaction on a new thread. */
   <R> CompletableFuture<R> concurrently(Supplier<R> work) {
     return CompletableFuture.supplyAsync(
         () -> inTransaction(work), task -> new Thread(task, "another request").start());
@@ -100,7 +105,7 @@ final class TransactionalShopFixture implements AutoCloseable {
     return otherProcess.users().register(user).orElseThrow().id();
   }
 
-  /** Adds a product that costs 100. */
+  /** Adds a product with one option that costs 100, and returns the option. */
   ProductOption option(long stock) {
     return option(NewProductOption.of("red", Money.of(100), stock));
   }
@@ -110,7 +115,7 @@ final class TransactionalShopFixture implements AutoCloseable {
     return otherProcess.catalog().add(product).orElseThrow().options().get(0);
   }
 
-  /** Creates a coupon that takes 10 off. */
+  /** Creates a coupon with a discount of 10. */
   CouponId coupon(long quantity) {
     return otherProcess.coupons().create(NewCoupon.of(Money.of(10), quantity)).orElseThrow().id();
   }
@@ -121,7 +126,7 @@ final class TransactionalShopFixture implements AutoCloseable {
     }
   }
 
-  /** Asserts that all rows add up, and closes the shop. */
+  /** Asserts that the audit is clean, and closes the shop. */
   @Override
   public void close() {
     try (tables;

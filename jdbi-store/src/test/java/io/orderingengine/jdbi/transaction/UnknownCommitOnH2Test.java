@@ -9,20 +9,26 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Commits on H2 with an unknown outcome, including on connections that survive. */
+/**
+ * Runs {@link UnknownCommitSuite} on H2, and adds a case in which the connection survives the
+ * failure.
+ */
 @Tag("everything")
 class UnknownCommitOnH2Test extends UnknownCommitSuite {
   UnknownCommitOnH2Test() {
     super(H2Databases.inMemory(), 57_014);
   }
 
-  /** A transaction that is still open on the connection must not be taken for committed. */
+  /**
+   * The store must not mistake a transaction that is still open on the reused connection for a
+   * committed one.
+   */
   @ParameterizedTest
   @EnumSource(Fault.class)
-  void onTheOnlyConnection(Fault fault) throws SQLException {
+  void orderIsStoredOnceOnReusedConnection(Fault fault) throws SQLException {
     try (Connection connection = database.getConnection()) {
       Connection failing = JdbcProxy.executing(connection, this::execute);
-      assertSoldOne(SingleConnectionPool.lending(failing), fault);
+      assertSoldOne(SingleConnectionPool.of(failing), fault);
     }
   }
 }

@@ -3,7 +3,7 @@ package io.orderingengine.jdbi.transaction;
 import io.orderingengine.jdbi.fixture.MariaDbServer;
 import org.junit.jupiter.api.Tag;
 
-/** Commits on MariaDB with an unknown outcome. */
+/** Runs {@link UnknownCommitSuite} on MariaDB. */
 @Tag("everything")
 class UnknownCommitOnMariaDbTest extends UnknownCommitSuite {
   UnknownCommitOnMariaDbTest() {

@@ -4,7 +4,7 @@ import io.orderingengine.jdbi.fixture.MySqlServer;
 import io.orderingengine.jdbi.fixture.RequiresMySql;
 import org.junit.jupiter.api.Tag;
 
-/** Commits on MySQL with an unknown outcome. */
+/** Runs {@link UnknownCommitSuite} on MySQL. */
 @RequiresMySql
 @Tag("everything")
 class UnknownCommitOnMySqlTest extends UnknownCommitSuite {

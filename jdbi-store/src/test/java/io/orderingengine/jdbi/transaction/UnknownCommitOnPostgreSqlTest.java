@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy;
-import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Fate;
+import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Action;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.ProxiedShopFixture;
 import java.time.Duration;
@@ -16,10 +16,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Commits whose response is lost. Orders have no key, so a command that runs twice sells twice. */
+/**
+ * Tests commits on PostgreSQL whose request or response is lost. The orders have no idempotency
+ * key, so a command that ran twice would sell twice.
+ */
 @Tag("everything")
 class UnknownCommitOnPostgreSqlTest {
-  private final ProxiedShopFixture wired =
+  private final ProxiedShopFixture proxied =
       new ProxiedShopFixture(
           PostgreSqlServer.NEWEST,
           Duration.ofSeconds(10),
@@ -29,92 +32,98 @@ class UnknownCommitOnPostgreSqlTest {
                   .answerTimeout(Duration.ofSeconds(1))
                   .outcomeTimeout(Duration.ofSeconds(4)));
 
-  private final int commitsBefore = wired.wire.commits();
+  private final int commitsBefore = proxied.proxy.commits();
 
   @AfterEach
   void close() {
-    wired.close();
+    proxied.close();
   }
 
   private void assertSoldOne(CountDownLatch fault, int commits) {
-    wired.shop.assertSells();
-    assertThat(fault.getCount()).as("faults that are yet to come").isZero();
-    wired.assertSold(1);
-    assertThat(wired.wire.commits() - commitsBefore).as("commits sent").isEqualTo(commits);
-    assertThat(wired.wire.cancels()).as("cancellations sent").isZero();
+    proxied.shop.assertSells();
+    assertThat(fault.getCount()).as("faults not yet injected").isZero();
+    proxied.assertSold(1);
+    assertThat(proxied.proxy.commits() - commitsBefore).as("commits sent").isEqualTo(commits);
+    assertThat(proxied.proxy.cancels()).as("cancellations sent").isZero();
   }
 
   @Test
-  void committedButTheAnswerIsLost() {
-    assertSoldOne(wired.wire.next(PostgreSqlFaultProxy.COMMITTED, Fate.CUT), 2);
+  void orderIsStoredOnceIfCommitResponseIsLost() {
+    assertSoldOne(proxied.proxy.next(PostgreSqlFaultProxy.COMMITTED, Action.CUT), 2);
   }
 
   @Test
-  void theCommitIsLost() {
-    assertSoldOne(wired.wire.next(PostgreSqlFaultProxy.COMMIT, Fate.CUT), 3);
+  void orderIsStoredOnceIfCommitRequestIsLost() {
+    assertSoldOne(proxied.proxy.next(PostgreSqlFaultProxy.COMMIT, Action.CUT), 3);
   }
 
   @Test
-  void committedButTheAnswerNeverComes() {
-    assertSoldOne(wired.wire.next(PostgreSqlFaultProxy.COMMITTED, Fate.HOLD), 2);
+  void orderIsStoredOnceIfCommitResponseTimesOut() {
+    assertSoldOne(proxied.proxy.next(PostgreSqlFaultProxy.COMMITTED, Action.DISCARD), 2);
   }
 
   @Test
-  void theCommitNeverArrives() {
-    assertSoldOne(wired.wire.next(PostgreSqlFaultProxy.COMMIT, Fate.HOLD), 3);
+  void orderIsStoredOnceIfCommitRequestTimesOut() {
+    assertSoldOne(proxied.proxy.next(PostgreSqlFaultProxy.COMMIT, Action.DISCARD), 3);
   }
 
   @Test
-  void nobodyCanTell() {
-    wired.wire.obey(
+  void outcomeIsUnknownIfServerStaysUnreachable() {
+    proxied.proxy.setRule(
         message -> {
           if (PostgreSqlFaultProxy.COMMITTED.test(message)) {
-            wired.wire.close();
-            return Fate.CUT;
+            proxied.proxy.close();
+            return Action.CUT;
           }
-          return Fate.PASS;
+          return Action.PASS;
         });
-    assertThatThrownBy(wired.shop::buy).isInstanceOf(OutcomeUnknownException.class);
-    wired.assertSold(1);
-  }
-
-  /** The statements of a commit arrive after the order was placed again: their guard must fail. */
-  @Test
-  void theCommitArrivesTooLate() throws Exception {
-    sellWhileACommitIsLate();
-    wired.wire.deliver();
-    wired.assertSold(1);
-  }
-
-  /** The same without moving the marker: its row is as the late statements expect it. */
-  @Test
-  void withoutTheFenceItWouldBeMadeTwice() throws Exception {
-    wired.sql("CREATE TABLE ${prefix}before AS SELECT * FROM ${prefix}commit_marker");
-    sellWhileACommitIsLate();
-    wired.sql(
-        "UPDATE ${prefix}commit_marker AS l SET transaction_number = b.transaction_number"
-            + " FROM ${prefix}before AS b WHERE b.id = l.id");
-    wired.wire.deliver();
-    wired.assertSold(2);
-  }
-
-  private void sellWhileACommitIsLate() {
-    CountDownLatch fault =
-        wired.wire.next(
-            PostgreSqlFaultProxy.statement("BEGIN ISOLATION LEVEL READ COMMITTED"), Fate.KEEP);
-    wired.shop.assertSells();
-    assertThat(fault.getCount()).as("faults that are yet to come").isZero();
+    assertThatThrownBy(proxied.shop::buy).isInstanceOf(OutcomeUnknownException.class);
+    proxied.assertSold(1);
   }
 
   /**
-   * Checks the outcome of a commit twice, because the first check hangs. It arrives after the same
-   * marker has served other commits, while the outcome of one of those is being checked, and must
-   * change nothing.
+   * The statements of a commit reach the server after the retry has placed the order. Their guard
+   * on the commit marker must fail.
    */
   @Test
-  void theQuestionArrivesTooLate() {
-    int ordersOfAMarker = 8;
-    try (var patient =
+  void delayedCommitDoesNotDuplicateOrder() throws Exception {
+    sellWhileCommitIsDelayed();
+    proxied.proxy.deliver();
+    proxied.assertSold(1);
+  }
+
+  /**
+   * Control case: resets the commit marker to the value that the delayed statements expect, so that
+   * they commit a second order.
+   */
+  @Test
+  void delayedCommitDuplicatesOrderIfMarkerIsReset() throws Exception {
+    proxied.sql("CREATE TABLE ${prefix}before AS SELECT * FROM ${prefix}commit_marker");
+    sellWhileCommitIsDelayed();
+    proxied.sql(
+        "UPDATE ${prefix}commit_marker AS l SET transaction_number = b.transaction_number"
+            + " FROM ${prefix}before AS b WHERE b.id = l.id");
+    proxied.proxy.deliver();
+    proxied.assertSold(2);
+  }
+
+  private void sellWhileCommitIsDelayed() {
+    CountDownLatch fault =
+        proxied.proxy.next(
+            PostgreSqlFaultProxy.statement("BEGIN ISOLATION LEVEL READ COMMITTED"), Action.DELAY);
+    proxied.shop.assertSells();
+    assertThat(fault.getCount()).as("faults not yet injected").isZero();
+  }
+
+  /**
+   * The first check of a commit's outcome is delayed, so the store checks again. The delayed check
+   * arrives after later commits have used the same marker, while the store is checking the outcome
+   * of one of them. It must change nothing.
+   */
+  @Test
+  void delayedOutcomeCheckChangesNothing() {
+    int ordersPerMarker = 8;
+    try (var longTimeout =
         new ProxiedShopFixture(
             PostgreSqlServer.NEWEST,
             Duration.ofSeconds(30),
@@ -122,51 +131,54 @@ class UnknownCommitOnPostgreSqlTest {
                 settings
                     .lockTimeout(Duration.ofMillis(200))
                     .answerTimeout(Duration.ofSeconds(1)))) {
-      var late = new LateQuestion(patient.wire);
-      patient.wire.obey(late);
-      patient.shop.assertSells();
-      for (int i = 1; i < 2 * ordersOfAMarker; i++) {
-        patient.shop.assertSells();
+      var late = new DelayedOutcomeCheck(longTimeout.proxy);
+      longTimeout.proxy.setRule(late);
+      longTimeout.shop.assertSells();
+      for (int i = 1; i < 2 * ordersPerMarker; i++) {
+        longTimeout.shop.assertSells();
       }
-      late.loseTheNextAnswer();
-      patient.shop.assertSells();
-      assertThat(late.step).as("questions asked").hasValue(4);
-      patient.assertSold(2 * ordersOfAMarker + 1);
+      late.dropNextResponse();
+      longTimeout.shop.assertSells();
+      assertThat(late.step).as("steps completed").hasValue(4);
+      longTimeout.assertSold(2 * ordersPerMarker + 1);
     }
   }
 
-  /** Loses two responses. The check for the first arrives just before that for the second. */
-  private record LateQuestion(PostgreSqlFaultProxy wire, AtomicInteger step)
+  /**
+   * A rule that drops two commit responses. It delays the outcome check of the first commit until
+   * just before the outcome check of the second.
+   */
+  private record DelayedOutcomeCheck(PostgreSqlFaultProxy proxy, AtomicInteger step)
       implements PostgreSqlFaultProxy.Rule {
     private static final Predicate<PostgreSqlFaultProxy.Message> WRITES =
         PostgreSqlFaultProxy.statement("BEGIN ISOLATION LEVEL READ COMMITTED");
 
-    LateQuestion(PostgreSqlFaultProxy wire) {
-      this(wire, new AtomicInteger());
+    DelayedOutcomeCheck(PostgreSqlFaultProxy proxy) {
+      this(proxy, new AtomicInteger());
     }
 
-    void loseTheNextAnswer() {
+    void dropNextResponse() {
       assertThat(step.getAndSet(2)).as("steps before").isEqualTo(-1);
     }
 
     @Override
-    public Fate fate(PostgreSqlFaultProxy.Message message) {
+    public Action action(PostgreSqlFaultProxy.Message message) {
       if (PostgreSqlFaultProxy.COMMITTED.test(message)
           && (step.compareAndSet(0, 1) || step.compareAndSet(2, 3))) {
-        return Fate.CUT;
+        return Action.CUT;
       }
       if (WRITES.test(message) && step.compareAndSet(1, -1)) {
-        return Fate.KEEP;
+        return Action.DELAY;
       }
       if (WRITES.test(message) && step.compareAndSet(3, 4)) {
         deliver();
       }
-      return Fate.PASS;
+      return Action.PASS;
     }
 
     private void deliver() {
       try {
-        wire.deliver();
+        proxy.deliver();
       } catch (InterruptedException e) {
         throw new IllegalStateException(e);
       }

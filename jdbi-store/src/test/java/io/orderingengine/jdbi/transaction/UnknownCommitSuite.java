@@ -16,27 +16,35 @@ import javax.sql.DataSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Commits that end in an error, whether they took effect or not, on one kind of database. */
+/**
+ * Tests commits that end in an error and may or may not have taken effect. Each subclass runs these
+ * tests on one database.
+ */
 abstract class UnknownCommitSuite {
   final DataSource database;
   private final AtomicReference<Fault> next = new AtomicReference<>();
   private final AtomicInteger commits = new AtomicInteger();
 
-  private final int cancelled;
+  private final int cancelledErrorCode;
 
   enum Fault {
-    MADE,
-    /** MariaDB was seen to report a timeout of statements, and a KILL, after it had committed. */
-    MADE_AND_CANCELLED,
-    NOT_MADE
+    COMMITTED,
+    /**
+     * The commit takes effect, but is reported as cancelled. MariaDB can report a statement timeout
+     * or a KILL after it has committed.
+     */
+    COMMITTED_AND_CANCELLED,
+    NOT_COMMITTED
   }
 
   /**
-   * @param cancelled the database's code for a statement that was cancelled
+   * Creates the tables.
+   *
+   * @param cancelledErrorCode the database's error code for a cancelled statement
    */
-  UnknownCommitSuite(DataSource database, int cancelled) {
+  UnknownCommitSuite(DataSource database, int cancelledErrorCode) {
     this.database = database;
-    this.cancelled = cancelled;
+    this.cancelledErrorCode = cancelledErrorCode;
     Schema.in(database).createIfMissing();
   }
 
@@ -46,9 +54,9 @@ abstract class UnknownCommitSuite {
     }
     commits.incrementAndGet();
     Fault fault = next.getAndSet(null);
-    Object result = fault == Fault.NOT_MADE ? null : proceed.call();
-    if (fault == Fault.MADE_AND_CANCELLED) {
-      throw new SQLException("the statement was cancelled", "70100", cancelled);
+    Object result = fault == Fault.NOT_COMMITTED ? null : proceed.call();
+    if (fault == Fault.COMMITTED_AND_CANCELLED) {
+      throw new SQLException("the statement was cancelled", "70100", cancelledErrorCode);
     }
     if (fault != null) {
       throw new SQLException("the answer is lost", "08006");
@@ -56,22 +64,28 @@ abstract class UnknownCommitSuite {
     return result;
   }
 
-  /** One more commit checks whether the first took effect, and prevents it from doing so later. */
+  /**
+   * Asserts that a checkout sells exactly one mug despite the fault. The expected count includes
+   * one additional commit, which checks whether the failed commit took effect and prevents it from
+   * taking effect later.
+   */
   void assertSoldOne(DataSource dataSource, Fault fault) {
     OrderingStore store = JdbiStore.of(dataSource).build();
     try (var shop = new MugShopFixture(store, Duration.ofSeconds(10));
-        OrderingStore books = JdbiStore.of(database).build()) {
+        OrderingStore verificationStore = JdbiStore.of(database).build()) {
       int before = commits.get();
       next.set(fault);
       shop.assertSells();
-      shop.assertSold(books, 1);
-      assertThat(commits.get() - before).as("commits").isEqualTo(fault == Fault.NOT_MADE ? 3 : 2);
+      shop.assertSold(verificationStore, 1);
+      assertThat(commits.get() - before)
+          .as("commits")
+          .isEqualTo(fault == Fault.NOT_COMMITTED ? 3 : 2);
     }
   }
 
   @ParameterizedTest
   @EnumSource(Fault.class)
-  void onFreshConnections(Fault fault) {
+  void orderIsStoredOnceDespiteCommitError(Fault fault) {
     assertSoldOne(JdbcProxy.statements(database, this::execute), fault);
   }
 }

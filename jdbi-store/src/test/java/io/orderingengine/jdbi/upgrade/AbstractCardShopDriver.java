@@ -22,7 +22,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import javax.sql.DataSource;
 
-/** The calls of a {@link CardShopDriver} that do not depend on its payment API. */
+/** Implements the methods of {@link CardShopDriver} that are the same for both payment APIs. */
 abstract class AbstractCardShopDriver implements CardShopDriver {
   final OrderingEngine engine;
   private final OrderingStore store;
@@ -85,7 +85,7 @@ abstract class AbstractCardShopDriver implements CardShopDriver {
   }
 
   @Override
-  public void takeBack(long order, long option) {
+  public void refundUnit(long order, long option) {
     var unit = ReturnedItem.toStock(ProductOptionId.of(option), 1);
     engine.orders().refundItems(OrderId.of(order), List.of(unit)).orElseThrow();
   }

@@ -4,22 +4,22 @@ import java.util.List;
 import javax.sql.DataSource;
 
 /**
- * A process that sells mugs by card. No type of the engine occurs here, so that a test can drive
- * processes of several versions at once: see {@link ReleasedJarsClassLoader#start}.
+ * Drives a shop that sells mugs paid by card. The interface uses no engine types, so that a test
+ * can drive several engine versions in one JVM. See {@link ReleasedJarsClassLoader#start}.
  */
 public interface CardShopDriver extends AutoCloseable {
   long PRICE = 1_000;
 
-  /** Imports an old shop's tables. */
+  /** Imports the tables of an existing shop. */
   void importFrom(DataSource oldShop);
 
-  /** Places an order of one mug, and returns its id. */
+  /** Places an order for one mug, and returns the order's id. */
   long place();
 
-  /** Sells one mug from the balance. */
+  /** Buys one mug, paid from the user's balance. */
   void checkout();
 
-  /** Confirms a payment, as a shop does that tracks no refunds. */
+  /** Records a payment with {@code confirmPayment}, like a shop that does not track refunds. */
   void confirm(FakeCardProvider.Webhook payment);
 
   void report(FakeCardProvider.Webhook webhook);
@@ -31,7 +31,7 @@ public interface CardShopDriver extends AutoCloseable {
   void ship(long order);
 
   /** Refunds one unit of an order, and restocks it. */
-  void takeBack(long order, long option);
+  void refundUnit(long order, long option);
 
   void adjustStock(long option, long units);
 
@@ -40,17 +40,20 @@ public interface CardShopDriver extends AutoCloseable {
   /** Runs the refund job once. */
   void sendRefunds(FakeCardProvider provider);
 
-  /** Returns whether an order's first open refund could be claimed for five minutes. */
+  /**
+   * Tries to claim an order's next pending refund for five minutes, and returns whether it
+   * succeeded.
+   */
   boolean claim(long order);
 
   long toPay(long order);
 
-  /** Returns the sum of an order's open refunds. */
-  long owed(long order);
+  /** Returns the sum of an order's pending refunds. */
+  long pendingRefundAmount(long order);
 
   void expireOrders();
 
-  /** Delivers the waiting events to a handler that ignores them. */
+  /** Delivers the pending events to a handler that ignores them. */
   void deliverEvents();
 
   List<String> reasons(long order);

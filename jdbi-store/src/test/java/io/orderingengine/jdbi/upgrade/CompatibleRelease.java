@@ -1,11 +1,16 @@
 package io.orderingengine.jdbi.upgrade;
 
-/** A release whose processes can run beside this version, with the program that it documented. */
+/**
+ * An earlier release that can run alongside this version in a rolling upgrade, with a driver for
+ * the payment API that the release documented.
+ */
 enum CompatibleRelease {
   VERSION_5("435f855", 5, RepaymentsApiShopDriver.class),
   VERSION_6("2702c31a", 6, PaymentsApiShopDriver.class);
 
-  /** The folder of its jars: see {@link ReleasedJarsClassLoader}. */
+  /**
+   * The release's commit, which names the folder of its jars. See {@link ReleasedJarsClassLoader}.
+   */
   final String commit;
 
   final int schemaVersion;

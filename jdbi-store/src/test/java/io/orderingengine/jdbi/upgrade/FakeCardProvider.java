@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A payment provider with its own books. It makes every refund that it is asked for, so that one
- * too many shows. Processes of all versions share this class. Used by one thread.
+ * A fake payment provider that keeps its own record of all payment events. It executes every refund
+ * request with a new idempotency key, even beyond the paid amount, so that tests detect a duplicate
+ * refund. Shops of all versions share this class. Not thread-safe.
  */
 public final class FakeCardProvider {
   /** The kinds of webhooks. */
@@ -19,14 +20,14 @@ public final class FakeCardProvider {
     REINSTATED
   }
 
-  /** An entry of the books. */
+  /** A payment event in the provider's records, as a webhook would deliver it. */
   public record Webhook(Type type, long order, String id, long amount) {
     public String payment() {
       return paymentOf(order);
     }
   }
 
-  private final List<Webhook> books = new ArrayList<>();
+  private final List<Webhook> events = new ArrayList<>();
   private final Map<String, String> refundsByKey = new HashMap<>();
   private final List<Webhook> sent = new ArrayList<>();
   private Runnable beforeRefund = () -> {};
@@ -36,34 +37,36 @@ public final class FakeCardProvider {
     return "card-" + order;
   }
 
-  private Webhook book(Type type, long order, String id, long amount) {
+  private Webhook addEvent(Type type, long order, String id, long amount) {
     var webhook = new Webhook(type, order, id, amount);
-    books.add(webhook);
+    events.add(webhook);
     return webhook;
   }
 
   Webhook charge(long order, long amount) {
-    return book(Type.RECEIVED, order, paymentOf(order), amount);
+    return addEvent(Type.RECEIVED, order, paymentOf(order), amount);
   }
 
-  /** Makes a refund that no job has asked for. */
+  /**
+   * Records a refund that the shop has not requested, like one made in the provider's dashboard.
+   */
   Webhook refundManually(long order, long amount) {
-    return book(Type.REFUNDED, order, "re-" + books.size(), amount);
+    return addEvent(Type.REFUNDED, order, "re-" + events.size(), amount);
   }
 
   Webhook fail(Webhook refund) {
-    return book(Type.REFUND_FAILED, refund.order(), refund.id(), refund.amount());
+    return addEvent(Type.REFUND_FAILED, refund.order(), refund.id(), refund.amount());
   }
 
   Webhook chargeBack(long order, long amount) {
-    return book(Type.REVERSED, order, "dp-" + books.size(), amount);
+    return addEvent(Type.REVERSED, order, "dp-" + events.size(), amount);
   }
 
   Webhook reinstate(Webhook chargeback, long amount) {
-    return book(Type.REINSTATED, chargeback.order(), chargeback.id(), amount);
+    return addEvent(Type.REINSTATED, chargeback.order(), chargeback.id(), amount);
   }
 
-  /** Makes a refund unless its key is known, and returns its id. */
+  /** Executes a refund unless the idempotency key was already used, and returns the refund's id. */
   public String refund(long order, long amount, String key) {
     Runnable interruption = beforeRefund;
     beforeRefund = () -> {};
@@ -80,12 +83,14 @@ public final class FakeCardProvider {
     return refundsByKey.get(key);
   }
 
-  /** Returns the books of a payment, oldest first. */
+  /** Returns all events of a payment, oldest first. */
   public List<Webhook> list(String payment) {
-    return books.stream().filter(each -> each.payment().equals(payment)).toList();
+    return events.stream().filter(each -> each.payment().equals(payment)).toList();
   }
 
-  /** Runs an action while the next request is on its way. */
+  /**
+   * Runs an action at the start of the next {@link #refund} call, while that request is in flight.
+   */
   void duringNextRefund(Runnable action) {
     beforeRefund = action;
   }
@@ -98,12 +103,12 @@ public final class FakeCardProvider {
     refundsByKey.clear();
   }
 
-  /** Returns the refunds that jobs have made for an order. */
+  /** Returns the refunds of an order that were requested through {@link #refund}. */
   List<Webhook> sent(long order) {
     return sent.stream().filter(each -> each.order() == order).toList();
   }
 
-  /** Returns the money of an order that the shop has. */
+  /** Returns the net amount that the shop has received for an order. */
   long held(long order) {
     long sum = 0;
     for (Webhook each : list(paymentOf(order))) {
@@ -113,7 +118,7 @@ public final class FakeCardProvider {
     return sum;
   }
 
-  /** Returns the money of an order that chargebacks have taken, and that was not reinstated. */
+  /** Returns the sum of an order's chargebacks minus their reinstatements. */
   long reversed(long order) {
     return sum(order, Type.REVERSED) - sum(order, Type.REINSTATED);
   }
@@ -125,7 +130,7 @@ public final class FakeCardProvider {
         .sum();
   }
 
-  /** Thrown after a refund was made. */
+  /** Simulates a lost response. Thrown after the refund was executed. */
   public static final class LostResponse extends RuntimeException {
     private static final long serialVersionUID = 1;
   }

@@ -30,7 +30,9 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 
-/** The audit reads the ledgers of many orders together, also those of an earlier version. */
+/**
+ * Tests that the audit reads payment ledgers in batches, and accepts ledgers that version 6 wrote.
+ */
 class LedgerAuditTest {
   private static final List<String> LEDGER_TABLES =
       List.of("ordering_repayment", "ordering_outside_payment");
@@ -67,7 +69,7 @@ class LedgerAuditTest {
   }
 
   @Test
-  void ledgersOfVersionSixAreCleanBeforeAndAfterTheirNextChange() throws Exception {
+  void version6LedgersPassAuditBeforeAndAfterRefund() throws Exception {
     List<String> orders =
         ReleasedJarsClassLoader.run(
             CompatibleRelease.VERSION_6.commit, OutdatedLedgers.class, database, () -> {});
@@ -88,7 +90,10 @@ class LedgerAuditTest {
     }
   }
 
-  /** Writes the ledgers that version 6 stores differently, and returns their orders. */
+  /**
+   * Writes the ledgers that version 6 stores differently from this version, and returns the ids of
+   * their orders.
+   */
   public static final class OutdatedLedgers
       implements BiFunction<DataSource, Runnable, List<String>> {
     @Override

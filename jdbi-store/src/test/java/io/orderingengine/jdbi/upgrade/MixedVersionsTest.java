@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Seeded histories of an order during a rolling upgrade: each call goes to a process of an earlier
- * release or of this version, at random. {@code -Dmixed.orders} sets their number.
+ * Runs seeded random histories of an order during a rolling upgrade. Each call goes at random to an
+ * earlier release or to this version. {@code -Dmixed.orders} sets the number of histories.
  */
 @Tag("everything")
 class MixedVersionsTest {
@@ -29,7 +29,7 @@ class MixedVersionsTest {
 
   @ParameterizedTest
   @EnumSource
-  void amountsMatchTheProvidersBooks(CompatibleRelease release) throws Exception {
+  void amountsMatchProviderRecords(CompatibleRelease release) throws Exception {
     DataSource database = DatabaseKind.H2.newDatabase();
     try (var classes = new ReleasedJarsClassLoader(release.commit);
         CardShopDriver older = classes.start(release.program, database, clock, true);
@@ -57,24 +57,24 @@ class MixedVersionsTest {
       this.newer = newer;
       random = new Random(seed);
       calls.add("seed " + seed);
-      order = either("place").place();
+      order = randomShop("place").place();
     }
 
-    private CardShopDriver either(String call) {
+    private CardShopDriver randomShop(String call) {
       boolean isOlder = random.nextBoolean();
       calls.add((isOlder ? "older " : "newer ") + call);
       return isOlder ? older : newer;
     }
 
     private void report(Webhook webhook) {
-      either(webhook.type() + " " + webhook.id() + " " + webhook.amount()).report(webhook);
+      randomShop(webhook.type() + " " + webhook.id() + " " + webhook.amount()).report(webhook);
     }
 
     void run() {
       report(provider.charge(order, PRICE));
       for (int i = 0; i < STEPS; i++) {
         step();
-        // A refund that version 5 has recorded has no type, so it counts as a reversal.
+        // Version 5 records refunds without a type, so this version counts them as reversals.
         long shortfall = older.toPay(order);
         assertThat(newer.toPay(order))
             .as("due after %s", calls)
@@ -88,13 +88,13 @@ class MixedVersionsTest {
       assertThat(List.of(older.toPay(order), newer.toPay(order)))
           .as("due after %s", calls)
           .containsExactly(shortfall, Math.min(shortfall, provider.reversed(order)));
-      assertThat(newer.owed(order)).as("owed after %s", calls).isZero();
+      assertThat(newer.pendingRefundAmount(order)).as("owed after %s", calls).isZero();
     }
 
     private void step() {
       switch (random.nextInt(10)) {
         case 0, 1, 2 -> refund(100 * (1 + random.nextInt(3)));
-        case 3, 4 -> runJob(either("job"));
+        case 3, 4 -> runJob(randomShop("job"));
         case 5 -> repeatWebhook();
         case 6 -> failRefund();
         case 7 -> dispute();
@@ -105,12 +105,15 @@ class MixedVersionsTest {
 
     private void refund(long amount) {
       if (amount < entitled) {
-        either("refund " + amount).refund(order, amount);
+        randomShop("refund " + amount).refund(order, amount);
         entitled -= amount;
       }
     }
 
-    /** Earlier refunds are reported first: version 5 cannot match one that was partly used up. */
+    /**
+     * Refunds in the provider's dashboard. Delivers the webhooks of earlier refunds first, because
+     * version 5 cannot match a webhook to a refund that is already partly matched.
+     */
     private void refundManually() {
       provider.sent(order).forEach(this::report);
       report(provider.refundManually(order, 7));
@@ -118,7 +121,7 @@ class MixedVersionsTest {
 
     private void cancel() {
       if (entitled > 0) {
-        either("cancel").cancel(order);
+        randomShop("cancel").cancel(order);
         entitled = 0;
       }
     }
@@ -144,7 +147,11 @@ class MixedVersionsTest {
       }
     }
 
-    /** Version 5 knows no partial reinstatements, and matches by amount. So no refund has 455. */
+    /**
+     * Opens a chargeback, or reinstates the open one. Version 5 matches events by amount, so the
+     * chargeback is for 455, an amount that no refund has. Partial reinstatements go only to this
+     * version, because version 5 does not support them.
+     */
     private void dispute() {
       if (chargeback == null) {
         chargeback = provider.chargeBack(order, 455);

@@ -27,8 +27,9 @@ import java.util.function.BiFunction;
 import javax.sql.DataSource;
 
 /**
- * A process of an earlier version that is not stopped before an upgrade. It calls only what that
- * version offers, and returns the commands that did not fail after the upgrade.
+ * A process of an earlier release that keeps running during an upgrade for which it should be
+ * stopped. It uses only that release's API, and returns the names of the commands that still
+ * succeeded after the upgrade.
  */
 public final class OutdatedProcess implements BiFunction<DataSource, Runnable, List<String>> {
   @Override
@@ -42,21 +43,21 @@ public final class OutdatedProcess implements BiFunction<DataSource, Runnable, L
             .build()) {
       Map<String, Runnable> commands = commands(engine);
       upgrade.run();
-      List<String> done = new ArrayList<>();
+      List<String> succeeded = new ArrayList<>();
       commands.forEach(
           (name, command) -> {
             try {
               command.run();
-              done.add(name);
+              succeeded.add(name);
             } catch (StoreException stopped) {
-              // as it should be
+              // Expected: the upgrade blocks this release's commits.
             }
           });
-      return done;
+      return succeeded;
     }
   }
 
-  /** Opens a shop, and returns commands that would all be accepted. */
+  /** Sets up a shop, and returns commands that would all be accepted without the upgrade. */
   @SuppressWarnings("deprecation")
   private static Map<String, Runnable> commands(OrderingEngine engine) {
     NewUser newUser = NewUser.named("Ada").openingBalance(Money.of(10_000));
@@ -95,8 +96,8 @@ public final class OutdatedProcess implements BiFunction<DataSource, Runnable, L
     return commands;
   }
 
-  private static void require(long done) {
-    if (done == 0) {
+  private static void require(long succeeded) {
+    if (succeeded == 0) {
       throw new StoreException("nothing was done");
     }
   }

@@ -13,12 +13,12 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Whoever forgets to stop a process of the version before an upgrade that needs it: what that
- * process still sends fails, and changes nothing.
+ * Tests a process of an earlier release that was not stopped before an incompatible upgrade. All of
+ * its commands must fail without changing any data.
  */
 @Tag("everything")
 class OutdatedProcessTest {
-  private static final String BEFORE = "bcbd83e";
+  private static final String OLD_RELEASE = "bcbd83e";
 
   @OnEachDatabase({
     DatabaseKind.H2,
@@ -26,23 +26,23 @@ class OutdatedProcessTest {
     DatabaseKind.MARIADB,
     DatabaseKind.MYSQL
   })
-  void changesNothingAfterTheUpgrade(DatabaseKind kind) throws Exception {
+  void commandsFailAndChangeNothingAfterUpgrade(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
     List<String> upgraded = new ArrayList<>();
-    List<String> done =
+    List<String> succeeded =
         ReleasedJarsClassLoader.run(
-            BEFORE,
+            OLD_RELEASE,
             OutdatedProcess.class,
             database,
             () -> {
               Schema.in(database).createIfMissing();
               upgraded.addAll(rows(database));
             });
-    assertThat(done).as("commands that did not fail").isEmpty();
+    assertThat(succeeded).as("commands that did not fail").isEmpty();
     assertThat(rows(database)).isEqualTo(upgraded).hasSizeGreaterThan(30);
   }
 
-  /** All rows but those that reserve ids. */
+  /** Returns all rows as INSERT statements, except the rows that reserve id blocks. */
   private static List<String> rows(DataSource database) {
     try {
       return SqlDump.of(database)

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 
-/** A shop that uses the payment ledger. */
+/** Drives a shop through the current {@code Payments} API. */
 public final class PaymentsApiShopDriver extends AbstractCardShopDriver {
   public PaymentsApiShopDriver(DataSource database, Clock clock, boolean repayments) {
     super(database, clock, repayments);
@@ -47,7 +47,7 @@ public final class PaymentsApiShopDriver extends AbstractCardShopDriver {
   }
 
   @Override
-  public long owed(long order) {
+  public long pendingRefundAmount(long order) {
     return engine.payments().pendingRefunds(OrderId.of(order)).stream()
         .mapToLong(each -> each.amount().amount())
         .sum();

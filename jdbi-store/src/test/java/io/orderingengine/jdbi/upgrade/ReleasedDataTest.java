@@ -45,16 +45,19 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 
 /**
- * The shops that earlier versions have stored open in this one, whole, and sell on. Each dump was
- * written by the version that its folder names, with {@code -Ddata.store=VERSION}; it never
- * changes.
+ * Tests that this version opens the data of each earlier release without loss, and can continue
+ * selling. Each dump was written with {@code -Ddata.store=VERSION} by the release that its folder
+ * names, and never changes.
  */
 @Tag("everything")
 class ReleasedDataTest {
   private static final Path RELEASED = Path.of("src", "test", "resources", "released");
 
-  /** What a process before version 5 of the tables leaves. */
-  private static final String KILLED_IN_ANOTHER_TRY =
+  /**
+   * Simulates the row that a process before schema version 5 leaves if it is killed while it
+   * retries an event delivery.
+   */
+  private static final String KILLED_DURING_RETRY =
       "UPDATE ordering_event_delay SET reason = CONCAT('trying again after: ', reason)"
           + " WHERE event_id = (SELECT MIN(id) FROM ordering_event)";
 
@@ -78,28 +81,28 @@ class ReleasedDataTest {
     DatabaseKind.MARIADB,
     DatabaseKind.MYSQL
   })
-  void shopsOpenAndSellOn(DatabaseKind kind) throws IOException, SQLException {
+  void dataOfEachReleaseMigratesAndStaysUsable(DatabaseKind kind) throws IOException, SQLException {
     String toStore = System.getProperty("data.store");
     if (toStore != null) {
       store(dump(RELEASED.resolve(toStore), kind), kind.newDatabase());
     }
     try (Stream<Path> versions = Files.list(RELEASED)) {
       for (Path version : versions.toList()) {
-        assertOpensAndSellsOn(kind.newDatabase(), Files.readString(dump(version, kind)));
+        assertMigratesAndSells(kind.newDatabase(), Files.readString(dump(version, kind)));
       }
     }
   }
 
-  private static void assertOpensAndSellsOn(DataSource database, String dump) {
+  private static void assertMigratesAndSells(DataSource database, String dump) {
     SqlDump.load(database, dump);
     if (SchemaTestSupport.versions(database).size() < 5) {
-      TestSql.execute(database, KILLED_IN_ANOTHER_TRY);
+      TestSql.execute(database, KILLED_DURING_RETRY);
     }
     Schema.in(database).migrate();
     Schema.in(database).validate();
 
     assertThat(SampleShopData.run(database))
-        .as("what the keys of then return")
+        .as("orders replayed from stored idempotency keys")
         .extracting(Order::status, order -> order.payment().status(), Order::paymentAmount)
         .containsExactly(
             tuple(OrderStatus.PAID, PaymentStatus.PARTLY_REFUNDED, Money.of(3_767)),
@@ -108,12 +111,12 @@ class ReleasedDataTest {
             tuple(OrderStatus.PLACED, PaymentStatus.PENDING, Money.of(2_000)),
             tuple(OrderStatus.PLACED, PaymentStatus.PENDING, Money.of(1_050)),
             tuple(OrderStatus.PAID, PaymentStatus.PARTLY_REFUNDED, Money.of(1_030)));
-    assertAllIsThere(database);
+    assertNoRowsAreLost(database);
     assertReportsAddUp(database);
-    goOn(database);
+    assertShopKeepsSelling(database);
   }
 
-  private static void assertAllIsThere(DataSource database) {
+  private static void assertNoRowsAreLost(DataSource database) {
     try (OrderingStore rows = JdbiStore.of(database).build()) {
       assertThat(rows.queries().chunk(Table.ORDERS, 0, 10)).as("orders").hasSize(ORDERS);
       assertThat(rows.queries().chunk(Table.EVENT_DELAYS, 0, 10))
@@ -145,7 +148,7 @@ class ReleasedDataTest {
     }
   }
 
-  private static void goOn(DataSource database) {
+  private static void assertShopKeepsSelling(DataSource database) {
     var clock = SettableClock.at(SampleShopData.OPENED.plus(Duration.ofHours(1)));
     try (OrderingEngine engine = SampleShopData.engine(database, clock)) {
       User kim = engine.users().findByExternalId("kim").orElseThrow();

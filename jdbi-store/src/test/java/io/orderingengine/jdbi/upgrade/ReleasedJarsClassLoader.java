@@ -13,11 +13,18 @@ import java.util.List;
 import java.util.function.BiFunction;
 import javax.sql.DataSource;
 
-/** The engine's classes from the jars of an earlier version, and all others as usual. */
+/**
+ * A class loader that runs test code against the jars of an earlier release. It reloads this
+ * project's classes from those jars and from the test classes, and delegates all other classes to
+ * its parent.
+ */
 final class ReleasedJarsClassLoader extends URLClassLoader {
   private static final Path JARS = Path.of("src", "test", "resources", "released-jars");
 
-  /** The types through which a test talks to a process, with their nested types. */
+  /**
+   * Name prefixes of the types that the parent loads, so that the test and the earlier release can
+   * share them. The prefixes also match nested types.
+   */
   private static final List<String> SHARED =
       List.of(
           CardShopDriver.class.getName(),
@@ -30,7 +37,7 @@ final class ReleasedJarsClassLoader extends URLClassLoader {
         new URL[] {
           JARS.resolve(version).resolve("core.jar").toUri().toURL(),
           JARS.resolve(version).resolve("jdbi-store.jar").toUri().toURL(),
-          JARS.resolve(version).resolve("shop-import.jar").toUri().toURL(), // if it has one
+          JARS.resolve(version).resolve("shop-import.jar").toUri().toURL(), // may be absent
           ReleasedJarsClassLoader.class.getProtectionDomain().getCodeSource().getLocation(),
           Shop.class.getProtectionDomain().getCodeSource().getLocation()
         },
@@ -38,11 +45,11 @@ final class ReleasedJarsClassLoader extends URLClassLoader {
   }
 
   /**
-   * Runs a program as a process of the version would, and returns what it tells.
+   * Runs a program against the given release, and returns the program's result.
    *
    * @param upgrade upgrades the tables when the program calls it
    */
-  @SuppressWarnings("unchecked") // it is the same program, of other classes
+  @SuppressWarnings("unchecked") // the same class, from another class loader
   static List<String> run(
       String version,
       Class<? extends BiFunction<DataSource, Runnable, List<String>>> program,
@@ -58,13 +65,13 @@ final class ReleasedJarsClassLoader extends URLClassLoader {
     }
   }
 
-  /** Starts a {@link RepaymentsApiShopDriver} of this version. */
+  /** Starts a {@link RepaymentsApiShopDriver} on this loader's release. */
   CardShopDriver start(DataSource database, Clock clock, boolean repayments)
       throws ReflectiveOperationException {
     return start(RepaymentsApiShopDriver.class, database, clock, repayments);
   }
 
-  /** Starts a shop of this version. */
+  /** Starts the given shop driver on this loader's release. */
   CardShopDriver start(
       Class<? extends CardShopDriver> program, DataSource database, Clock clock, boolean repayments)
       throws ReflectiveOperationException {

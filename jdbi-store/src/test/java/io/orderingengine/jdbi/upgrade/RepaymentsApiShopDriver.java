@@ -10,7 +10,10 @@ import java.time.Clock;
 import java.util.Optional;
 import javax.sql.DataSource;
 
-/** A shop with the webhooks and the refund job that version 5 of the tables has documented. */
+/**
+ * Drives a shop through the deprecated {@code Repayments} API, with the webhook handler and refund
+ * job that were documented for schema version 5.
+ */
 public final class RepaymentsApiShopDriver extends AbstractCardShopDriver {
   public RepaymentsApiShopDriver(DataSource database, Clock clock, boolean repayments) {
     super(database, clock, repayments);
@@ -48,12 +51,12 @@ public final class RepaymentsApiShopDriver extends AbstractCardShopDriver {
         repayments.done(due.id()).orElseThrow();
       }
     } catch (FakeCardProvider.LostResponse stillDue) {
-      // the next run tries again
+      // The refund stays pending, so the next run retries it.
     }
   }
 
   @Override
-  public long owed(long order) {
+  public long pendingRefundAmount(long order) {
     return engine.repayments().of(OrderId.of(order)).stream()
         .filter(each -> each.doneAt() == null)
         .mapToLong(each -> each.amount().amount())

@@ -27,8 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Random days of a shop that begins with version 6 and is upgraded match independent books. {@code
- * -Dbooks.seeds=N} runs more of them, and {@code -Dbooks.from=SEED} sets the first seed.
+ * Runs random calls on a shop that starts on version 6 and is then upgraded, and compares its
+ * reports with an independent reference model. {@code -Dbooks.seeds=N} sets the number of runs, and
+ * {@code -Dbooks.from=SEED} sets the first seed.
  */
 @Tag("everything")
 class ReportsAfterUpgradeTest {
@@ -36,7 +37,7 @@ class ReportsAfterUpgradeTest {
 
   @ParameterizedTest
   @EnumSource(names = {"LEDGER", "REPAYMENTS", "UNTRACKED"})
-  void reportsMatchTheBooksAfterAnUpgrade(Api api) throws Exception {
+  void reportsMatchReferenceModelAfterUpgrade(Api api) throws Exception {
     try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_6.commit)) {
       long from = Long.getLong("books.from", 1);
       for (long seed = from; seed < from + Long.getLong("books.seeds", 1); seed++) {
@@ -46,7 +47,7 @@ class ReportsAfterUpgradeTest {
   }
 
   @Test
-  void cancellationAfterAFullRefundHasItsOwnTime() throws Exception {
+  void cancellationAfterFullRefundKeepsItsTimestamp() throws Exception {
     var clock = SettableClock.at(SampleShopData.OPENED);
     DataSource database = H2Databases.inMemory();
     long order;
@@ -79,7 +80,7 @@ class ReportsAfterUpgradeTest {
         }
       }
       life.upgrade();
-      liveOn(life, database, seed);
+      continueAfterUpgrade(life, database, seed);
     } catch (AssertionError | RuntimeException failure) {
       throw new AssertionError(
           "-Dbooks.from=%s: %s\n%s".formatted(seed, failure.getMessage(), life.calls()), failure);
@@ -102,7 +103,7 @@ class ReportsAfterUpgradeTest {
             .newInstance(database, clock, sharesRefunds, api);
   }
 
-  private static void liveOn(ShopLife life, DataSource database, long seed) {
+  private static void continueAfterUpgrade(ShopLife life, DataSource database, long seed) {
     OrderingEngineBuilder builder = Version6ShopDriver.engine(database, life.clock());
     try (OrderingEngine engine =
         builder.sharedRefunds(life.sharesRefunds()).repayments(true).build()) {

@@ -44,8 +44,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
 /**
- * A process of an earlier release, from its jars, shares a shop with a process of this version. The
- * provider's own books show whether the money is right.
+ * Tests rolling upgrades: an earlier release, loaded from its jars, shares a database with this
+ * version. The fake provider's records show whether all amounts are correct.
  */
 @Tag("everything")
 class RollingUpgradeTest {
@@ -55,7 +55,9 @@ class RollingUpgradeTest {
   private final FakeCardProvider provider = new FakeCardProvider();
   private final List<CardShopDriver> running = new ArrayList<>();
 
-  /** Keeps its connections, and so their prepared statements, across the upgrade. */
+  /**
+   * A pool that keeps its connections, and therefore their prepared statements, across the upgrade.
+   */
   private final HikariDataSource database = new HikariDataSource();
 
   private ReleasedJarsClassLoader previous;
@@ -77,7 +79,7 @@ class RollingUpgradeTest {
     previous = new ReleasedJarsClassLoader(release.commit);
     older = started(previous.start(release.program, database, clock, true));
     assertThat(SchemaTestSupport.versions(database))
-        .isEqualTo(SchemaTestSupport.upTo(release.schemaVersion));
+        .isEqualTo(SchemaTestSupport.versionsUpTo(release.schemaVersion));
   }
 
   private CardShopDriver started(CardShopDriver shop) {
@@ -86,9 +88,9 @@ class RollingUpgradeTest {
   }
 
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
-  void olderProcessSellsDuringTheUpgradeAndAfterItsRestart(DatabaseKind kind) throws Exception {
+  void olderProcessSellsDuringUpgradeAndAfterRestart(DatabaseKind kind) throws Exception {
     startOlder(PREVIOUS, kind);
-    for (int i = 0; i < 6; i++) { // PostgreSQL's driver prepares a statement at its fifth use
+    for (int i = 0; i < 6; i++) { // pgjdbc prepares a statement on its fifth use
       sellAndRefund(older);
     }
     long owedBefore = paidOrder(older);
@@ -99,7 +101,7 @@ class RollingUpgradeTest {
     } while (!upgrade.isDone());
     upgrade.join();
     assertThat(SchemaTestSupport.versions(database))
-        .isEqualTo(SchemaTestSupport.upTo(SchemaTestSupport.NEWEST));
+        .isEqualTo(SchemaTestSupport.versionsUpTo(SchemaTestSupport.NEWEST));
 
     CardShopDriver withDefaults = started(new PaymentsApiShopDriver(database, clock, false));
     newer = started(new PaymentsApiShopDriver(database, clock, true));
@@ -121,9 +123,12 @@ class RollingUpgradeTest {
     assertThat(provider.held(order)).isEqualTo(PRICE - 300);
   }
 
-  /** The cases share one database, because creating it takes longer than all of them. */
+  /**
+   * Runs all cases in one database, because creating a database takes longer than all cases
+   * together.
+   */
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
-  void eachVersionUnderstandsTheOthersRefunds(DatabaseKind kind) throws Exception {
+  void refundsWorkAcrossBothVersions(DatabaseKind kind) throws Exception {
     startOlder(PREVIOUS, kind);
     newer = started(new PaymentsApiShopDriver(database, clock, true));
     runCasesOfAnyRelease();
@@ -133,7 +138,7 @@ class RollingUpgradeTest {
   }
 
   @OnEachDatabase(POSTGRESQL)
-  void versionFiveStillUnderstandsTheRefunds(DatabaseKind kind) throws Exception {
+  void refundsWorkAlongsideVersion5(DatabaseKind kind) throws Exception {
     startOlder(CompatibleRelease.VERSION_5, kind);
     paidOrder(older);
     CardShopDriver withDefaults = started(new PaymentsApiShopDriver(database, clock, false));
@@ -206,7 +211,7 @@ class RollingUpgradeTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL})
-  void newerProcessUnderstandsOlderShipmentsButNotTheReverse(DatabaseKind kind) throws Exception {
+  void shipmentsAreBackwardButNotForwardCompatible(DatabaseKind kind) throws Exception {
     startOlder(PREVIOUS, kind);
     long shippedBefore = paidOrder(older);
     older.ship(shippedBefore);
@@ -219,7 +224,7 @@ class RollingUpgradeTest {
     olderIgnoresAPartialShipment(shop.engine);
   }
 
-  /** Returns a paid order of 4 units of a new option, which had 9. */
+  /** Returns a paid order for 4 units of a new option whose initial stock is 9. */
   private static Order orderOfFour(OrderingEngine engine) {
     NewProduct plates = NewProduct.named("Plate", Money.of(PRICE), 9);
     ProductOptionId plate = engine.catalog().add(plates).orElseThrow().onlyOption().id();
@@ -231,21 +236,21 @@ class RollingUpgradeTest {
   private void lateCountSeesOnlyTheShipmentsOfTheOlder(OrderingEngine engine) {
     Order order = orderOfFour(engine);
     ProductOptionId plate = order.items().get(0).optionId();
-    Instant first = aMomentBetweenCalls();
+    Instant first = instantBetweenCalls();
     older.ship(order.id().value());
     assertThat(engine.catalog().setStockOnHand(plate, 9, first).orElseThrow().onHand())
         .isEqualTo(5);
 
-    Instant second = aMomentBetweenCalls();
+    Instant second = instantBetweenCalls();
     older.adjustStock(plate.value(), -3);
-    older.takeBack(order.id().value(), plate.value());
+    older.refundUnit(order.id().value(), plate.value());
     assertThat(engine.catalog().stockLevel(plate).orElseThrow().onHand()).isEqualTo(3);
     assertThat(engine.catalog().setStockOnHand(plate, 5, second).orElseThrow().onHand())
         .as("the late count undoes the adjustment and the return")
         .isEqualTo(5);
   }
 
-  private Instant aMomentBetweenCalls() {
+  private Instant instantBetweenCalls() {
     clock.advance(Duration.ofMinutes(2));
     return clock.instant().minus(Duration.ofMinutes(1));
   }
@@ -373,7 +378,7 @@ class RollingUpgradeTest {
     }
   }
 
-  /** Version 5 counts any reinstatement as the whole chargeback. */
+  /** Version 5 treats any reinstatement as reinstating the whole chargeback. */
   private void newerCorrectsThePartialReinstatementOfTheOlder() {
     for (CardShopDriver first : List.of(older, newer)) {
       long order = paidOrder(first);
@@ -400,7 +405,7 @@ class RollingUpgradeTest {
     assertSettled(order, PRICE - 300, 300);
   }
 
-  /** Version 6 counts the reversal at once, and stores a negative amount with the order. */
+  /** Version 6 counts the reversal immediately, and stores a negative amount in the order. */
   private void reversalBeforeItsPaymentCountsOnce(CardShopDriver first, CardShopDriver second) {
     long order = first.place();
     Webhook payment = provider.charge(order, PRICE);
@@ -445,7 +450,7 @@ class RollingUpgradeTest {
       withDefaults.refund(order, 300);
     }
     assertAmounts(order, 0, 0);
-    provider.refundManually(order, 300); // the application's duty without tracking
+    provider.refundManually(order, 300); // without tracking, the application refunds
     assertSettled(order, PRICE - 300);
   }
 
@@ -455,23 +460,26 @@ class RollingUpgradeTest {
     return order;
   }
 
-  /** Runs a job after all leases, pauses and idempotency keys have expired. */
+  /** Runs the refund job after all leases, backoffs and idempotency keys have expired. */
   private void runJob(CardShopDriver shop) {
     clock.advance(Duration.ofMinutes(10));
     provider.forgetKeys();
     shop.sendRefunds(provider);
   }
 
-  private void assertAmounts(long order, long due, long owed) {
+  private void assertAmounts(long order, long due, long pendingRefundAmount) {
     assertThat(List.of(older.toPay(order), newer.toPay(order))).as("due").containsOnly(due);
-    assertThat(List.of(older.owed(order), newer.owed(order))).as("owed").containsOnly(owed);
+    assertThat(List.of(older.pendingRefundAmount(order), newer.pendingRefundAmount(order)))
+        .as("owed")
+        .containsOnly(pendingRefundAmount);
   }
 
   /**
-   * Lets both versions run their jobs and receive all webhooks again, and checks the books.
+   * Lets both versions run their refund jobs and receive all webhooks again, and then compares the
+   * order with the provider's records.
    *
-   * @param entitled the money that the shop may keep
-   * @param sent all refunds that the jobs must have made
+   * @param entitled the amount that the shop may keep
+   * @param sent the amounts of all refunds that the jobs must have sent
    */
   private void assertSettled(long order, long entitled, long... sent) {
     for (CardShopDriver shop : List.of(newer, older, newer, older)) {

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Refunds of 300 and 200 were sent before the engine tracked refunds, so an upgrade or an import
- * stores them as one sum. When the order is cancelled, the provider lists both, and the remaining
- * 500 must still be sent once.
+ * Tests orders with refunds of 300 and 200 that were sent before the engine tracked refunds. An
+ * upgrade or an import stores the two refunds as one sum, but the provider lists them separately.
+ * When such an order is cancelled, the remaining 500 must be refunded exactly once.
  */
 @Tag("everything")
 class UntrackedRefundsTest {
@@ -52,7 +52,7 @@ class UntrackedRefundsTest {
   private final FakeCardProvider provider = new FakeCardProvider();
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void restIsSentOnceAfterAnUpgradeFromVersion4(DatabaseKind kind) throws Exception {
+  void remainderIsRefundedOnceAfterUpgradeFromVersion4(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
     List<Long> orders;
     try (var classes = new ReleasedJarsClassLoader("bcbd83e");
@@ -64,26 +64,26 @@ class UntrackedRefundsTest {
         shop.refund(order, 200);
       }
     }
-    assertRestIsSentOnce(database, orders);
+    assertRemainderIsRefundedOnce(database, orders);
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void restIsSentOnceAfterAnImport(DatabaseKind kind) {
+  void remainderIsRefundedOnceAfterImport(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     try (CardShopDriver shop = new PaymentsApiShopDriver(database, clock, false)) {
       shop.importFrom(oldShop());
     }
-    assertRestIsSentOnce(database, List.of(1L, 2L));
+    assertRemainderIsRefundedOnce(database, List.of(1L, 2L));
   }
 
   @Test
-  void restIsSentOnceAfterAnImportIntoVersion5() throws Exception {
+  void remainderIsRefundedOnceAfterImportIntoVersion5() throws Exception {
     DataSource database = H2.newDatabase();
     try (var classes = new ReleasedJarsClassLoader("435f855");
         CardShopDriver shop = classes.start(database, clock, false)) {
       shop.importFrom(oldShop());
     }
-    assertRestIsSentOnce(database, List.of(1L, 2L));
+    assertRemainderIsRefundedOnce(database, List.of(1L, 2L));
   }
 
   private DataSource oldShop() {
@@ -101,19 +101,22 @@ class UntrackedRefundsTest {
     return payment;
   }
 
-  /** Uses {@code sendRefunds} for the first order, and the deprecated job for the second. */
-  private void assertRestIsSentOnce(DataSource database, List<Long> orders) {
+  /**
+   * Refunds the first order with {@code sendRefunds}, and the second with the deprecated refund
+   * job.
+   */
+  private void assertRemainderIsRefundedOnce(DataSource database, List<Long> orders) {
     try (CardShopDriver shop = new PaymentsApiShopDriver(database, clock, true)) {
-      assertRestIsSentOnce(shop, orders.get(0));
+      assertRemainderIsRefundedOnce(shop, orders.get(0));
     }
     try (CardShopDriver shop = new RepaymentsApiShopDriver(database, clock, true)) {
-      assertRestIsSentOnce(shop, orders.get(1));
+      assertRemainderIsRefundedOnce(shop, orders.get(1));
     }
   }
 
-  private void assertRestIsSentOnce(CardShopDriver shop, long order) {
+  private void assertRemainderIsRefundedOnce(CardShopDriver shop, long order) {
     shop.cancel(order);
-    assertThat(shop.owed(order)).isEqualTo(500);
+    assertThat(shop.pendingRefundAmount(order)).isEqualTo(500);
     for (int run = 0; run < 2; run++) {
       shop.sendRefunds(provider);
       assertThat(provider.sent(order)).extracting(Webhook::amount).containsExactly(500L);
@@ -121,7 +124,8 @@ class UntrackedRefundsTest {
       provider.forgetKeys();
       clock.advance(Duration.ofDays(1));
     }
-    assertThat(List.of(provider.held(order), shop.owed(order), shop.toPay(order))).containsOnly(0L);
+    assertThat(List.of(provider.held(order), shop.pendingRefundAmount(order), shop.toPay(order)))
+        .containsOnly(0L);
     assertThat(shop.drifts()).isEmpty();
   }
 }

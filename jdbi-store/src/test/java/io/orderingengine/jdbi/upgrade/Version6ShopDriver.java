@@ -19,8 +19,8 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 
 /**
- * A shop of version 6, which may use the deprecated payment calls. See {@link
- * ReleasedJarsClassLoader}.
+ * Drives a shop on version 6 of the engine, optionally through the deprecated payment calls. {@link
+ * ReleasedJarsClassLoader} loads this class together with that version's jars.
  */
 @SuppressWarnings("deprecation")
 public final class Version6ShopDriver extends EngineShop implements AutoCloseable {
@@ -35,7 +35,7 @@ public final class Version6ShopDriver extends EngineShop implements AutoCloseabl
     this.api = api;
   }
 
-  /** Creates or upgrades the tables. */
+  /** Creates or upgrades the tables, and returns an engine builder for them. */
   static OrderingEngineBuilder engine(DataSource database, Clock clock) {
     Schema.in(database).createIfMissing();
     return OrderingEngine.builder()
@@ -61,7 +61,10 @@ public final class Version6ShopDriver extends EngineShop implements AutoCloseabl
     return call.reason() == null && report(call, amount);
   }
 
-  /** Confirms only what the engine accepts, because the books have no refused payments. */
+  /**
+   * Confirms a payment only if the engine will accept it, because the reference model does not
+   * represent rejected payments.
+   */
   private boolean confirm(OrderId id, String payment, Money amount) {
     Order order = engine.orders().find(id).orElseThrow();
     return order.awaitsPayment()
