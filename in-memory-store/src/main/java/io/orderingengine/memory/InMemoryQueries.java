@@ -1,7 +1,7 @@
 package io.orderingengine.memory;
 
 import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.memory.Tables.Expiry;
+import io.orderingengine.memory.InMemoryTables.Expiry;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.CommandKeyRow;
@@ -44,10 +44,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The queries of the in-memory store. Each query reads one consistent snapshot. */
 final class InMemoryQueries implements StoreQueries {
-  private final Tables tables;
+  private final InMemoryTables tables;
   private final ReadIsolation isolation;
 
-  InMemoryQueries(Tables tables, ReadIsolation isolation) {
+  InMemoryQueries(InMemoryTables tables, ReadIsolation isolation) {
     this.tables = tables;
     this.isolation = isolation;
   }
@@ -67,11 +67,11 @@ final class InMemoryQueries implements StoreQueries {
     return isolation.<@Nullable ProductRows>read(
         () -> {
           ProductRow product = tables.find(Table.PRODUCTS, id);
-          return product == null ? null : withDetails(product);
+          return product == null ? null : withOptions(product);
         });
   }
 
-  private ProductRows withDetails(ProductRow product) {
+  private ProductRows withOptions(ProductRow product) {
     return new ProductRows(
         product, tables.timeline(product.id()).rows(Table.PRODUCT_OPTIONS, tables.rows()));
   }
@@ -81,18 +81,18 @@ final class InMemoryQueries implements StoreQueries {
     return isolation.<@Nullable OrderRows>read(
         () -> {
           OrderRow order = tables.find(Table.ORDERS, id);
-          return order == null ? null : whole(order);
+          return order == null ? null : withItemsAndPayment(order);
         });
   }
 
-  private boolean isWhole(OrderRow order) {
-    Timeline parts = tables.timeline(order.id());
+  private boolean hasItemsAndPayment(OrderRow order) {
+    TimelineIndex parts = tables.timeline(order.id());
     return !parts.rows(Table.PAYMENTS, tables.rows()).isEmpty()
         && !parts.rows(Table.ORDER_ITEMS, tables.rows()).isEmpty();
   }
 
-  private OrderRows whole(OrderRow order) {
-    Timeline parts = tables.timeline(order.id());
+  private OrderRows withItemsAndPayment(OrderRow order) {
+    TimelineIndex parts = tables.timeline(order.id());
     return new OrderRows(
         order,
         parts.rows(Table.ORDER_ITEMS, tables.rows()),
@@ -101,12 +101,12 @@ final class InMemoryQueries implements StoreQueries {
 
   @Override
   public List<ProductRows> products(Keyset keyset) {
-    return page(Tables.SHOP, Table.PRODUCTS, keyset, this::withDetails);
+    return page(InMemoryTables.SHOP_TIMELINE, Table.PRODUCTS, keyset, this::withOptions);
   }
 
   @Override
   public List<CouponRow> coupons(Keyset keyset) {
-    return page(Tables.SHOP, Table.COUPONS, keyset, row -> row);
+    return page(InMemoryTables.SHOP_TIMELINE, Table.COUPONS, keyset, row -> row);
   }
 
   @Override
@@ -137,7 +137,7 @@ final class InMemoryQueries implements StoreQueries {
 
   @Override
   public List<OrderRows> orders(long userId, Keyset keyset) {
-    return page(userId, Table.ORDERS, keyset, this::whole);
+    return page(userId, Table.ORDERS, keyset, this::withItemsAndPayment);
   }
 
   private <R extends Row, V> List<V> page(
@@ -157,7 +157,7 @@ final class InMemoryQueries implements StoreQueries {
                     tables.rows().after(0, Integer.MAX_VALUE, Table.ORDERS).stream()
                         .filter(order -> order.status() == status))
                 .stream()
-                .map(this::whole)
+                .map(this::withItemsAndPayment)
                 .toList());
   }
 
@@ -173,7 +173,7 @@ final class InMemoryQueries implements StoreQueries {
           return keyset.page(
               orders.stream()
                   .filter(order -> filter.status() == null || order.status() == filter.status())
-                  .map(this::whole)
+                  .map(this::withItemsAndPayment)
                   .filter(rows -> filter.matches(rows, this::couponOf)),
               OrderRows::order);
         });
@@ -238,8 +238,8 @@ final class InMemoryQueries implements StoreQueries {
     return isolation.read(
         () ->
             tables.rows().after(afterId, limit, Table.ORDERS).stream()
-                .filter(this::isWhole)
-                .map(this::whole)
+                .filter(this::hasItemsAndPayment)
+                .map(this::withItemsAndPayment)
                 .toList());
   }
 
@@ -251,7 +251,8 @@ final class InMemoryQueries implements StoreQueries {
                 .limit(limit)
                 .map(
                     expiry ->
-                        whole(Objects.requireNonNull(tables.find(Table.ORDERS, expiry.orderId()))))
+                        withItemsAndPayment(
+                            Objects.requireNonNull(tables.find(Table.ORDERS, expiry.orderId()))))
                 .toList());
   }
 
@@ -266,7 +267,8 @@ final class InMemoryQueries implements StoreQueries {
         () ->
             tables.events.sorted().stream()
                 .filter(event -> event.bucket() >= fromBucket)
-                .filter(event -> !tables.isTaken(Table.EVENT_DELAYS.key(EventSubject.of(event))))
+                .filter(
+                    event -> !tables.containsKey(Table.EVENT_DELAYS.key(EventSubject.of(event))))
                 .limit(limit)
                 .toList());
   }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class InMemoryStore implements OrderingStore {
   /**
    * The memory per order that the class comment states, plus a margin for other JVMs. {@code
-   * FootprintTest} checks this limit.
+   * MemoryPerOrderTest} checks this limit.
    */
   static final int BYTES_PER_ORDER = 1_200;
 
@@ -34,7 +34,7 @@ public final class InMemoryStore implements OrderingStore {
         }
       };
 
-  private final Tables tables = new Tables();
+  private final InMemoryTables tables = new InMemoryTables();
   private final StoreQueries queries = new InMemoryQueries(tables, tables);
 
   private InMemoryStore() {}
@@ -51,7 +51,7 @@ public final class InMemoryStore implements OrderingStore {
 
   @Override
   public void commit(Changes changes) {
-    tables.commit(new Commit(tables, changes));
+    tables.commit(new InMemoryCommit(tables, changes));
   }
 
   @Override

@@ -15,21 +15,21 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread can read, but only one thread at a time can write.
  */
 final class RowsById {
-  private final RowDirectory<Row> shared = new RowDirectory<>();
+  private final PagedIdMap<Row> shared = new PagedIdMap<>();
 
   /** Each table's own index, at the table's ordinal. */
-  private final RowDirectory<Row>[] apart = directories();
+  private final PagedIdMap<Row>[] perTable = newIndexes();
 
   @SuppressWarnings({"unchecked", "rawtypes"}) // generic array creation
-  private static RowDirectory<Row>[] directories() {
-    return Table.WITH_ID.stream().map(table -> new RowDirectory<>()).toArray(RowDirectory[]::new);
+  private static PagedIdMap<Row>[] newIndexes() {
+    return Table.WITH_ID.stream().map(table -> new PagedIdMap<>()).toArray(PagedIdMap[]::new);
   }
 
   <R> @Nullable R get(Table<R> table, long id) {
     Class<R> type = table.rowType();
     Row found = table == Table.BALANCES ? null : shared.get(id);
     if (!type.isInstance(found)) {
-      found = apart[table.ordinal()].get(id);
+      found = perTable[table.ordinal()].get(id);
     }
     return found == null ? null : type.cast(found);
   }
@@ -38,17 +38,17 @@ final class RowsById {
     Row other = shared.get(row.id());
     boolean isFree =
         table != Table.BALANCES && (other == null || table.rowType().isInstance(other));
-    (isFree ? shared : apart[table.ordinal()]).put(row.id(), row);
+    (isFree ? shared : perTable[table.ordinal()]).put(row.id(), row);
   }
 
   void remove(Table<?> table, long id) {
     boolean isShared = table.rowType().isInstance(shared.get(id));
-    (isShared ? shared : apart[table.ordinal()]).put(id, null);
+    (isShared ? shared : perTable[table.ordinal()]).put(id, null);
   }
 
   /** Returns up to {@code limit} rows of a table with ids above {@code id}, in id order. */
   <R extends Row> List<R> after(long id, int limit, Table<R> table) {
-    List<R> others = apart[table.ordinal()].after(id, limit, table.rowType());
+    List<R> others = perTable[table.ordinal()].after(id, limit, table.rowType());
     if (table == Table.BALANCES) {
       return others;
     }

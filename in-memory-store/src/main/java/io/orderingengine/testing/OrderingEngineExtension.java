@@ -67,9 +67,9 @@ public final class OrderingEngineExtension
 
   @Override
   public TestShop resolveParameter(ParameterContext parameter, ExtensionContext context) {
-    TestShop known = context.getStore(NAMESPACE).get(TestShop.class, TestShop.class);
-    if (known != null) {
-      return known;
+    TestShop existing = context.getStore(NAMESPACE).get(TestShop.class, TestShop.class);
+    if (existing != null) {
+      return existing;
     }
     boolean isForUnknownTest =
         parameter.getDeclaringExecutable() instanceof Constructor

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A {@link Race} for a service that reports rejections by throwing exceptions. An instance can
- * {@link #run} only once.
+ * A {@link PurchaseRace} for a service that reports rejections by throwing exceptions. An instance
+ * can {@link #run} only once.
  */
 final class ServiceRace<T> {
   private static final int MAX_CAUSES = 20;
@@ -26,8 +26,8 @@ final class ServiceRace<T> {
 
   /** Returns the results of the accepted calls. */
   List<T> run(List<User> users) {
-    return new Race<>(users, this::attempt)
-        .run(Race.PATIENCE).stream().flatMap(Optional::stream).toList();
+    return new PurchaseRace<>(users, this::attempt)
+        .run(PurchaseRace.TIMEOUT).stream().flatMap(Optional::stream).toList();
   }
 
   Map<String, Integer> rejected() {

@@ -99,8 +99,9 @@ public sealed class ShopFixtures permits TestShop {
   public final RaceResult race(int buyers, Function<User, Outcome<Order>> purchase) {
     Objects.requireNonNull(purchase, "purchase");
     List<User> users = buyers(buyers);
-    RaceResult result = RaceResult.of(new Race<>(users, purchase::apply).run(Race.PATIENCE));
-    new RaceAudit(engine, users, result.orders()).check();
+    RaceResult result =
+        RaceResult.of(new PurchaseRace<>(users, purchase::apply).run(PurchaseRace.TIMEOUT));
+    new RaceVerifier(engine, users, result.orders()).check();
     return result;
   }
 
@@ -121,7 +122,7 @@ public sealed class ShopFixtures permits TestShop {
     var race = new ServiceRace<>(service, List.of(rejections));
     List<User> users = buyers(buyers);
     List<Order> orders = race.run(users);
-    new RaceAudit(engine, users, orders).check();
+    new RaceVerifier(engine, users, orders).check();
     return new RaceResult(orders, race.rejected(), List.of());
   }
 
@@ -142,7 +143,7 @@ public sealed class ShopFixtures permits TestShop {
     var race = new ServiceRace<>(service, List.of(rejections));
     List<User> users = buyers(buyers);
     List<IssuedCoupon> coupons = race.run(users);
-    RaceAudit.checkCoupons(engine, users, coupons);
+    RaceVerifier.checkCoupons(engine, users, coupons);
     return new RaceResult(List.of(), race.rejected(), coupons);
   }
 

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * call. Thread-safe.
  */
 public final class Stall {
-  private static final int PATIENCE_SECONDS = 30;
+  private static final int TIMEOUT_SECONDS = 30;
 
   private final CountDownLatch reached = new CountDownLatch(1);
   private final CountDownLatch released = new CountDownLatch(1);
@@ -34,7 +34,7 @@ public final class Stall {
   }
 
   /** Blocks the calling thread until {@link #release} is called, or throws after 30 seconds. */
-  void hold() {
+  void block() {
     reached.countDown();
     if (!await(released)) {
       throw new IllegalStateException(
@@ -45,7 +45,7 @@ public final class Stall {
   /** Waits for the latch. Returns false after 30 seconds or if the thread is interrupted. */
   private static boolean await(CountDownLatch latch) {
     try {
-      return latch.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      return latch.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;

@@ -42,7 +42,7 @@ public final class TestShop extends ShopFixtures implements AutoCloseable {
     OrderingEngine engine =
         settings
             .apply(OrderingEngine.builder().events(true).bestSellers(true))
-            .store(new FaultyStore(InMemoryStore.create(), store))
+            .store(new ScheduledFaultsStore(InMemoryStore.create(), store))
             .clock(clock)
             .build();
     return new TestShop(engine, clock, store);

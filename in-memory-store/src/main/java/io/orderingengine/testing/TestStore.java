@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class TestStore {
-  private final CallSequence reads = new CallSequence();
-  private final CallSequence commits = new CallSequence();
+  private final FaultSchedule reads = new FaultSchedule();
+  private final FaultSchedule commits = new FaultSchedule();
   private final Queue<Stall> stalls = new ConcurrentLinkedQueue<>();
   private volatile @Nullable Function<String, ? extends RuntimeException> outage;
 
@@ -34,7 +34,7 @@ public final class TestStore {
 
   /** Makes the nth read fail with a {@link StoreException}. The engine does not retry the read. */
   public void failRead(int n) {
-    reads.plan(n, Fault.before(() -> fail("read")));
+    reads.schedule(n, ScheduledFault.before(() -> fail("read")));
   }
 
   /**
@@ -42,7 +42,7 @@ public final class TestStore {
    * does not retry the commit.
    */
   public void failCommit(int n) {
-    commits.plan(n, Fault.before(() -> fail("commit")));
+    commits.schedule(n, ScheduledFault.before(() -> fail("commit")));
   }
 
   private static void fail(String call) {
@@ -54,9 +54,9 @@ public final class TestStore {
    * {@link OutcomeUnknownException}.
    */
   public void loseAnswer(int n) {
-    commits.plan(
+    commits.schedule(
         n,
-        Fault.after(
+        ScheduledFault.after(
             () -> {
               throw new OutcomeUnknownException("the test lost the response to this commit", null);
             }));
@@ -75,9 +75,9 @@ public final class TestStore {
     return stall(commits, n);
   }
 
-  private Stall stall(CallSequence calls, int n) {
+  private Stall stall(FaultSchedule calls, int n) {
     var stall = new Stall();
-    calls.plan(n, Fault.before(stall::hold));
+    calls.schedule(n, ScheduledFault.before(stall::block));
     stalls.add(stall);
     return stall;
   }
@@ -123,9 +123,9 @@ public final class TestStore {
         });
   }
 
-  private <R> R call(CallSequence calls, Supplier<R> call) {
-    requireUp();
-    Fault fault = calls.next();
+  private <R> R call(FaultSchedule calls, Supplier<R> call) {
+    throwIfDown();
+    ScheduledFault fault = calls.next();
     fault.before().run();
     R result = call.get();
     fault.after().run();
@@ -136,7 +136,7 @@ public final class TestStore {
    * Throws if an outage is being simulated. Unparks the current thread first, so that the engine's
    * backoff before the next retry returns immediately.
    */
-  private void requireUp() {
+  private void throwIfDown() {
     Function<String, ? extends RuntimeException> exception = outage;
     if (exception != null) {
       LockSupport.unpark(Thread.currentThread());

@@ -46,13 +46,13 @@ class LinearizabilityTest {
 
   @Test
   void concurrentCallsAreLinearizable() {
-    scenarios(Integer.getInteger("lincheck.scenarios", 30)).check(Calls.class);
+    scenarios(Integer.getInteger("lincheck.scenarios", 30)).check(StoreOperations.class);
   }
 
   @Test
   void nonAtomicReadIsDetected() {
     StressOptions scenarios = scenarios(100).minimizeFailedScenario(false);
-    assertThatThrownBy(() -> scenarios.check(CallsWithSplitReads.class))
+    assertThatThrownBy(() -> scenarios.check(NonAtomicReadOperations.class))
         .hasMessageContaining("Invalid execution results");
   }
 
@@ -60,7 +60,7 @@ class LinearizabilityTest {
    * The operations for Lincheck. They cover all shared state: rows, unique keys, ids and timelines.
    */
   @Param(name = "few", gen = IntGen.class, conf = "1:3")
-  public static class Calls {
+  public static class StoreOperations {
     private static final ProductOptionRow RED = option(101, "red");
     private static final ProductOptionRow BLUE = option(102, "blue");
     private static final long USER = 103;
@@ -68,12 +68,12 @@ class LinearizabilityTest {
     private final OrderingStore store;
 
     /** Creates a store with two product options. */
-    public Calls() {
+    public StoreOperations() {
       this(store -> store);
     }
 
-    Calls(UnaryOperator<OrderingStore> bent) {
-      store = bent.apply(InMemoryStore.create());
+    StoreOperations(UnaryOperator<OrderingStore> decorator) {
+      store = decorator.apply(InMemoryStore.create());
       store.commit(
           Changes.builder()
               .insert(Table.PRODUCT_OPTIONS, RED)
@@ -149,15 +149,15 @@ class LinearizabilityTest {
   /**
    * The operations on a store with a seeded bug: other threads can commit in the middle of a read.
    */
-  public static final class CallsWithSplitReads extends Calls {
+  public static final class NonAtomicReadOperations extends StoreOperations {
     /** Creates a store that reads each row separately. */
-    public CallsWithSplitReads() {
-      super(SplitReads::new);
+    public NonAtomicReadOperations() {
+      super(NonAtomicReadStore::new);
     }
   }
 
-  private static final class SplitReads extends ForwardingStore {
-    SplitReads(OrderingStore store) {
+  private static final class NonAtomicReadStore extends ForwardingStore {
+    NonAtomicReadStore(OrderingStore store) {
       super(store);
     }
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests what the engine reports to listeners and to Java Flight Recorder. */
 final class MonitoringTest {
   /** A listener that records all finished commands and group sizes. */
-  private static final class Log implements EngineListener {
+  private static final class RecordingListener implements EngineListener {
     private final Queue<EndedCommand> commands = new ConcurrentLinkedQueue<>();
     private final Queue<Integer> groups = new ConcurrentLinkedQueue<>();
 
@@ -48,12 +48,12 @@ final class MonitoringTest {
       groups.add(size);
     }
 
-    List<String> told() {
+    List<String> results() {
       return commands.stream().map(command -> command.kind() + " " + command.result()).toList();
     }
   }
 
-  private final Log log = new Log();
+  private final RecordingListener log = new RecordingListener();
 
   private static UserId user(OrderingEngine engine, long balance) {
     NewUser user = NewUser.named("Ada").openingBalance(Money.of(balance));
@@ -76,7 +76,7 @@ final class MonitoringTest {
       assertThat(async.isAccepted()).isFalse();
     }
 
-    assertThat(log.told())
+    assertThat(log.results())
         .containsExactly(
             "register ACCEPTED",
             "add-product ACCEPTED",
@@ -116,7 +116,7 @@ final class MonitoringTest {
     }
 
     assertThat(log.groups).as("commands of each group").containsExactly(1, 3);
-    assertThat(log.told())
+    assertThat(log.results())
         .containsExactlyInAnyOrder(
             "top-up USER_NOT_FOUND",
             "top-up ACCEPTED",
@@ -142,7 +142,7 @@ final class MonitoringTest {
             .build()) {
       user(engine, 0);
     }
-    assertThat(log.told()).containsExactly("register ACCEPTED");
+    assertThat(log.results()).containsExactly("register ACCEPTED");
   }
 
   @Test

@@ -49,10 +49,10 @@ class OutageTest {
    * The calls that run a lookup before their command. Each predicate returns whether its call
    * succeeded.
    */
-  private static final Map<String, Predicate<Shop>> CALLS =
+  private static final Map<String, Predicate<Fixture>> CALLS =
       Map.ofEntries(
           Map.entry("pay", shop -> shop.engine.orders().pay(shop.placed).isAccepted()),
-          Map.entry("pay as the user", Shop::payAsUser),
+          Map.entry("pay as the user", Fixture::payAsUser),
           Map.entry(
               "confirm",
               shop -> shop.engine.orders().confirmPayment(shop.placed, "card 1").isAccepted()),
@@ -69,7 +69,7 @@ class OutageTest {
                       .refundItems(shop.paid, List.of(ReturnedItem.toStock(shop.mug.id(), 1)))
                       .isAccepted()),
           Map.entry("ship", shop -> shop.engine.orders().ship(shop.paid).isAccepted()),
-          Map.entry("expire", Shop::expires),
+          Map.entry("expire", Fixture::expires),
           Map.entry(
               "rename a product",
               shop -> shop.engine.catalog().rename(shop.mug.productId(), "Cup").isAccepted()),
@@ -87,10 +87,10 @@ class OutageTest {
    * A store that fails one query after a delay, like a pool that times out waiting for a
    * connection.
    */
-  private static final class AwayStore extends ForwardingStore {
+  private static final class UnavailableStore extends ForwardingStore {
     private final AtomicInteger left = new AtomicInteger();
 
-    AwayStore(OrderingStore store) {
+    UnavailableStore(OrderingStore store) {
       super(store);
     }
 
@@ -112,8 +112,8 @@ class OutageTest {
   }
 
   /** A shop with a paid order, an unpaid order and failed event deliveries. */
-  private static final class Shop implements AutoCloseable {
-    final AwayStore store = new AwayStore(InMemoryStore.create());
+  private static final class Fixture implements AutoCloseable {
+    final UnavailableStore store = new UnavailableStore(InMemoryStore.create());
     final SettableClock clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
     final OrderingEngine engine;
     final UserId ada;
@@ -122,7 +122,7 @@ class OutageTest {
     final OrderId paid;
     final OrderId placed;
 
-    Shop(Grouping grouping) {
+    Fixture(Grouping grouping) {
       engine =
           OrderingEngine.builder()
               .store(store)
@@ -185,8 +185,8 @@ class OutageTest {
         .allSatisfy((name, call) -> assertThat(call.join()).as("succeeds: %s", name).isTrue());
   }
 
-  private static boolean run(Predicate<Shop> call, int failing, Grouping grouping) {
-    try (var shop = new Shop(grouping)) {
+  private static boolean run(Predicate<Fixture> call, int failing, Grouping grouping) {
+    try (var shop = new Fixture(grouping)) {
       shop.store.failQuery(failing);
       return call.test(shop);
     }
@@ -194,7 +194,7 @@ class OutageTest {
 
   @Test
   void queriesFailDuringOutage() {
-    try (var shop = new Shop(Grouping.none())) {
+    try (var shop = new Fixture(Grouping.none())) {
       shop.store.failQuery(1);
       assertThatThrownBy(() -> shop.engine.orders().find(shop.paid))
           .isInstanceOf(StoreUnavailableException.class);

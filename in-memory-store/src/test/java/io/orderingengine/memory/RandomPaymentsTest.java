@@ -33,14 +33,14 @@ class RandomPaymentsTest {
       boolean isShared = seed % 2 == 0;
       try (TestShop shop =
           TestShop.open(engine -> engine.repayments(true).sharedRefunds(isShared))) {
-        var history = new History(shop, seed);
-        history.run();
-        history.cancelAndAssertFullRefund();
+        var scenario = new Scenario(shop, seed);
+        scenario.run();
+        scenario.cancelAndAssertFullRefund();
       }
     }
   }
 
-  private static final class History {
+  private static final class Scenario {
     private final Map<String, Long> received = new HashMap<>();
     private final Map<String, Money> disputed = new HashMap<>();
     private final TestShop shop;
@@ -51,7 +51,7 @@ class RandomPaymentsTest {
     private final ProductOptionId mug;
     private final OrderId order;
 
-    History(TestShop shop, int seed) {
+    Scenario(TestShop shop, int seed) {
       this.shop = shop;
       this.seed = seed;
       orders = shop.engine().orders();

@@ -59,7 +59,7 @@ class VirtualThreadsTest {
 
   @Test
   void concurrentCheckoutsDoNotPinCarrierThreads(@TempDir Path folder) throws Exception {
-    var store = new GroupedStore(InMemoryStore.create(), Grouping.of(1, 1_000));
+    var store = new GroupCommitStore(InMemoryStore.create(), Grouping.of(1, 1_000));
     try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
       NewUser rich = NewUser.named("Ada").openingBalance(Money.of(1_000));
       UserId ada = engine.users().register(rich).orElseThrow().id();
@@ -72,13 +72,13 @@ class VirtualThreadsTest {
           folder.resolve("warm-up.jfr"),
           () -> assertThat(checkOut(engine, tooMany)).noneMatch(Outcome::isAccepted));
       int before = store.commits();
-      List<Outcome<Order>> told = new ArrayList<>();
+      List<Outcome<Order>> outcomes = new ArrayList<>();
       List<RecordedEvent> pinned =
           pinnedDuring(
               folder.resolve("pinned.jfr"),
-              () -> told.addAll(checkOut(engine, Checkout.by(ada).item(red, 1))));
-      assertThat(told.stream().filter(Outcome::isAccepted)).hasSize(CALLERS / 2);
-      assertThat(told).hasSize(CALLERS);
+              () -> outcomes.addAll(checkOut(engine, Checkout.by(ada).item(red, 1))));
+      assertThat(outcomes.stream().filter(Outcome::isAccepted)).hasSize(CALLERS / 2);
+      assertThat(outcomes).hasSize(CALLERS);
       assertThat(store.commits() - before).as("commits").isLessThanOrEqualTo(CALLERS);
       if (Runtime.version().feature() >= 25) {
         assertThat(pinned).as("virtual threads that pinned their carrier").isEmpty();
@@ -87,7 +87,7 @@ class VirtualThreadsTest {
   }
 
   private static List<Outcome<Order>> checkOut(OrderingEngine engine, Checkout cart) {
-    List<Outcome<Order>> told = new ArrayList<>();
+    List<Outcome<Order>> outcomes = new ArrayList<>();
     try {
       ExecutorService threads = virtualThreads();
       List<Future<Outcome<Order>>> calls = new ArrayList<>();
@@ -95,13 +95,13 @@ class VirtualThreadsTest {
         calls.add(threads.submit(() -> engine.orders().checkout(cart)));
       }
       for (Future<Outcome<Order>> call : calls) {
-        told.add(call.get(2, TimeUnit.MINUTES));
+        outcomes.add(call.get(2, TimeUnit.MINUTES));
       }
       threads.shutdown();
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }
-    return told;
+    return outcomes;
   }
 
   /**
@@ -189,14 +189,14 @@ class VirtualThreadsTest {
   }
 
   private static int parkInAClassInitializer() {
-    return Parks.DONE;
+    return ParkingInitializer.DONE;
   }
 
   /**
    * Parks in its class initializer, which pins a virtual thread because a native frame is on the
    * stack.
    */
-  private static final class Parks {
+  private static final class ParkingInitializer {
     static final int DONE = park();
 
     private static int park() {

@@ -25,18 +25,18 @@ import java.util.stream.Stream;
  * count, even if their responses were lost.
  */
 final class RefundChecker {
-  private final CardProvider provider;
+  private final SimulatedCardProvider provider;
   private final OrderingEngine reader;
-  private final StringBuilder wrong;
+  private final StringBuilder violations;
   private final Set<PaymentEvent> delivered = new HashSet<>();
   private final Set<PaymentEvent> acknowledged = new HashSet<>();
   private final Set<String> ownRefunds = new HashSet<>();
   private final Map<String, RefundRequest> requests = new HashMap<>();
 
-  RefundChecker(CardProvider provider, OrderingEngine reader, StringBuilder wrong) {
+  RefundChecker(SimulatedCardProvider provider, OrderingEngine reader, StringBuilder violations) {
     this.provider = provider;
     this.reader = reader;
-    this.wrong = wrong;
+    this.violations = violations;
   }
 
   void deliveryBegins(PaymentEvent event) {
@@ -70,7 +70,7 @@ final class RefundChecker {
                         ? known.contains(event) || ownRefunds.contains(event.id())
                         : delivered.contains(event))
             .collect(Collectors.groupingBy(PaymentEvent::paymentId));
-    long held = payments.values().stream().mapToLong(events -> mostHeld(events, known)).sum();
+    long held = payments.values().stream().mapToLong(events -> maxHeld(events, known)).sum();
     long owed =
         Math.min(
             held - entitled(order(request.orderId())),
@@ -85,7 +85,7 @@ final class RefundChecker {
    * Returns the largest net amount that the engine could assume for a payment. The engine may
    * ignore the payment's refunds and chargebacks until it has recorded the receipt.
    */
-  private static long mostHeld(List<PaymentEvent> events, Set<PaymentEvent> known) {
+  private static long maxHeld(List<PaymentEvent> events, Set<PaymentEvent> known) {
     boolean isReceived = ofType(events, PaymentEvent.Type.RECEIVED).anyMatch(known::contains);
     return isReceived ? held(events) : Math.max(0, held(events));
   }
@@ -187,6 +187,6 @@ final class RefundChecker {
 
   @SuppressWarnings("AnnotateFormatMethod")
   private void report(String format, Object... arguments) {
-    wrong.append(format.formatted(arguments)).append('\n');
+    violations.append(format.formatted(arguments)).append('\n');
   }
 }

@@ -5,7 +5,7 @@ import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.exception.StoreUnavailableException;
-import io.orderingengine.simulation.Scheduler.ServerProcess;
+import io.orderingengine.simulation.DeterministicScheduler.ServerProcess;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Changes.Update;
 import io.orderingengine.spi.ForwardingStore;
@@ -24,26 +24,26 @@ final class SimulatedStore extends ForwardingStore {
   private static final long SLOWEST = Duration.ofSeconds(2).toNanos();
 
   private final ServerProcess process;
-  private final Faults faults;
-  private final PlantedBug bug;
-  private final History history;
+  private final FaultRates faults;
+  private final SeededBug bug;
+  private final SimulationLog history;
 
   /** The rate of each kind of fault, per 1,000 calls. */
-  record Faults(int ofReads, int ofCommits, int crashes, int slow) {
-    static final Faults NONE = new Faults(0, 0, 0, 0);
+  record FaultRates(int ofReads, int ofCommits, int crashes, int slow) {
+    static final FaultRates NONE = new FaultRates(0, 0, 0, 0);
   }
 
   /** The seeded bugs that the simulation must detect. */
-  enum PlantedBug {
+  enum SeededBug {
     NONE,
     /** Some commits are acknowledged, but not written. */
     LOSES_COMMITS,
     /** Idempotency keys are not stored, so a command can run twice. */
     FORGETS_KEYS,
     /** Guards are not checked, so an update can write values computed from a stale row. */
-    FORGETS_GUARDS,
+    IGNORES_GUARDS,
     /** A pending refund is written in a separate commit, after the change that caused it. */
-    REPAYS_LATER,
+    WRITES_REFUNDS_LATER,
     /** Guards are not checked for updates of issued coupons. */
     UNGUARDED_COUPONS,
     /**
@@ -54,7 +54,11 @@ final class SimulatedStore extends ForwardingStore {
   }
 
   SimulatedStore(
-      OrderingStore store, ServerProcess process, Faults faults, PlantedBug bug, History history) {
+      OrderingStore store,
+      ServerProcess process,
+      FaultRates faults,
+      SeededBug bug,
+      SimulationLog history) {
     super(store);
     this.process = process;
     this.faults = faults;
@@ -62,72 +66,72 @@ final class SimulatedStore extends ForwardingStore {
     this.history = history;
   }
 
-  private static boolean isOne(int ofAThousand) {
-    return ofAThousand > 0 && Scheduler.random().nextInt(1_000) < ofAThousand;
+  private static boolean happens(int perThousand) {
+    return perThousand > 0 && DeterministicScheduler.random().nextInt(1_000) < perThousand;
   }
 
   /** Yields to other threads, or occasionally sleeps to simulate a slow call. */
-  private void pass() {
-    if (isOne(faults.slow())) {
-      Scheduler.sleep((long) (Scheduler.random().nextDouble() * SLOWEST));
+  private void yieldOrStall() {
+    if (happens(faults.slow())) {
+      DeterministicScheduler.sleep((long) (DeterministicScheduler.random().nextDouble() * SLOWEST));
     } else {
-      Scheduler.letOthersRun();
+      DeterministicScheduler.letOthersRun();
     }
   }
 
-  private void crash() {
-    if (isOne(faults.crashes())) {
-      history.tell("crash");
+  private void maybeCrash() {
+    if (happens(faults.crashes())) {
+      history.log("crash");
       process.kill();
-      Scheduler.letOthersRun();
+      DeterministicScheduler.letOthersRun();
     }
   }
 
   @Override
   public Rows read(RowKeys keys) {
-    pass();
-    if (isOne(faults.ofReads())) {
-      history.tell("a read fails");
+    yieldOrStall();
+    if (happens(faults.ofReads())) {
+      history.log("a read fails");
       throw new StoreUnavailableException("the connection was lost", new IllegalStateException());
     }
-    history.tell("read");
+    history.log("read");
     Rows rows = super.read(keys);
-    pass();
+    yieldOrStall();
     return rows;
   }
 
   @Override
   public void commit(Changes changes) {
-    pass();
-    crash();
-    if (isOne(faults.ofCommits())) {
-      history.tell("a commit fails");
-      throw failure(Scheduler.random().nextInt(3));
+    yieldOrStall();
+    maybeCrash();
+    if (happens(faults.ofCommits())) {
+      history.log("a commit fails");
+      throw failure(DeterministicScheduler.random().nextInt(3));
     }
-    if (bug != PlantedBug.LOSES_COMMITS || Scheduler.random().nextInt(10) > 0) {
-      super.commit(bent(changes));
+    if (bug != SeededBug.LOSES_COMMITS || DeterministicScheduler.random().nextInt(10) > 0) {
+      super.commit(withSeededBug(changes));
     }
-    if (bug == PlantedBug.REPAYS_LATER) {
-      repay(changes);
+    if (bug == SeededBug.WRITES_REFUNDS_LATER) {
+      commitRefundsSeparately(changes);
     }
-    history.tell("commit");
+    history.log("commit");
     history.commit(changes);
-    crash();
-    if (isOne(faults.ofCommits())) {
-      history.tell("an answer is lost");
+    maybeCrash();
+    if (happens(faults.ofCommits())) {
+      history.log("an answer is lost");
       throw new OutcomeUnknownException("the answer was lost", null);
     }
-    pass();
+    yieldOrStall();
   }
 
   /**
    * Writes the pending refunds in a second commit. Crashes before that commit at a high rate,
    * because any later command on the order would add the missing refund and hide the bug.
    */
-  private void repay(Changes changes) {
-    if (faults.crashes() > 0 && !changes.inserts(Table.REPAYMENTS).isEmpty() && isOne(300)) {
+  private void commitRefundsSeparately(Changes changes) {
+    if (faults.crashes() > 0 && !changes.inserts(Table.REPAYMENTS).isEmpty() && happens(300)) {
       process.kill();
-      Scheduler.letOthersRun();
+      DeterministicScheduler.letOthersRun();
     }
     Changes.Builder later = Changes.builder();
     changes.inserts(Table.REPAYMENTS).forEach(row -> later.insert(Table.REPAYMENTS, row));
@@ -142,46 +146,46 @@ final class SimulatedStore extends ForwardingStore {
     };
   }
 
-  private Changes bent(Changes changes) {
-    if (bug == PlantedBug.FORGETS_KEYS) {
+  private Changes withSeededBug(Changes changes) {
+    if (bug == SeededBug.FORGETS_KEYS) {
       return changes.withoutInserts(Table.COMMAND_KEYS);
     }
-    if (bug == PlantedBug.REPAYS_LATER) {
+    if (bug == SeededBug.WRITES_REFUNDS_LATER) {
       return changes.withoutInserts(Table.REPAYMENTS);
     }
-    if (bug != PlantedBug.FORGETS_GUARDS
-        && bug != PlantedBug.UNGUARDED_COUPONS
-        && bug != PlantedBug.HIDES_OPEN_PAYMENTS) {
+    if (bug != SeededBug.IGNORES_GUARDS
+        && bug != SeededBug.UNGUARDED_COUPONS
+        && bug != SeededBug.HIDES_OPEN_PAYMENTS) {
       return changes;
     }
-    var bent = Changes.builder();
-    changes.inserted().forEach(table -> insert(table, changes, bent));
-    changes.updated().forEach(table -> update(table, changes, bent));
-    changes.deleted().forEach(table -> delete(table, changes, bent));
-    return bent.build();
+    var mutated = Changes.builder();
+    changes.inserted().forEach(table -> insert(table, changes, mutated));
+    changes.updated().forEach(table -> update(table, changes, mutated));
+    changes.deleted().forEach(table -> delete(table, changes, mutated));
+    return mutated.build();
   }
 
-  private static <R> void insert(Table<R> table, Changes changes, Changes.Builder bent) {
-    changes.inserts(table).forEach(row -> bent.insert(table, row));
+  private static <R> void insert(Table<R> table, Changes changes, Changes.Builder mutated) {
+    changes.inserts(table).forEach(row -> mutated.insert(table, row));
   }
 
-  private static <R> void delete(Table<R> table, Changes changes, Changes.Builder bent) {
-    changes.deletes(table).forEach(row -> bent.delete(table, row));
+  private static <R> void delete(Table<R> table, Changes changes, Changes.Builder mutated) {
+    changes.deletes(table).forEach(row -> mutated.delete(table, row));
   }
 
-  private <R extends Row> void update(Table<R> table, Changes changes, Changes.Builder bent) {
+  private <R extends Row> void update(Table<R> table, Changes changes, Changes.Builder mutated) {
     for (Update<R> update : changes.updates(table)) {
-      R present = store().queries().find(table, update.before().id());
+      R current = store().queries().find(table, update.before().id());
       boolean isUnguarded =
-          bug == PlantedBug.FORGETS_GUARDS
-              || (bug == PlantedBug.UNGUARDED_COUPONS && table.equals(Table.ISSUED_COUPONS));
-      R before = isUnguarded && present != null ? present : update.before();
-      bent.update(table, before, written(table, update.after()));
+          bug == SeededBug.IGNORES_GUARDS
+              || (bug == SeededBug.UNGUARDED_COUPONS && table.equals(Table.ISSUED_COUPONS));
+      R before = isUnguarded && current != null ? current : update.before();
+      mutated.update(table, before, written(table, update.after()));
     }
   }
 
   private <R> R written(Table<R> table, R row) {
-    return bug != PlantedBug.HIDES_OPEN_PAYMENTS
+    return bug != SeededBug.HIDES_OPEN_PAYMENTS
         ? row
         : table.row(
             table.columns().stream()
@@ -191,7 +195,7 @@ final class SimulatedStore extends ForwardingStore {
 
   @Override
   public long reserveIds(int count) {
-    pass();
+    yieldOrStall();
     return super.reserveIds(count);
   }
 }

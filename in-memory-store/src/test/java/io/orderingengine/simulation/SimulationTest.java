@@ -2,8 +2,8 @@ package io.orderingengine.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.simulation.CardProvider.Kind;
-import io.orderingengine.simulation.SimulatedStore.PlantedBug;
+import io.orderingengine.simulation.SimulatedCardProvider.Kind;
+import io.orderingengine.simulation.SimulatedStore.SeededBug;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -25,19 +25,19 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class SimulationTest {
   private static final int SEEDS = 200;
-  private static final int REPAYMENT_SEEDS = 100;
+  private static final int REFUND_SEEDS = 100;
   private static final int UNPAID_SEEDS = 25;
   private static final long MAX_CLIENTS = 5;
   private static final long MAX_CALLS = 6;
 
   private final Function<Map<String, String>, List<String>> simulation =
-      simulated(Simulation.class);
+      simulated(ConcurrentClientsSimulation.class);
 
   @SuppressWarnings("unchecked") // the same class from another class loader
   private static <T> T simulated(Class<? extends T> simulation) {
     try {
       return (T)
-          new SimulatedClasses(SimulationTest.class.getClassLoader())
+          new SimulationClassLoader(SimulationTest.class.getClassLoader())
               .loadClass(simulation.getName())
               .getConstructor()
               .newInstance();
@@ -46,7 +46,7 @@ class SimulationTest {
     }
   }
 
-  private String fault(Map<String, String> settings) {
+  private String violations(Map<String, String> settings) {
     return simulation.apply(settings).get(0);
   }
 
@@ -66,7 +66,7 @@ class SimulationTest {
     long from = Long.getLong("simulation.from", 1);
     LongStream.range(from, from + Long.getLong("simulation.seeds", SEEDS))
         .parallel()
-        .filter(seed -> !fault(Map.of("seed", "" + seed)).isEmpty())
+        .filter(seed -> !violations(Map.of("seed", "" + seed)).isEmpty())
         .findAny()
         .ifPresent(this::fail);
   }
@@ -77,7 +77,7 @@ class SimulationTest {
       for (long clients = 1; clients <= MAX_CLIENTS; clients++) {
         Map<String, String> fewer =
             Map.of("seed", "" + seed, "clients", "" + clients, "calls", "" + calls);
-        if (!fault(fewer).isEmpty()) {
+        if (!violations(fewer).isEmpty()) {
           fail(fewer, " -Dsimulation.clients=" + clients + " -Dsimulation.calls=" + calls);
         }
       }
@@ -88,24 +88,24 @@ class SimulationTest {
   private void fail(Map<String, String> settings, String options) {
     throw new AssertionError(
         "%s%nTo run it again: mvn -pl core,in-memory-store test -Dtest=SimulationTest -Dsurefire.failIfNoSpecifiedTests=false -Dsimulation.seed=%s%s"
-            .formatted(fault(settings), settings.get("seed"), options));
+            .formatted(violations(settings), settings.get("seed"), options));
   }
 
-  private final Function<Map<String, String>, List<String>> repayments =
-      simulated(RepaymentSimulation.class);
+  private final Function<Map<String, String>, List<String>> refunds =
+      simulated(RefundSimulation.class);
 
   /** Runs half of the seeds with each kind of provider. Prints the log if only one seed is run. */
   @Test
   void everyRefundIsSentOnce() {
     long from = Long.getLong("repayments.from", 1);
-    long seeds = Long.getLong("repayments.seeds", REPAYMENT_SEEDS);
+    long seeds = Long.getLong("repayments.seeds", REFUND_SEEDS);
     LongStream.range(from, from + seeds)
         .parallel()
         .forEach(
             seed -> {
               Kind provider = seed % 2 == 0 ? Kind.FORGETS_KEYS : Kind.CANNOT_LIST;
               List<String> run =
-                  repayments.apply(Map.of("seed", "" + seed, "provider", provider.name()));
+                  refunds.apply(Map.of("seed", "" + seed, "provider", provider.name()));
               if (seeds == 1) {
                 System.out.println(run.get(1));
               }
@@ -123,20 +123,20 @@ class SimulationTest {
     "CANNOT_LIST, mistake, SENDS_NEW_KEYS, sent too much",
     "CANNOT_LIST, mistake, RETRIES_WITHOUT_LOOKING, sent too much",
     "CANNOT_LIST, mistake, IGNORES_FAILED_REFUNDS, forgotten",
-    "CANNOT_LIST, bug, REPAYS_LATER, forgotten"
+    "CANNOT_LIST, bug, WRITES_REFUNDS_LATER, forgotten"
   })
-  void seededRefundBugIsDetected(Kind provider, String setting, String value, String fault) {
+  void seededRefundBugIsDetected(Kind provider, String setting, String value, String violation) {
     assertThat(
             LongStream.rangeClosed(1, 200)
                 .mapToObj(
                     seed -> Map.of("seed", "" + seed, "provider", provider.name(), setting, value))
-                .anyMatch(settings -> repayments.apply(settings).get(0).contains(fault)))
-        .as("a history reports '%s'", fault)
+                .anyMatch(settings -> refunds.apply(settings).get(0).contains(violation)))
+        .as("a history reports '%s'", violation)
         .isTrue();
   }
 
   private final Function<Map<String, String>, List<String>> unpaid =
-      simulated(UnpaidSimulation.class);
+      simulated(UnpaidOrdersSimulation.class);
 
   /** Prints the log if only one seed is run. */
   @Test
@@ -158,24 +158,24 @@ class SimulationTest {
   @Tag("everything")
   @ParameterizedTest
   @CsvSource({"UNGUARDED_COUPONS, a coupon is", "HIDES_OPEN_PAYMENTS, 'paid, but expired'"})
-  void seededCouponOrExpiryBugIsDetected(PlantedBug bug, String fault) {
+  void seededCouponOrExpiryBugIsDetected(SeededBug bug, String violation) {
     assertThat(
             LongStream.rangeClosed(1, 200)
                 .mapToObj(seed -> Map.of("seed", "" + seed, "bug", bug.name()))
-                .anyMatch(settings -> unpaid.apply(settings).get(0).contains(fault)))
-        .as("a history reports '%s'", fault)
+                .anyMatch(settings -> unpaid.apply(settings).get(0).contains(violation)))
+        .as("a history reports '%s'", violation)
         .isTrue();
   }
 
   @Test
   void slowCommitDoesNotDelayLaterCheckouts() {
-    Supplier<Duration> slowCommit = simulated(SlowCommit.class);
+    Supplier<Duration> slowCommit = simulated(SlowCommitScenario.class);
     assertThat(slowCommit.get()).isBetween(Duration.ofNanos(1), Duration.ofMillis(500));
   }
 
   @Test
   void commandsFailInsteadOfHangingIfThreadsCannotStart() {
-    Supplier<List<String>> noThreads = simulated(NoThreads.class);
+    Supplier<List<String>> noThreads = simulated(ThreadExhaustionScenario.class);
     assertThat(noThreads.get())
         .containsExactly("StoreUnavailableException", "StoreUnavailableException");
   }
@@ -194,12 +194,12 @@ class SimulationTest {
   @CsvSource({
     "LOSES_COMMITS, only the store has",
     "FORGETS_KEYS, a key was used twice",
-    "FORGETS_GUARDS, only the store has"
+    "IGNORES_GUARDS, only the store has"
   })
-  void seededStoreBugIsDetected(PlantedBug bug, String fault) {
+  void seededStoreBugIsDetected(SeededBug bug, String violation) {
     assertThat(
             LongStream.rangeClosed(1, 50)
-                .mapToObj(seed -> fault(Map.of("seed", "" + seed, "bug", bug.name()))))
-        .anyMatch(found -> found.startsWith(fault));
+                .mapToObj(seed -> violations(Map.of("seed", "" + seed, "bug", bug.name()))))
+        .anyMatch(found -> found.startsWith(violation));
   }
 }

@@ -23,7 +23,7 @@ final class LostUpdateStore extends ForwardingStore {
   @Override
   public void commit(Changes changes) {
     if (!changes.updates(Table.PRODUCT_OPTIONS).isEmpty()) {
-      meet();
+      awaitSecondBuyer();
     }
     synchronized (this) {
       Changes.Builder planted = Changes.builder().add(changes);
@@ -41,7 +41,7 @@ final class LostUpdateStore extends ForwardingStore {
         Table.PRODUCT_OPTIONS, after, after.plus(Math.max(0, taken), after.modifiedAt()));
   }
 
-  private void meet() {
+  private void awaitSecondBuyer() {
     try {
       twoHaveRead.countDown();
       twoHaveRead.await(10, TimeUnit.SECONDS);

@@ -23,12 +23,12 @@ final class OrderingEngineExtensionTest {
 
   @Nested
   @ExtendWith(OrderingEngineExtension.class)
-  final class OneForEachTest {
+  final class ShopPerTest {
     private static final List<TestShop> SEEN = new ArrayList<>();
 
     private final TestShop constructed;
 
-    OneForEachTest(TestShop shop) {
+    ShopPerTest(TestShop shop) {
       constructed = shop;
       SEEN.forEach(OrderingEngineExtensionTest::assertClosed);
     }
@@ -54,7 +54,7 @@ final class OrderingEngineExtensionTest {
 
   @Nested
   @ExtendWith(OrderingEngineExtension.class)
-  final class WithoutAConstructor {
+  final class ShopAsMethodParameter {
     private static final List<TestShop> SEEN = new ArrayList<>();
 
     @RepeatedTest(2)
@@ -68,10 +68,10 @@ final class OrderingEngineExtensionTest {
   @Nested
   @ExtendWith(OrderingEngineExtension.class)
   @TestInstance(Lifecycle.PER_CLASS)
-  final class OneForAllTests {
+  final class ShopPerClass {
     private final TestShop constructed;
 
-    OneForAllTests(TestShop shop) {
+    ShopPerClass(TestShop shop) {
       constructed = shop;
     }
 
@@ -89,12 +89,12 @@ final class OrderingEngineExtensionTest {
 
   @Nested
   @ExtendWith(OrderingEngineExtension.class)
-  final class PreparedBeforeAll {
+  final class ShopFromBeforeAll {
     private static TestShop prepared;
 
     private final TestShop constructed;
 
-    PreparedBeforeAll(TestShop shop) {
+    ShopFromBeforeAll(TestShop shop) {
       constructed = shop;
     }
 

@@ -25,60 +25,63 @@ public abstract class BooksContract {
 
   @Test
   void reportsMatchExpectedBooksExactly() {
-    run(Timing.TICKING, lives());
+    run(ClockMode.TICKING, lives());
   }
 
   @Test
   void reportsStayConsistentWithFrozenClock() {
-    run(Timing.STANDING, lives() / 2);
+    run(ClockMode.STANDING, lives() / 2);
   }
 
   @Test
   void reportsStayConsistentWithClockSkew() {
-    run(Timing.SKEWED, lives() / 2);
+    run(ClockMode.SKEWED, lives() / 2);
   }
 
-  private void run(Timing timing, int lives) {
+  private void run(ClockMode timing, int seeds) {
     long from = Long.getLong("books.from", 1);
-    for (long seed = from; seed < from + Long.getLong("books.seeds", lives); seed++) {
+    for (long seed = from; seed < from + Long.getLong("books.seeds", seeds); seed++) {
       run(seed, timing);
     }
   }
 
-  void run(long seed, Timing timing) {
-    var life = new ShopLife(seed, timing);
+  void run(long seed, ClockMode timing) {
+    var activity = new RandomShopActivity(seed, timing);
     try (StoreFixture fixture = newFixture()) {
       OrderingStore store = fixture.open();
-      try (OrderingEngine engine = engine(store, life, Duration.ZERO);
-          OrderingEngine late = engine(store, life, ShopLife.SKEW)) {
-        List<Shop> shops = List.of(new EngineShop(engine), new EngineShop(late));
-        live(
-            life,
-            shops.subList(0, timing == Timing.SKEWED ? 2 : 1),
-            new BooksCheck(engine, life, seed));
+      try (OrderingEngine engine = engine(store, activity, Duration.ZERO);
+          OrderingEngine late = engine(store, activity, RandomShopActivity.SKEW)) {
+        List<ShopFacade> shops = List.of(new EngineShopFacade(engine), new EngineShopFacade(late));
+        simulate(
+            activity,
+            shops.subList(0, timing == ClockMode.SKEWED ? 2 : 1),
+            new BooksVerifier(engine, activity, seed));
       }
     } catch (AssertionError | RuntimeException failure) {
       throw new AssertionError(
-          "-Dbooks.from=%s: %s\n%s".formatted(seed, failure.getMessage(), life.calls()), failure);
+          "-Dbooks.from=%s: %s\n%s".formatted(seed, failure.getMessage(), activity.calls()),
+          failure);
     }
   }
 
-  private static void live(ShopLife life, List<Shop> shops, BooksCheck check) {
+  private static void simulate(
+      RandomShopActivity activity, List<ShopFacade> shops, BooksVerifier check) {
     for (int step = 1; step <= STEPS; step++) {
-      life.step(shops, Api.CURRENT);
+      activity.step(shops, ApiVersion.CURRENT);
       if (step % STEPS_PER_CHECK == 0) {
         check.run();
       }
     }
   }
 
-  private static OrderingEngine engine(OrderingStore store, ShopLife life, Duration lag) {
-    Clock clock = Clock.offset(life.clock(), lag.negated());
+  private static OrderingEngine engine(
+      OrderingStore store, RandomShopActivity activity, Duration lag) {
+    Clock clock = Clock.offset(activity.clock(), lag.negated());
     return OrderingEngine.builder()
         .store(store)
         .clock(clock)
         .repayments(true)
-        .sharedRefunds(life.sharesRefunds())
+        .sharedRefunds(activity.sharesRefunds())
         .build();
   }
 }

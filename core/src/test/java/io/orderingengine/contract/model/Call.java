@@ -13,8 +13,8 @@ sealed interface Call {
    * Returns whether the engine for these calls is built without an explicit refund tracking
    * setting.
    */
-  static boolean followShop(List<Call> calls) {
-    return calls.stream().anyMatch(c -> c instanceof FollowShop || c instanceof HandleRefunds);
+  static boolean usesAutoTracking(List<Call> calls) {
+    return calls.stream().anyMatch(c -> c instanceof UseAutoTracking || c instanceof HandleRefunds);
   }
 
   /** A command on an existing order. */
@@ -159,7 +159,7 @@ sealed interface Call {
   record ClosePayment(long order, String reference) implements OnUnpaid {}
 
   /** How the provider responds when it is asked to close a payment. */
-  enum Closing {
+  enum CloseResponse {
     CANCELLED,
     PAID,
     IN_PROGRESS,
@@ -170,15 +170,15 @@ sealed interface Call {
    * Installs a payment closer that returns {@code response}. {@code total} is the amount received
    * if the response is {@code PAID}.
    */
-  record UseCloser(Closing response, long total) implements OnUnpaid {}
+  record UseCloser(CloseResponse response, long total) implements OnUnpaid {}
 
   /**
    * Calls {@code confirmPayment}. {@code amount} is null if the provider does not report an amount.
    */
-  record Confirm(long order, String reference, Long amount) implements OnLedger {}
+  record ConfirmPayment(long order, String reference, Long amount) implements OnLedger {}
 
   /** Calls the deprecated {@code reportPayment}. */
-  record Report(long order, String reference, long amount) implements OnLedger {}
+  record ReportPayment(long order, String reference, long amount) implements OnLedger {}
 
   /** Records a provider's payment event in the ledger. */
   record RecordEvent(long order, PaymentEvent.Type type, String reference, String id, long amount)
@@ -247,22 +247,22 @@ sealed interface Call {
   record ShareRefunds() implements Call {}
 
   /** Configures the engine with {@code repayments(true)} for the whole sequence. */
-  record RememberRepayments() implements Call {}
+  record EnableRefundTracking() implements Call {}
 
   /** Configures the engine without an explicit refund tracking setting for the whole sequence. */
-  record FollowShop() implements Call {}
+  record UseAutoTracking() implements Call {}
 
   /** Queries the pending refunds of all orders. */
-  record FindDue() implements Call {}
+  record FindPendingRefunds() implements Call {}
 
   /** Marks all pending refunds of an order as sent, through the deprecated repayments API. */
-  record Repaid(long order) implements Call {}
+  record MarkRefundsSent(long order) implements Call {}
 
   /** Queries an order's amount due, refunded amount and pending refunds. */
-  record FindMoney(long order) implements Call {}
+  record FindAmounts(long order) implements Call {}
 
   record FindByKey(long user, String key) implements Call {}
 
   /** Moves the clock forward, or backward if {@code seconds} is negative. */
-  record PassTime(long seconds) implements Call {}
+  record AdvanceClock(long seconds) implements Call {}
 }

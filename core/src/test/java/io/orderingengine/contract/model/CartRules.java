@@ -1,11 +1,11 @@
 package io.orderingengine.contract.model;
 
 import io.orderingengine.contract.model.Call.Line;
-import io.orderingengine.contract.model.ModelRows.Issued;
-import io.orderingengine.contract.model.ModelRows.Item;
-import io.orderingengine.contract.model.ModelRows.Option;
-import io.orderingengine.contract.model.ModelRows.Order;
-import io.orderingengine.contract.model.ModelRows.User;
+import io.orderingengine.contract.model.ModelState.Issued;
+import io.orderingengine.contract.model.ModelState.Item;
+import io.orderingengine.contract.model.ModelState.Option;
+import io.orderingengine.contract.model.ModelState.Order;
+import io.orderingengine.contract.model.ModelState.User;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,38 +19,38 @@ import java.util.stream.IntStream;
 
 /** The model's rules for placing and pricing an order. */
 final class CartRules {
-  private static final BigInteger MOST = BigInteger.valueOf(Long.MAX_VALUE);
+  private static final BigInteger MAX_AMOUNT = BigInteger.valueOf(Long.MAX_VALUE);
 
   static final long MAX_UNITS = 1_000_000_000;
 
-  private final Model model;
+  private final ReferenceModel model;
 
-  CartRules(Model model) {
+  CartRules(ReferenceModel model) {
     this.model = model;
   }
 
   /** The merged cart lines for one product option. */
-  private record Wanted(long units, long charge, long discount) {
-    Wanted plus(Wanted other) {
-      return new Wanted(units + other.units, charge + other.charge, discount + other.discount);
+  private record MergedLine(long units, long charge, long discount) {
+    MergedLine plus(MergedLine other) {
+      return new MergedLine(units + other.units, charge + other.charge, discount + other.discount);
     }
 
     /** Returns whether a value is out of range. A sum that has overflowed is negative. */
-    boolean isBad() {
+    boolean isInvalid() {
       return units < 1 || units > MAX_UNITS || charge < 0 || discount < 0;
     }
   }
 
   String order(Call.Order c) {
-    Map<Long, Wanted> cart = new LinkedHashMap<>();
+    Map<Long, MergedLine> cart = new LinkedHashMap<>();
     for (Line line : c.lines()) {
-      var wanted = new Wanted(line.quantity(), line.charge(), line.discount());
-      if (wanted.isBad() || cart.merge(line.option(), wanted, Wanted::plus).isBad()) {
-        return Text.BAD;
+      var wanted = new MergedLine(line.quantity(), line.charge(), line.discount());
+      if (wanted.isInvalid() || cart.merge(line.option(), wanted, MergedLine::plus).isInvalid()) {
+        return ResultFormat.INVALID_ARGUMENT;
       }
     }
     if (cart.isEmpty() || c.discount() < 0 || c.fee() < 0 || c.fromBalance() < 0) {
-      return Text.BAD;
+      return ResultFormat.INVALID_ARGUMENT;
     }
     List<Object> content =
         Arrays.asList(
@@ -67,45 +67,50 @@ final class CartRules {
     return model.keyed("order", c.user(), c.key(), content, () -> orderOnce(c, cart));
   }
 
-  private String orderOnce(Call.Order c, Map<Long, Wanted> cart) {
+  private String orderOnce(Call.Order c, Map<Long, MergedLine> cart) {
     User user = model.rows.users.get(c.user());
     if (user == null) {
-      return Text.no("USER_NOT_FOUND", c.user());
+      return ResultFormat.rejection("USER_NOT_FOUND", c.user());
     }
-    String no = model.taken("order", c.externalId());
-    no = no != null ? no : checkLines(cart);
-    no = no != null ? no : checkLimits(cart, user);
-    no = no != null ? no : checkSum(cart, c.fee());
-    no = no != null ? no : checkTotal(c.expectedTotal(), total(cart) + c.fee());
-    no = no != null ? no : checkCoupon(c.issuedCoupon(), user, goods(cart), c.discount());
-    if (no != null) {
-      return no;
+    String rejection = model.rejectIfTaken("order", c.externalId());
+    rejection = rejection != null ? rejection : checkLines(cart);
+    rejection = rejection != null ? rejection : checkLimits(cart, user);
+    rejection = rejection != null ? rejection : checkSum(cart, c.fee());
+    rejection =
+        rejection != null ? rejection : checkTotal(c.expectedTotal(), total(cart) + c.fee());
+    rejection =
+        rejection != null
+            ? rejection
+            : checkCoupon(c.issuedCoupon(), user, goods(cart), c.discount());
+    if (rejection != null) {
+      return rejection;
     }
     Order order = draft(c, cart, user);
     if (c.expectedPayment() != null && c.expectedPayment() != order.amount()) {
-      return Text.no("PAYMENT_AMOUNT_CHANGED", c.expectedPayment(), order.amount());
+      return ResultFormat.rejection("PAYMENT_AMOUNT_CHANGED", c.expectedPayment(), order.amount());
     }
     if (c.paysNow() && c.fromBalance() > 0 && c.fromBalance() < order.amount()) {
-      return Text.no("REMAINDER_UNPAID", order.amount(), c.fromBalance());
+      return ResultFormat.rejection("REMAINDER_UNPAID", order.amount(), c.fromBalance());
     }
     long now = c.paysNow() ? order.amount() : Math.min(order.amount(), c.fromBalance());
     if (user.balance < now) {
-      return Text.no("INSUFFICIENT_BALANCE", user.id, now, user.balance);
+      return ResultFormat.rejection("INSUFFICIENT_BALANCE", user.id, now, user.balance);
     }
     return accept(order, c, now);
   }
 
-  private String checkLines(Map<Long, Wanted> cart) {
-    for (Map.Entry<Long, Wanted> line : cart.entrySet()) {
+  private String checkLines(Map<Long, MergedLine> cart) {
+    for (Map.Entry<Long, MergedLine> line : cart.entrySet()) {
       Option option = model.rows.options.get(line.getKey());
       if (option == null) {
-        return Text.no("PRODUCT_OPTION_NOT_FOUND", line.getKey());
+        return ResultFormat.rejection("PRODUCT_OPTION_NOT_FOUND", line.getKey());
       }
       if (!option.onSale) {
-        return Text.no("NOT_FOR_SALE", option.id);
+        return ResultFormat.rejection("NOT_FOR_SALE", option.id);
       }
-      if (!model.suffices(option, line.getValue().units())) {
-        return Text.no("OUT_OF_STOCK", option.id, line.getValue().units(), option.stock);
+      if (!model.hasStock(option, line.getValue().units())) {
+        return ResultFormat.rejection(
+            "OUT_OF_STOCK", option.id, line.getValue().units(), option.stock);
       }
     }
     return null;
@@ -115,7 +120,7 @@ final class CartRules {
    * Checks the purchase limits. If several options share a counter, the rejection names the option
    * with the lowest limit.
    */
-  private String checkLimits(Map<Long, Wanted> cart, User user) {
+  private String checkLimits(Map<Long, MergedLine> cart, User user) {
     for (Long number : cart.keySet()) {
       Option first = model.rows.options.get(number);
       List<Option> together =
@@ -125,22 +130,23 @@ final class CartRules {
               .sorted(Comparator.comparing(option -> option.perCustomer))
               .toList();
       long units = together.stream().mapToLong(option -> cart.get(option.id).units()).sum();
-      if (units > 0 && units > model.left(user, together.get(0))) {
+      if (units > 0 && units > model.remainingAllowance(user, together.get(0))) {
         Option least = together.get(0);
-        return Text.no("CUSTOMER_LIMIT_REACHED", least.id, units, model.left(user, least));
+        return ResultFormat.rejection(
+            "CUSTOMER_LIMIT_REACHED", least.id, units, model.remainingAllowance(user, least));
       }
     }
     return null;
   }
 
-  private String checkSum(Map<Long, Wanted> cart, long fee) {
+  private String checkSum(Map<Long, MergedLine> cart, long fee) {
     BigInteger total = BigInteger.valueOf(fee);
-    for (Map.Entry<Long, Wanted> line : cart.entrySet()) {
+    for (Map.Entry<Long, MergedLine> line : cart.entrySet()) {
       long price = model.rows.options.get(line.getKey()).price;
-      Wanted wanted = line.getValue();
+      MergedLine wanted = line.getValue();
       total = total.add(times(price, wanted.units())).add(BigInteger.valueOf(wanted.charge()));
-      if (total.compareTo(MOST) > 0) {
-        return Text.no("AMOUNT_OUT_OF_RANGE", "total of the order", price);
+      if (total.compareTo(MAX_AMOUNT) > 0) {
+        return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "total of the order", price);
       }
     }
     return null;
@@ -150,26 +156,28 @@ final class CartRules {
     return BigInteger.valueOf(one).multiply(BigInteger.valueOf(other));
   }
 
-  private long price(Map.Entry<Long, Wanted> line) {
+  private long price(Map.Entry<Long, MergedLine> line) {
     return model.rows.options.get(line.getKey()).price * line.getValue().units();
   }
 
   /** Returns a line's own discount, capped at the price of its units. */
-  private long ownDiscount(Map.Entry<Long, Wanted> line) {
+  private long ownDiscount(Map.Entry<Long, MergedLine> line) {
     return Math.min(line.getValue().discount(), price(line));
   }
 
-  private long total(Map<Long, Wanted> cart) {
+  private long total(Map<Long, MergedLine> cart) {
     return cart.entrySet().stream().mapToLong(line -> price(line) + line.getValue().charge()).sum();
   }
 
   /** Returns the price of all units after item discounts, which is the base for order discounts. */
-  private long goods(Map<Long, Wanted> cart) {
+  private long goods(Map<Long, MergedLine> cart) {
     return cart.entrySet().stream().mapToLong(line -> price(line) - ownDiscount(line)).sum();
   }
 
   private static String checkTotal(Long expected, long total) {
-    return expected == null || expected == total ? null : Text.no("TOTAL_CHANGED", expected, total);
+    return expected == null || expected == total
+        ? null
+        : ResultFormat.rejection("TOTAL_CHANGED", expected, total);
   }
 
   String checkCoupon(Long id, User user, long goods, long discount) {
@@ -178,22 +186,22 @@ final class CartRules {
     }
     Issued issued = model.rows.issued.get(id);
     if (issued == null || !model.isOwner(issued, user)) {
-      return Text.no("ISSUED_COUPON_NOT_FOUND", id);
+      return ResultFormat.rejection("ISSUED_COUPON_NOT_FOUND", id);
     }
     if (issued.used) {
-      return Text.no("COUPON_ALREADY_USED", id);
+      return ResultFormat.rejection("COUPON_ALREADY_USED", id);
     }
     if (model.isOver(issued.expires)) {
-      return Text.no("COUPON_EXPIRED", id, issued.expires);
+      return ResultFormat.rejection("COUPON_EXPIRED", id, issued.expires);
     }
     long rest = goods - Math.min(discount, goods);
     Call.Terms terms = issued.coupon.made.terms();
-    return model.reaches(rest, terms)
+    return model.reachesMinimum(rest, terms)
         ? null
-        : Text.no("BELOW_MINIMUM_ORDER", id, terms.minimum(), rest);
+        : ResultFormat.rejection("BELOW_MINIMUM_ORDER", id, terms.minimum(), rest);
   }
 
-  private Order draft(Call.Order c, Map<Long, Wanted> cart, User user) {
+  private Order draft(Call.Order c, Map<Long, MergedLine> cart, User user) {
     Order order = new Order();
     order.user = user;
     order.issued = c.issuedCoupon() == null ? null : model.rows.issued.get(c.issuedCoupon());
@@ -228,7 +236,7 @@ final class CartRules {
     long shared = Math.min(ownDiscount, goods);
     if (order.issued != null) {
       Call.Terms terms = order.issued.coupon.made.terms();
-      long rest = model.reduced(goods - shared, order);
+      long rest = model.percentageBase(goods - shared, order);
       shared += model.discount(discount(terms, rest), goods - shared);
     }
     long[] shares = shares(byItem, shared, goods);
@@ -266,9 +274,9 @@ final class CartRules {
     return shares;
   }
 
-  private Item item(Map.Entry<Long, Wanted> line) {
+  private Item item(Map.Entry<Long, MergedLine> line) {
     Option option = model.rows.options.get(line.getKey());
-    Wanted wanted = line.getValue();
+    MergedLine wanted = line.getValue();
     return new Item(
         option,
         option.counter,
@@ -301,7 +309,7 @@ final class CartRules {
         .filter(item -> item.counter() != null)
         .collect(
             Collectors.toMap(
-                item -> new ModelRows.Counted(order.user, item.counter()),
+                item -> new ModelState.LimitKey(order.user, item.counter()),
                 item -> item.option().perCustomer,
                 Math::min))
         .forEach(model.rows.limits::put);
@@ -310,11 +318,11 @@ final class CartRules {
       order.issued.usedAt = model.now;
     }
     if (c.paysNow() || c.fromBalance() > 0) {
-      model.use(order, now);
+      model.payFromBalance(order, now);
     }
     model.rows.orders.put(order.id, order);
-    model.take("order", order.externalId, order.id);
+    model.claimExternalId("order", order.externalId, order.id);
     model.write(paid ? "ORDER_PAID" : "ORDER_PLACED", order);
-    return Text.line("order", order.id);
+    return ResultFormat.line("order", order.id);
   }
 }

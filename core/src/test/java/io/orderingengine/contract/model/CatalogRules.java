@@ -10,8 +10,8 @@ import io.orderingengine.contract.model.Call.NewOption;
 import io.orderingengine.contract.model.Call.Rename;
 import io.orderingengine.contract.model.Call.SetOnSale;
 import io.orderingengine.contract.model.Call.SetStock;
-import io.orderingengine.contract.model.ModelRows.Option;
-import io.orderingengine.contract.model.ModelRows.Product;
+import io.orderingengine.contract.model.ModelState.Option;
+import io.orderingengine.contract.model.ModelState.Product;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -21,9 +21,9 @@ import java.util.function.Function;
 
 /** The model's rules for products and their options. */
 final class CatalogRules {
-  private final Model model;
+  private final ReferenceModel model;
 
-  CatalogRules(Model model) {
+  CatalogRules(ReferenceModel model) {
     this.model = model;
   }
 
@@ -31,7 +31,7 @@ final class CatalogRules {
     Set<String> named = new HashSet<>();
     for (NewOption option : c.options()) {
       if (option.externalId() != null && !named.add(option.externalId())) {
-        return Text.BAD;
+        return ResultFormat.INVALID_ARGUMENT;
       }
     }
     List<Object> content = Arrays.asList(c.externalId(), c.options());
@@ -39,12 +39,13 @@ final class CatalogRules {
   }
 
   private String addProductOnce(AddProduct c) {
-    String no = model.taken("product", c.externalId());
+    String rejection = model.rejectIfTaken("product", c.externalId());
     for (NewOption option : c.options()) {
-      no = no == null ? model.taken("option", option.externalId()) : no;
+      rejection =
+          rejection == null ? model.rejectIfTaken("option", option.externalId()) : rejection;
     }
-    if (no != null) {
-      return no;
+    if (rejection != null) {
+      return rejection;
     }
     long id = model.rows.products.size() + 1L;
     Product product = new Product();
@@ -53,10 +54,10 @@ final class CatalogRules {
     product.created = model.now;
     product.modified = model.now;
     model.rows.products.put(id, product);
-    model.take("product", c.externalId(), id);
+    model.claimExternalId("product", c.externalId(), id);
     model.write("event", "PRODUCT_ADDED", id, 0, 0, 0, model.now);
     c.options().forEach(option -> add(product, option));
-    return Text.line("product", id);
+    return ResultFormat.line("product", id);
   }
 
   private Option add(Product product, NewOption added) {
@@ -71,7 +72,7 @@ final class CatalogRules {
     option.created = model.now;
     option.modified = model.now;
     model.rows.options.put(option.id, option);
-    model.take("option", added.externalId(), option.id);
+    model.claimExternalId("option", added.externalId(), option.id);
     model.write("adjustment", option.id, added.stock(), null, model.now);
     model.write("event", "OPTION_ADDED", option.id, 0, added.stock(), 0, model.now);
     return option;
@@ -85,19 +86,19 @@ final class CatalogRules {
   private String addOptionOnce(AddOption c) {
     Product product = model.rows.products.get(c.product());
     if (product == null) {
-      return Text.no("PRODUCT_NOT_FOUND", c.product());
+      return ResultFormat.rejection("PRODUCT_NOT_FOUND", c.product());
     }
-    String no = model.taken("option", c.option().externalId());
-    return no != null ? no : Text.line("option", add(product, c.option()).id);
+    String rejection = model.rejectIfTaken("option", c.option().externalId());
+    return rejection != null ? rejection : ResultFormat.line("option", add(product, c.option()).id);
   }
 
   String rename(Rename c) {
     Product product = model.rows.products.get(c.product());
     if (product == null) {
-      return Text.no("PRODUCT_NOT_FOUND", c.product());
+      return ResultFormat.rejection("PRODUCT_NOT_FOUND", c.product());
     }
     if (product.name.equals(c.name())) {
-      return Text.line("product", product.id);
+      return ResultFormat.line("product", product.id);
     }
     model.write("event", "PRODUCT_RENAMED", product.id, 0, 0, 0, model.now);
     product.name = c.name();
@@ -105,7 +106,7 @@ final class CatalogRules {
     model.rows.options.values().stream()
         .filter(option -> option.product == product)
         .forEach(option -> option.modified = model.modified(option.modified));
-    return Text.line("product", product.id);
+    return ResultFormat.line("product", product.id);
   }
 
   /**
@@ -117,7 +118,7 @@ final class CatalogRules {
     List<Long> numbers = c.options().stream().distinct().sorted().toList();
     for (int i = numbers.size() - 1; i >= 0; i--) {
       if (!model.rows.options.containsKey(numbers.get(i))) {
-        return Text.no("PRODUCT_OPTION_NOT_FOUND", numbers.get(i));
+        return ResultFormat.rejection("PRODUCT_OPTION_NOT_FOUND", numbers.get(i));
       }
     }
     List<Option> options = numbers.stream().map(model.rows.options::get).toList();
@@ -133,12 +134,12 @@ final class CatalogRules {
         touch(option, "STOCK_ADJUSTED", 0);
       }
     }
-    return Text.line("option", options.get(0).id);
+    return ResultFormat.line("option", options.get(0).id);
   }
 
   String changePrice(ChangePrice c) {
     return c.price() < 0
-        ? Text.BAD
+        ? ResultFormat.INVALID_ARGUMENT
         : onOption("price", c.option(), c.price(), c.key(), option -> priced(option, c.price()));
   }
 
@@ -164,13 +165,13 @@ final class CatalogRules {
 
   String adjustStock(AdjustStock c) {
     return c.units() == 0
-        ? Text.BAD
+        ? ResultFormat.INVALID_ARGUMENT
         : onOption("stock", c.option(), c.units(), c.key(), option -> adjust(option, c.units()));
   }
 
   private String adjust(Option option, long units) {
     if (option.stock + units < 0) {
-      return Text.no("OUT_OF_STOCK", option.id, -units, option.stock);
+      return ResultFormat.rejection("OUT_OF_STOCK", option.id, -units, option.stock);
     }
     option.stock += units;
     touch(option, "STOCK_ADJUSTED", units);
@@ -180,7 +181,7 @@ final class CatalogRules {
 
   String setStock(SetStock c) {
     return c.units() < 0 || c.units() > NewProductOption.MAX_STOCK
-        ? Text.BAD
+        ? ResultFormat.INVALID_ARGUMENT
         : onOption(
             "count",
             c.option(),
@@ -203,9 +204,11 @@ final class CatalogRules {
         List.of(id, wanted),
         () -> {
           Option option = model.rows.options.get(id);
-          String no =
-              option == null ? Text.no("PRODUCT_OPTION_NOT_FOUND", id) : command.apply(option);
-          return no != null ? no : Text.line("option", id);
+          String rejection =
+              option == null
+                  ? ResultFormat.rejection("PRODUCT_OPTION_NOT_FOUND", id)
+                  : command.apply(option);
+          return rejection != null ? rejection : ResultFormat.line("option", id);
         });
   }
 }

@@ -5,9 +5,9 @@ import io.orderingengine.contract.model.Call.Extend;
 import io.orderingengine.contract.model.Call.Issue;
 import io.orderingengine.contract.model.Call.RenameCoupon;
 import io.orderingengine.contract.model.Call.Terms;
-import io.orderingengine.contract.model.ModelRows.Coupon;
-import io.orderingengine.contract.model.ModelRows.Issued;
-import io.orderingengine.contract.model.ModelRows.User;
+import io.orderingengine.contract.model.ModelState.Coupon;
+import io.orderingengine.contract.model.ModelState.Issued;
+import io.orderingengine.contract.model.ModelState.User;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -15,9 +15,9 @@ import java.util.List;
 
 /** The model's rules for coupons. */
 final class CouponRules {
-  private final Model model;
+  private final ReferenceModel model;
 
-  CouponRules(Model model) {
+  CouponRules(ReferenceModel model) {
     this.model = model;
   }
 
@@ -26,7 +26,7 @@ final class CouponRules {
     if (terms.discount() < 1
         || (terms.isPercent() ? terms.discount() > 100 : terms.atMost() != null)
         || c.quantity() < 1) {
-      return Text.BAD;
+      return ResultFormat.INVALID_ARGUMENT;
     }
     List<Object> content =
         Arrays.asList(
@@ -41,9 +41,9 @@ final class CouponRules {
   }
 
   private String createCouponOnce(CreateCoupon c) {
-    String no = model.taken("coupon", c.externalId());
-    if (no != null) {
-      return no;
+    String rejection = model.rejectIfTaken("coupon", c.externalId());
+    if (rejection != null) {
+      return rejection;
     }
     Coupon coupon = new Coupon();
     coupon.id = model.rows.coupons.size() + 1L;
@@ -59,9 +59,9 @@ final class CouponRules {
     followEnd(coupon);
     coupon.modified = model.now;
     model.rows.coupons.put(coupon.id, coupon);
-    model.take("coupon", c.externalId(), coupon.id);
+    model.claimExternalId("coupon", c.externalId(), coupon.id);
     model.write("event", "COUPON_CREATED", coupon.id, 0, c.quantity(), 0, model.now);
-    return Text.line("coupon", coupon.id);
+    return ResultFormat.line("coupon", coupon.id);
   }
 
   private static long validSeconds(CreateCoupon c) {
@@ -87,31 +87,31 @@ final class CouponRules {
 
   String extend(Extend c) {
     return c.coupons() == 0
-        ? Text.BAD
+        ? ResultFormat.INVALID_ARGUMENT
         : model.keyed("extend", 0, c.key(), List.of(c.coupon(), c.coupons()), () -> extendOnce(c));
   }
 
   private String extendOnce(Extend c) {
     Coupon coupon = model.rows.coupons.get(c.coupon());
     if (coupon == null) {
-      return Text.no("COUPON_NOT_FOUND", c.coupon());
+      return ResultFormat.rejection("COUPON_NOT_FOUND", c.coupon());
     }
     if (c.coupons() > Long.MAX_VALUE - coupon.opening) {
-      return Text.no("AMOUNT_OUT_OF_RANGE", "quantity", c.coupons());
+      return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "quantity", c.coupons());
     }
     long difference = Math.max(c.coupons(), -coupon.quantity);
     coupon.quantity += difference;
     coupon.opening += difference;
     coupon.modified = model.modified(coupon.modified);
     model.write("event", "COUPON_EXTENDED", coupon.id, 0, difference, 0, model.now);
-    return Text.line("coupon", coupon.id);
+    return ResultFormat.line("coupon", coupon.id);
   }
 
   /** Sets a coupon's end date. Uses the current time if {@code time} is null or in the past. */
   String end(long id, Instant time) {
     Coupon coupon = model.rows.coupons.get(id);
     if (coupon == null) {
-      return Text.no("COUPON_NOT_FOUND", id);
+      return ResultFormat.rejection("COUPON_NOT_FOUND", id);
     }
     Instant old = coupon.usableUntil;
     Instant end = time == null || time.isBefore(model.now) ? model.now : time;
@@ -124,7 +124,7 @@ final class CouponRules {
     model.rows.issued.values().stream()
         .filter(issued -> issued.coupon == coupon)
         .forEach(issued -> change(issued, old));
-    return Text.line("coupon", coupon.id);
+    return ResultFormat.line("coupon", coupon.id);
   }
 
   private void change(Coupon coupon, Instant end) {
@@ -152,14 +152,14 @@ final class CouponRules {
   String rename(RenameCoupon c) {
     Coupon coupon = model.rows.coupons.get(c.coupon());
     if (coupon == null) {
-      return Text.no("COUPON_NOT_FOUND", c.coupon());
+      return ResultFormat.rejection("COUPON_NOT_FOUND", c.coupon());
     }
     if (!c.name().equals(coupon.name)) {
       coupon.name = c.name();
       coupon.modified = model.modified(coupon.modified);
       model.write("event", "COUPON_EXTENDED", coupon.id, 0, 0, 0, model.now);
     }
-    return Text.line("coupon", coupon.id);
+    return ResultFormat.line("coupon", coupon.id);
   }
 
   String issue(Issue c) {
@@ -170,20 +170,23 @@ final class CouponRules {
     Coupon coupon = model.rows.coupons.get(c.coupon());
     User user = model.rows.users.get(c.user());
     if (coupon == null) {
-      return Text.no("COUPON_NOT_FOUND", c.coupon());
+      return ResultFormat.rejection("COUPON_NOT_FOUND", c.coupon());
     }
     if (user == null) {
-      return Text.no("USER_NOT_FOUND", c.user());
+      return ResultFormat.rejection("USER_NOT_FOUND", c.user());
     }
     for (Issued held : model.rows.issued.values()) {
       if (held.user == user && held.coupon == coupon) {
-        return Text.no("COUPON_ALREADY_ISSUED", held.id);
+        return ResultFormat.rejection("COUPON_ALREADY_ISSUED", held.id);
       }
     }
     if (!model.isOpen(coupon)) {
-      return Text.no("COUPON_NOT_OPEN", coupon.id, coupon.openFrom, coupon.openUntil);
+      return ResultFormat.rejection(
+          "COUPON_NOT_OPEN", coupon.id, coupon.openFrom, coupon.openUntil);
     }
-    return model.hasLeft(coupon) ? issue(coupon, user) : Text.no("COUPON_SOLD_OUT", coupon.id);
+    return model.hasLeft(coupon)
+        ? issue(coupon, user)
+        : ResultFormat.rejection("COUPON_SOLD_OUT", coupon.id);
   }
 
   private String issue(Coupon coupon, User user) {
@@ -197,7 +200,7 @@ final class CouponRules {
     coupon.quantity--;
     coupon.modified = model.modified(coupon.modified);
     model.write("event", "COUPON_ISSUED", issued.id, user.id, 0, 0, model.now);
-    return Text.line("issued", issued.id);
+    return ResultFormat.line("issued", issued.id);
   }
 
   private Instant time(Long seconds) {

@@ -39,10 +39,11 @@ public abstract class ModelContract {
   void engineMatchesModel() {
     Set<String> answers = new TreeSet<>();
     var comparison =
-        new Comparison(this::newFixture, Model::new, answer -> answers.add(kind(answer)));
-    Long one = Long.getLong("model.seed");
-    if (one != null) {
-      assertEqual(one, comparison);
+        new ModelComparison(
+            this::newFixture, ReferenceModel::new, answer -> answers.add(kind(answer)));
+    Long singleSeed = Long.getLong("model.seed");
+    if (singleSeed != null) {
+      assertEqual(singleSeed, comparison);
       return;
     }
     long from = Long.getLong("model.from", 1);
@@ -51,18 +52,18 @@ public abstract class ModelContract {
     LongStream.range(end, end + RARE_SEQUENCES)
         .filter(seed -> coversNewResult(seed, answers))
         .forEach(seed -> assertEqual(seed, comparison));
-    assertThat(answers).as("answers that were met").containsAll(ANSWERS);
+    assertThat(answers).as("answers that were met").containsAll(RESULT_KINDS);
   }
 
   /**
    * Returns whether a seed's sequence produces a kind of result that is not covered yet. Runs only
    * the model, which is fast.
    */
-  private static boolean coversNewResult(long seed, Set<String> met) {
-    return !met.containsAll(ANSWERS)
-        && Comparison.answers(RandomCalls.of(seed))
+  private static boolean coversNewResult(long seed, Set<String> covered) {
+    return !covered.containsAll(RESULT_KINDS)
+        && ModelComparison.modelResults(CallSequenceGenerator.of(seed))
             .map(ModelContract::kind)
-            .anyMatch(kind -> !met.contains(kind));
+            .anyMatch(kind -> !covered.contains(kind));
   }
 
   /** Returns the kind of a result: its first word, plus the code for a rejection. */
@@ -71,7 +72,7 @@ public abstract class ModelContract {
     return words[0].equals("no") || words[0].equals("bad") ? words[0] + " " + words[1] : words[0];
   }
 
-  private static final List<String> ANSWERS =
+  private static final List<String> RESULT_KINDS =
       List.of(
           "bad argument",
           "coupon",
@@ -130,41 +131,44 @@ public abstract class ModelContract {
           "user",
           "webhook");
 
-  private static void assertEqual(long seed, Comparison comparison) {
+  private static void assertEqual(long seed, ModelComparison comparison) {
     assertEqual(seed, comparison::difference);
   }
 
   private static void assertEqual(long seed, Function<List<Call>, Optional<String>> difference) {
-    List<Call> calls = RandomCalls.of(seed);
+    List<Call> calls = CallSequenceGenerator.of(seed);
     if (difference.apply(calls).isPresent()) {
-      List<Call> few = Shrinking.of(calls, rest -> difference.apply(rest).isPresent());
-      String steps = few.stream().map(Call::toString).collect(Collectors.joining("\n  "));
+      List<Call> shrunk =
+          SequenceShrinker.shrink(calls, rest -> difference.apply(rest).isPresent());
+      String steps = shrunk.stream().map(Call::toString).collect(Collectors.joining("\n  "));
       throw new AssertionError(
           "seed %d differs (again with -Dmodel.seed=%d)\n  %s\n%s"
-              .formatted(seed, seed, steps, difference.apply(few).orElse("")));
+              .formatted(seed, seed, steps, difference.apply(shrunk).orElse("")));
     }
   }
 
   /** Runs fewer sequences, because each grouped call needs its own thread. */
   @Test
   void groupedCommandsMatchModel() {
-    var comparison = new Comparison(this::newFixture, Model::new, answer -> {});
+    var comparison = new ModelComparison(this::newFixture, ReferenceModel::new, answer -> {});
     Function<List<Call>, Optional<String>> difference =
         calls -> comparison.differenceInGroups(calls, rows -> rows);
-    Long one = Long.getLong("model.seed");
-    long from = one == null ? Long.getLong("model.from", 1) : one;
-    long end = from + (one == null ? Math.max(20, sequences() / 100) : 1);
+    Long singleSeed = Long.getLong("model.seed");
+    long from = singleSeed == null ? Long.getLong("model.from", 1) : singleSeed;
+    long end = from + (singleSeed == null ? Math.max(20, sequences() / 100) : 1);
     LongStream.range(from, end).forEach(seed -> assertEqual(seed, difference));
   }
 
   @Test
   void auditIsCleanAfterRandomCalls() {
-    var comparison = new Comparison(this::newFixture, Model::new, answer -> {});
+    var comparison = new ModelComparison(this::newFixture, ReferenceModel::new, answer -> {});
     long from = Long.getLong("model.from", 1);
     LongStream.range(from, from + Math.max(20, sequences() / 20))
         .forEach(
             seed ->
-                assertThat(comparison.drifts(RandomCalls.of(seed))).as("seed %d", seed).isEmpty());
+                assertThat(comparison.drifts(CallSequenceGenerator.of(seed)))
+                    .as("seed %d", seed)
+                    .isEmpty());
   }
 
   /**
@@ -186,10 +190,10 @@ public abstract class ModelContract {
   /** Verifies that the comparison detects a bug that affects only the later commands of a group. */
   @Test
   void corruptRowWithinGroupCommitIsDetected() {
-    var comparison = new Comparison(this::newFixture, Model::new, answer -> {});
+    var comparison = new ModelComparison(this::newFixture, ReferenceModel::new, answer -> {});
     Optional<List<Call>> found =
         LongStream.rangeClosed(1, 20)
-            .mapToObj(RandomCalls::of)
+            .mapToObj(CallSequenceGenerator::of)
             .filter(
                 calls ->
                     comparison

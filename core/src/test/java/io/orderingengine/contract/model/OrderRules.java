@@ -1,18 +1,18 @@
 package io.orderingengine.contract.model;
 
-import io.orderingengine.contract.model.ModelRows.Item;
-import io.orderingengine.contract.model.ModelRows.Order;
+import io.orderingengine.contract.model.ModelState.Item;
+import io.orderingengine.contract.model.ModelState.Order;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** The model's rules for paying, shipping, cancelling and expiring existing orders. */
 final class OrderRules {
-  private final Model model;
+  private final ReferenceModel model;
   private final RefundRules refunds;
   private final PaymentRules payments;
 
-  OrderRules(Model model, RefundRules refunds, PaymentRules payments) {
+  OrderRules(ReferenceModel model, RefundRules refunds, PaymentRules payments) {
     this.model = model;
     this.refunds = refunds;
     this.payments = payments;
@@ -28,7 +28,7 @@ final class OrderRules {
     }
     return order.isOpen(model)
         ? take(order, payments.entitled(order))
-        : Text.no("NOT_PAYABLE", order.id, order.status, 0);
+        : ResultFormat.rejection("NOT_PAYABLE", order.id, order.status, 0);
   }
 
   /**
@@ -37,35 +37,38 @@ final class OrderRules {
   String pay(Order order, long part) {
     long due = payments.due(order);
     if (order.is("PAID") && due > 0) {
-      return part < due ? Text.no("WRONG_PAYMENT_AMOUNT", order.id, due, part) : settle(order);
+      return part < due
+          ? ResultFormat.rejection("WRONG_PAYMENT_AMOUNT", order.id, due, part)
+          : settle(order);
     }
-    long before = order.amount() - order.outside();
+    long before = order.amount() - order.providerPart();
     if (order.is("PAID") && part >= before) {
-      return Text.line("order", order.id);
+      return ResultFormat.line("order", order.id);
     }
     if (!order.isOpen(model)) {
-      return Text.no("NOT_PAYABLE", order.id, order.status, 0);
+      return ResultFormat.rejection("NOT_PAYABLE", order.id, order.status, 0);
     }
     if (model.isAccepted(order) && part < before) {
-      return Text.no("ALREADY_ACCEPTED", order.id, before);
+      return ResultFormat.rejection("ALREADY_ACCEPTED", order.id, before);
     }
     long more = Math.min(part - before, Math.min(due, payments.entitled(order)));
-    return more == 0 ? Text.line("order", order.id) : take(order, more);
+    return more == 0 ? ResultFormat.line("order", order.id) : take(order, more);
   }
 
   /** Raises or lowers the part of an unpaid order's price that is paid from the balance. */
   private String take(Order order, long more) {
     if (order.user.balance < more) {
-      return Text.no("INSUFFICIENT_BALANCE", order.user.id, more, order.user.balance);
+      return ResultFormat.rejection(
+          "INSUFFICIENT_BALANCE", order.user.id, more, order.user.balance);
     } else if (more > 0) {
-      model.use(order, more);
-    } else if (RefundRules.isTooMuch(order, -more)) {
-      return Text.no("AMOUNT_OUT_OF_RANGE", "balance", -more);
+      model.payFromBalance(order, more);
+    } else if (RefundRules.overflowsBalance(order, -more)) {
+      return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "balance", -more);
     } else {
       model.refund(order, -more);
     }
     if (more == payments.entitled(order)) {
-      order.rest = more;
+      order.finalBalancePayment = more;
     } else {
       long part = order.prepaid() + more;
       order.prepaid = part == 0 ? null : (Long) part;
@@ -77,89 +80,89 @@ final class OrderRules {
   private String settle(Order order) {
     long due = payments.due(order);
     if (order.user.balance < due) {
-      return Text.no("INSUFFICIENT_BALANCE", order.user.id, due, order.user.balance);
+      return ResultFormat.rejection("INSUFFICIENT_BALANCE", order.user.id, due, order.user.balance);
     }
-    model.use(order, due);
+    model.payFromBalance(order, due);
     order.settled += due;
     return moneyChanged(order);
   }
 
   private String moneyChanged(Order order) {
-    order.restate(model);
+    order.touch(model);
     model.writeEvent("ORDER_MONEY_CHANGED", order, payments.due(order));
-    return Text.line("order", order.id);
+    return ResultFormat.line("order", order.id);
   }
 
   String acceptUnpaid(Order order) {
     if (order.status.equals("CANCELLED")) {
-      return Text.no("NOT_PAYABLE", order.id, order.status, 0);
+      return ResultFormat.rejection("NOT_PAYABLE", order.id, order.status, 0);
     }
     if (order.status.equals("PLACED") && order.accepted == null) {
       order.accepted = model.now;
-      order.restate(model);
+      order.touch(model);
       model.write("ORDER_ACCEPTED", order);
     }
-    return Text.line("order", order.id);
+    return ResultFormat.line("order", order.id);
   }
 
   String cancel(Order order) {
     boolean paid = order.status.equals("PAID");
     if (order.status.equals("CANCELLED")) {
-      return Text.no("NOT_CANCELLABLE", order.id, order.status);
+      return ResultFormat.rejection("NOT_CANCELLABLE", order.id, order.status);
     }
     if (model.isShipped(order)) {
-      return Text.no("ALREADY_SHIPPED", order.id, order.shippedAt);
+      return ResultFormat.rejection("ALREADY_SHIPPED", order.id, order.shippedAt);
     }
-    long rest = refunds.rest(order);
-    if (RefundRules.isTooMuch(order, rest)) {
-      return Text.no("AMOUNT_OUT_OF_RANGE", "balance", rest);
+    long rest = refunds.unrefundedBalancePart(order);
+    if (RefundRules.overflowsBalance(order, rest)) {
+      return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "balance", rest);
     }
     undo(order, paid ? "REFUNDED" : "CANCELLED");
     model.write("ORDER_CANCELLED", order);
-    return Text.line("order", order.id);
+    return ResultFormat.line("order", order.id);
   }
 
   String ship(Order order) {
     if (order.shippedAt != null) {
-      return Text.line("order", order.id);
+      return ResultFormat.line("order", order.id);
     }
     boolean isAccepted = order.status.equals("PLACED") && order.accepted != null;
     boolean isPaid = order.is("PAID") && payments.due(order) == 0;
     if (!(isAccepted || isPaid) || order.isReturned()) {
-      return Text.no("NOT_SHIPPABLE", order.id, order.status);
+      return ResultFormat.rejection("NOT_SHIPPABLE", order.id, order.status);
     }
     order.version++;
     order.shippedAt = model.now;
     model.write("ORDER_SHIPPED", order);
-    return Text.line("order", order.id);
+    return ResultFormat.line("order", order.id);
   }
 
   String returnCoupon(Order order) {
     if (order.shippedAt == null || !order.isReturned()) {
       long left =
           order.items.stream()
-              .mapToLong(item -> item.quantity() - order.back(item).refunded())
+              .mapToLong(item -> item.quantity() - order.returned(item).refunded())
               .sum();
-      return Text.no("NOT_RETURNED", order.id, order.shippedAt, left);
+      return ResultFormat.rejection("NOT_RETURNED", order.id, order.shippedAt, left);
     }
     if (order.issued != null) {
-      model.giveBack(order.issued);
+      model.releaseCoupon(order.issued);
       order.issued = null;
       order.couponReturnedAt = model.now;
       order.version++;
       model.writeEvent("ORDER_REFUNDED", order, 0);
     }
-    return Text.line("order", order.id);
+    return ResultFormat.line("order", order.id);
   }
 
   private void undo(Order order, String payment) {
-    refunds.giveBack(order, refunds.rest(order));
+    refunds.creditBalance(order, refunds.unrefundedBalancePart(order));
     order.settled -= payments.releasableOnCancel(order);
     for (Item item : order.items) {
-      model.putBack(order, item.option(), item.quantity() - order.back(item).refunded());
+      model.restock(order, item.option(), item.quantity() - order.returned(item).refunded());
     }
     if (order.issued != null) {
-      model.giveBack(order.issued);
+      model.releaseCoupon(order.issued);
     }
     order.status = "CANCELLED";
     payments.sendUntracked(order);
@@ -179,7 +182,8 @@ final class OrderRules {
             .toList();
     int expired = 0;
     for (Order order : over) {
-      if (expired < max && !RefundRules.isTooMuch(order, refunds.rest(order))) {
+      if (expired < max
+          && !RefundRules.overflowsBalance(order, refunds.unrefundedBalancePart(order))) {
         undo(order, "CANCELLED");
         order.isExpired = true;
         model.write("ORDER_EXPIRED", order);

@@ -1,7 +1,7 @@
 package io.orderingengine.contract.model;
 
-import io.orderingengine.contract.model.Ledger.Identity;
-import io.orderingengine.contract.model.ModelRows.Order;
+import io.orderingengine.contract.model.ModelPayment.Identity;
+import io.orderingengine.contract.model.ModelState.Order;
 import io.orderingengine.payment.PaymentEvent;
 import java.math.BigInteger;
 import java.util.Collections;
@@ -15,20 +15,23 @@ import java.util.stream.LongStream;
  * a refund belongs to.
  */
 final class PaymentRules {
-  private final Model model;
+  private final ReferenceModel model;
 
-  PaymentRules(Model model) {
+  PaymentRules(ReferenceModel model) {
     this.model = model;
   }
 
   /** Returns the order's payments, except those that {@code confirmPayment} rejected. */
-  static List<Ledger> accepted(Order order) {
+  static List<ModelPayment> accepted(Order order) {
     return order.payments.stream().filter(payment -> !payment.isRefused).toList();
   }
 
-  private long held(Ledger payment) {
+  private long held(ModelPayment payment) {
     return model.hasEffect(payment)
-        ? payment.received - payment.unnamed - model.refunded(payment) - model.reversed(payment)
+        ? payment.received
+            - payment.sentWithoutId
+            - model.refunded(payment)
+            - model.reversed(payment)
         : 0;
   }
 
@@ -61,12 +64,12 @@ final class PaymentRules {
    * Returns the rejection for an event that was rolled back after an overflow. Also removes the
    * payment if that event created it.
    */
-  private String outOfRange(Ledger payment) {
+  private String outOfRange(ModelPayment payment) {
     if (payment.received == 0 && payment.events.isEmpty()) {
       payment.order.payments.remove(payment);
-      model.rows.paid.remove(payment.reference);
+      model.rows.providerPayments.remove(payment.reference);
     }
-    return Text.no("AMOUNT_OUT_OF_RANGE", Text.ORDER_MONEY);
+    return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", ResultFormat.ORDER_MONEY);
   }
 
   /**
@@ -74,8 +77,8 @@ final class PaymentRules {
    * that were paid from the balance.
    */
   long entitled(Order order) {
-    long returned = model.outside(order, model.returned(order));
-    return (order.is("CANCELLED") ? 0 : order.outside() - returned) - order.settled;
+    long returned = model.providerShare(order, model.totalRefunds(order));
+    return (order.is("CANCELLED") ? 0 : order.providerPart() - returned) - order.settled;
   }
 
   long due(Order order) {
@@ -97,8 +100,9 @@ final class PaymentRules {
    * dashboard.
    */
   boolean isRefunded(Order order) {
-    long returned = model.returned(order);
-    long points = order.amount() - order.outside() - (returned - model.outside(order, returned));
+    long returned = model.totalRefunds(order);
+    long points =
+        order.amount() - order.providerPart() - (returned - model.providerShare(order, returned));
     boolean holdsNothing = kept(order) + order.settled + points <= 0;
     return order.is("PAID")
         && due(order) == 0
@@ -142,91 +146,93 @@ final class PaymentRules {
    * send them immediately.
    */
   void sendUntracked(Order order) {
-    if (!model.tracks) {
+    if (!model.tracksRefunds) {
       send(order);
     }
   }
 
   private void send(Order order) {
     long surplus = surplus(order);
-    accepted(order).stream().findFirst().ifPresent(payment -> payment.unnamed += surplus);
-    for (Ledger payment : order.payments) {
-      payment.unnamed += payment.isRefused ? Math.max(0, held(payment)) : 0;
+    accepted(order).stream().findFirst().ifPresent(payment -> payment.sentWithoutId += surplus);
+    for (ModelPayment payment : order.payments) {
+      payment.sentWithoutId += payment.isRefused ? Math.max(0, held(payment)) : 0;
     }
   }
 
   /** Returns whether the engine's {@code payments()} API is available. */
   private boolean hasLedger() {
-    return model.tracks || (model.followsShop && model.rows.paid.isEmpty());
+    return model.tracksRefunds || (model.autoTracking && model.rows.providerPayments.isEmpty());
   }
 
   String record(Call.RecordEvent c) {
     if (c.amount() < (c.type() == PaymentEvent.Type.RECEIVED ? 0 : 1)) {
-      return Text.BAD;
+      return ResultFormat.INVALID_ARGUMENT;
     }
     return hasLedger()
         ? model.onOrder("record", null, c.order(), null, c, order -> record(order, c))
-        : Text.OFF;
+        : ResultFormat.NOT_TRACKED;
   }
 
   private String record(Order order, Call.RecordEvent c) {
-    Ledger known = model.rows.paid.get(c.reference());
+    ModelPayment known = model.rows.providerPayments.get(c.reference());
     if (known != null && known.order != order) {
-      return Text.no("PAYMENT_OF_ANOTHER_ORDER", c.reference(), known.order.id);
+      return ResultFormat.rejection("PAYMENT_OF_ANOTHER_ORDER", c.reference(), known.order.id);
     }
-    model.tracks = true;
+    model.tracksRefunds = true;
     if (c.type() == PaymentEvent.Type.RECEIVED) {
       return receive(order, c.reference(), c.amount());
     }
     var identity = new Identity(c.type(), c.id());
     Long recorded = known == null ? null : known.amountOf(identity);
     if (recorded != null && recorded != c.amount()) {
-      return Text.no("CONFLICTING_PAYMENT_EVENT", c.type(), c.id(), c.amount(), recorded);
+      return ResultFormat.rejection(
+          "CONFLICTING_PAYMENT_EVENT", c.type(), c.id(), c.amount(), recorded);
     }
     if (known != null && known.events.containsKey(identity)) {
-      return Text.line("order", order.id);
+      return ResultFormat.line("order", order.id);
     }
-    Ledger payment = payment(order, c.reference(), false);
-    long unnamed = payment.unnamed;
-    if (Ledger.isRefund(c.type()) && recorded == null) {
-      payment.unnamed -= model.usedUp(payment, c.amount());
+    ModelPayment payment = payment(order, c.reference(), false);
+    long unnamed = payment.sentWithoutId;
+    if (ModelPayment.isRefund(c.type()) && recorded == null) {
+      payment.sentWithoutId -= model.matchedAmount(payment, c.amount());
     }
     payment.events.put(identity, c.amount());
     if (overflows(order)) {
       payment.events.remove(identity);
-      payment.unnamed = unnamed;
+      payment.sentWithoutId = unnamed;
       return outOfRange(payment);
     }
     if (c.type() == PaymentEvent.Type.REFUNDED
         && payment.has(PaymentEvent.Type.REFUND_FAILED, c.id())) {
-      return Text.line("order", order.id); // the recorded failure already implied this refund
+      return ResultFormat.line(
+          "order", order.id); // the recorded failure already implied this refund
     }
     return changed(order, payment, true, true);
   }
 
-  String report(Call.Report c) {
+  String report(Call.ReportPayment c) {
     if (c.amount() < 0) {
-      return Text.BAD;
+      return ResultFormat.INVALID_ARGUMENT;
     }
-    return model.remembers
+    return model.hasRepaymentsEnabled
         ? model.onOrder("report", null, c.order(), null, c, order -> report(order, c))
-        : Text.OFF;
+        : ResultFormat.NOT_TRACKED;
   }
 
-  private String report(Order order, Call.Report c) {
-    Ledger known = model.rows.paid.get(c.reference());
+  private String report(Order order, Call.ReportPayment c) {
+    ModelPayment known = model.rows.providerPayments.get(c.reference());
     return known != null && known.order != order
-        ? Text.no("KEY_REUSED", c.reference())
+        ? ResultFormat.rejection("KEY_REUSED", c.reference())
         : receive(order, c.reference(), c.amount());
   }
 
-  String confirm(Order order, Call.Confirm c) {
-    Ledger known = model.rows.paid.get(c.reference());
+  String confirm(Order order, Call.ConfirmPayment c) {
+    ModelPayment known = model.rows.providerPayments.get(c.reference());
     if (known != null && known.order != order) {
-      return Text.no("KEY_REUSED", c.reference());
+      return ResultFormat.rejection("KEY_REUSED", c.reference());
     }
     boolean isPlaced = order.is("PLACED");
-    long before = known == null ? 0 : model.known(known);
+    long before = known == null ? 0 : model.alreadyReceived(known);
     long due =
         isPlaced
             ? due(order)
@@ -235,26 +241,27 @@ final class PaymentRules {
     if (known == null ? isPlaced && amount == due : !known.isRefused) {
       return receive(order, c.reference(), amount);
     }
-    if ((model.tracks || !isPlaced) && amount > before) {
+    if ((model.tracksRefunds || !isPlaced) && amount > before) {
       long kept = kept(order);
-      Ledger payment = payment(order, c.reference(), true);
+      ModelPayment payment = payment(order, c.reference(), true);
       payment.received = amount;
       payment.modified = model.modified(payment.modified);
       changed(order, payment, kept(order) != kept || releasable(order) > 0, false);
     }
     return isPlaced
-        ? Text.no("WRONG_PAYMENT_AMOUNT", order.id, due, known == null ? amount : before)
-        : Text.no("NOT_PAYABLE", order.id, order.status, model.toReturn(amount));
+        ? ResultFormat.rejection(
+            "WRONG_PAYMENT_AMOUNT", order.id, due, known == null ? amount : before)
+        : ResultFormat.rejection("NOT_PAYABLE", order.id, order.status, model.toReturn(amount));
   }
 
   private String receive(Order order, String reference, long total) {
-    Ledger known = model.rows.paid.get(reference);
+    ModelPayment known = model.rows.providerPayments.get(reference);
     if (total <= (known == null ? 0 : known.received)) {
-      return Text.line("order", order.id);
+      return ResultFormat.line("order", order.id);
     }
     long kept = kept(order);
     long due = due(order);
-    Ledger payment = payment(order, reference, false);
+    ModelPayment payment = payment(order, reference, false);
     long before = payment.received;
     payment.received = total;
     if (overflows(order)) {
@@ -269,18 +276,18 @@ final class PaymentRules {
     return changed(order, payment, kept(order) != kept || releasable(order) > 0, true);
   }
 
-  private Ledger payment(Order order, String reference, boolean isRefused) {
-    return model.rows.paid.computeIfAbsent(
+  private ModelPayment payment(Order order, String reference, boolean isRefused) {
+    return model.rows.providerPayments.computeIfAbsent(
         reference,
         none -> {
-          var payment = new Ledger(order, reference, isRefused, model.now);
+          var payment = new ModelPayment(order, reference, isRefused, model.now);
           order.payments.add(payment);
           return payment;
         });
   }
 
   /** Updates the order and the balance after a new payment event. */
-  private String changed(Order order, Ledger payment, boolean hasEvent, boolean isAccepted) {
+  private String changed(Order order, ModelPayment payment, boolean hasEvent, boolean isAccepted) {
     long released = releasable(order);
     if (released > 0) {
       order.settled -= released;
@@ -291,12 +298,12 @@ final class PaymentRules {
       return paid(order, payment);
     }
     if (hasEvent) {
-      order.restate(model);
+      order.touch(model);
       model.writeEvent("ORDER_MONEY_CHANGED", order, due(order));
     } else if (isAccepted) {
       order.version++;
     }
-    return Text.line("order", order.id);
+    return ResultFormat.line("order", order.id);
   }
 
   /** Returns whether an unpaid order needs no further provider payment. */
@@ -309,51 +316,51 @@ final class PaymentRules {
    *
    * @param last the payment whose event completed the order's payment, or null
    */
-  String paid(Order order, Ledger last) {
+  String paid(Order order, ModelPayment last) {
     order.status = "PAID";
     order.change(model, order.hasRefunds ? model.refundStatus(order) : "PAID");
     order.paidAt = model.now;
-    if (order.outside() > order.deducted) {
-      Ledger largest = Collections.max(accepted(order), Comparator.comparingLong(this::held));
+    if (order.providerPart() > order.deducted) {
+      ModelPayment largest = Collections.max(accepted(order), Comparator.comparingLong(this::held));
       order.reference = (last == null || last.isRefused ? largest : last).reference;
     }
     model.writeEvent("ORDER_PAID", order, order.amount() - order.deducted);
-    return Text.line("order", order.id);
+    return ResultFormat.line("order", order.id);
   }
 
   /** Returns a line with the total pending refunds of each order that has any. */
   List<String> owed() {
     return model.rows.orders.values().stream()
         .filter(order -> owed(order).signum() > 0)
-        .map(order -> Text.line("owed", order.id, owed(order)))
+        .map(order -> ResultFormat.line("owed", order.id, owed(order)))
         .sorted()
         .toList();
   }
 
   String findDue() {
-    return hasLedger() ? Text.line("due", owed()) : Text.OFF;
+    return hasLedger() ? ResultFormat.line("due", owed()) : ResultFormat.NOT_TRACKED;
   }
 
-  String repaid(Call.Repaid c) {
-    if (!model.remembers) {
-      return Text.OFF;
+  String repaid(Call.MarkRefundsSent c) {
+    if (!model.hasRepaymentsEnabled) {
+      return ResultFormat.NOT_TRACKED;
     }
     Order order = model.rows.orders.get(c.order());
     if (order == null || owed(order).signum() == 0 || accepted(order).size() > 1) {
-      return Text.no("REPAYMENT_NOT_FOUND", Long.MAX_VALUE);
+      return ResultFormat.rejection("REPAYMENT_NOT_FOUND", Long.MAX_VALUE);
     }
-    String sent = Text.line("repayment", order.id, owed(order));
+    String sent = ResultFormat.line("repayment", order.id, owed(order));
     send(order);
     order.version++;
     return sent;
   }
 
-  /** Returns the expected result of {@link Call.FindMoney} for an order. */
+  /** Returns the expected result of {@link Call.FindAmounts} for an order. */
   String money(Order order) {
-    long returned = model.returned(order);
+    long returned = model.totalRefunds(order);
     boolean isOwed = order.is("CANCELLED") && order.reference != null;
-    long toReturn = isOwed ? order.outside() - model.outside(order, returned) : 0;
-    return Text.line(
+    long toReturn = isOwed ? order.providerPart() - model.providerShare(order, returned) : 0;
+    return ResultFormat.line(
         "money",
         due(order),
         model.toReturn(toReturn),

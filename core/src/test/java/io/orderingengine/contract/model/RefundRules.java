@@ -1,7 +1,7 @@
 package io.orderingengine.contract.model;
 
-import io.orderingengine.contract.model.ModelRows.Back;
-import io.orderingengine.contract.model.ModelRows.Order;
+import io.orderingengine.contract.model.ModelState.Order;
+import io.orderingengine.contract.model.ModelState.ReturnedCount;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,21 +9,21 @@ import java.util.Map;
 
 /** The model's rules for refunds. */
 final class RefundRules {
-  private final Model model;
+  private final ReferenceModel model;
   private final PaymentRules payments;
 
-  RefundRules(Model model, PaymentRules payments) {
+  RefundRules(ReferenceModel model, PaymentRules payments) {
     this.model = model;
     this.payments = payments;
   }
 
   String refund(Call.Refund c) {
-    Map<Long, Back> units = new LinkedHashMap<>();
+    Map<Long, ReturnedCount> units = new LinkedHashMap<>();
     for (Call.Returned item : c.items()) {
       if (item.quantity() < 1 || item.quantity() > CartRules.MAX_UNITS || item.kept() < 0) {
-        return Text.BAD;
+        return ResultFormat.INVALID_ARGUMENT;
       }
-      units.merge(item.option(), Back.of(item), Back::plus);
+      units.merge(item.option(), ReturnedCount.of(item), ReturnedCount::plus);
     }
     BigInteger kept =
         c.items().stream()
@@ -31,7 +31,7 @@ final class RefundRules {
             .reduce(BigInteger.ZERO, BigInteger::add)
             .min(BigInteger.valueOf(Long.MAX_VALUE));
     return units.isEmpty()
-        ? Text.BAD
+        ? ResultFormat.INVALID_ARGUMENT
         : model.onOrder(
             "refund",
             null,
@@ -41,41 +41,42 @@ final class RefundRules {
             order -> refund(order, units, c.items()));
   }
 
-  private String refund(Order order, Map<Long, Back> units, List<Call.Returned> lines) {
+  private String refund(Order order, Map<Long, ReturnedCount> units, List<Call.Returned> lines) {
     if (!isRefundable(order)) {
-      return Text.no("NOT_REFUNDABLE", order.id, order.status);
+      return ResultFormat.rejection("NOT_REFUNDABLE", order.id, order.status);
     }
-    for (Map.Entry<Long, Back> one : units.entrySet()) {
+    for (Map.Entry<Long, ReturnedCount> one : units.entrySet()) {
       long left = left(order, one.getKey());
       if (one.getValue().refunded() > left) {
-        return Text.no(
+        return ResultFormat.rejection(
             "TOO_MANY_RETURNED", order.id, one.getKey(), one.getValue().refunded(), left);
       }
     }
-    long before = model.returned(order);
+    long before = model.totalRefunds(order);
     long owed = payments.surplus(order);
     long deductible = deductible(order);
-    Map<Long, Back> known = Map.copyOf(order.back);
+    Map<Long, ReturnedCount> known = Map.copyOf(order.returned);
     long keeps = 0;
     for (Call.Returned line : lines) {
       BigInteger earlier = order.worthOfReturned();
-      order.back.merge(line.option(), Back.of(line), Back::plus);
-      keeps += model.kept(line.kept(), order.worthOfReturned().subtract(earlier).longValueExact());
+      order.returned.merge(line.option(), ReturnedCount.of(line), ReturnedCount::plus);
+      keeps +=
+          model.withheld(line.kept(), order.worthOfReturned().subtract(earlier).longValueExact());
     }
-    keeps = Math.min(keeps, model.returned(order) - before);
-    order.kept += keeps;
-    long deducted = Math.min(deductible, model.returned(order) - before);
+    keeps = Math.min(keeps, model.totalRefunds(order) - before);
+    order.withheld += keeps;
+    long deducted = Math.min(deductible, model.totalRefunds(order) - before);
     order.deducted += deducted;
     long toBalance = toBalance(order, before);
-    if (isTooMuch(order, toBalance)) {
+    if (overflowsBalance(order, toBalance)) {
       order.deducted -= deducted;
-      order.kept -= keeps;
-      order.back.clear();
-      order.back.putAll(known);
-      return Text.no("AMOUNT_OUT_OF_RANGE", "balance", toBalance);
+      order.withheld -= keeps;
+      order.returned.clear();
+      order.returned.putAll(known);
+      return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "balance", toBalance);
     }
     units.forEach(
-        (option, back) -> model.putBack(order, model.rows.options.get(option), back.restocked()));
+        (option, back) -> model.restock(order, model.rows.options.get(option), back.restocked()));
     return grant(order, before, owed, deducted);
   }
 
@@ -91,13 +92,13 @@ final class RefundRules {
   private static long left(Order order, long option) {
     return order.items.stream()
         .filter(item -> item.option().id == option)
-        .mapToLong(item -> item.quantity() - order.back(item).refunded())
+        .mapToLong(item -> item.quantity() - order.returned(item).refunded())
         .sum();
   }
 
   String refund(Call.RefundMoney c) {
     return c.amount() < 1
-        ? Text.BAD
+        ? ResultFormat.INVALID_ARGUMENT
         : model.onOrder(
             "refund money",
             null,
@@ -109,29 +110,29 @@ final class RefundRules {
 
   private String refund(Order order, long amount) {
     if (!isRefundable(order)) {
-      return Text.no("NOT_REFUNDABLE", order.id, order.status);
+      return ResultFormat.rejection("NOT_REFUNDABLE", order.id, order.status);
     }
-    long before = model.returned(order);
+    long before = model.totalRefunds(order);
     long left = order.amount() - before;
     if (amount > left) {
-      return Text.no("TOO_MUCH_REFUNDED", order.id, amount, left);
+      return ResultFormat.rejection("TOO_MUCH_REFUNDED", order.id, amount, left);
     }
     long owed = payments.surplus(order);
     long deductible = deductible(order);
     Long goodwill = order.goodwill;
-    long ofKept = Math.min(order.kept, amount);
-    order.kept -= ofKept;
+    long ofKept = Math.min(order.withheld, amount);
+    order.withheld -= ofKept;
     if (amount > ofKept) {
       order.goodwill = amount - ofKept + (goodwill == null ? 0 : goodwill);
     }
-    long deducted = Math.min(deductible, model.returned(order) - before);
+    long deducted = Math.min(deductible, model.totalRefunds(order) - before);
     order.deducted += deducted;
     long toBalance = toBalance(order, before);
-    if (isTooMuch(order, toBalance)) {
+    if (overflowsBalance(order, toBalance)) {
       order.deducted -= deducted;
-      order.kept += ofKept;
+      order.withheld += ofKept;
       order.goodwill = goodwill;
-      return Text.no("AMOUNT_OUT_OF_RANGE", "balance", toBalance);
+      return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "balance", toBalance);
     }
     return grant(order, before, owed, deducted);
   }
@@ -141,24 +142,24 @@ final class RefundRules {
    * {@code before}.
    */
   private long toBalance(Order order, long before) {
-    return points(order, model.returned(order))
-        - points(order, before)
+    return balanceShare(order, model.totalRefunds(order))
+        - balanceShare(order, before)
         + payments.releasable(order);
   }
 
   /** Returns the balance's share of an order's total refunds. */
-  private long points(Order order, long returned) {
-    return returned - model.outside(order, returned);
+  private long balanceShare(Order order, long returned) {
+    return returned - model.providerShare(order, returned);
   }
 
   /** Returns the amount that was paid from the balance and has not been refunded yet. */
-  long rest(Order order) {
-    return points(order, order.amount())
-        - points(order, model.returned(order))
+  long unrefundedBalancePart(Order order) {
+    return balanceShare(order, order.amount())
+        - balanceShare(order, model.totalRefunds(order))
         + payments.releasableOnCancel(order);
   }
 
-  static boolean isTooMuch(Order order, long toBalance) {
+  static boolean overflowsBalance(Order order, long toBalance) {
     return order.user.balance > Long.MAX_VALUE - toBalance;
   }
 
@@ -167,13 +168,13 @@ final class RefundRules {
    * and pending refunds before this refund.
    */
   private String grant(Order order, long before, long owed, long deducted) {
-    long amount = model.returned(order) - before;
+    long amount = model.totalRefunds(order) - before;
     long toBalance = toBalance(order, before);
     long released = payments.releasable(order);
     order.settled -= released;
     long alreadyReturned = amount - toBalance - deducted - (payments.surplus(order) - owed);
     order.hasRefunds = true;
-    giveBack(order, toBalance);
+    creditBalance(order, toBalance);
     payments.sendUntracked(order);
     order.change(model, order.is("PAID") ? model.refundStatus(order) : order.payment);
     model.writeEvent("ORDER_REFUNDED", order, amount);
@@ -184,7 +185,7 @@ final class RefundRules {
     long points = order.reference == null ? 0 : toBalance - released;
     model.write("refund", order.id, amount, points, released, deducted, model.now);
     long toReturn = model.toReturn(amount - toBalance - deducted);
-    return Text.line(
+    return ResultFormat.line(
         "refund", order.id, amount, reference, toBalance, deducted, toReturn, alreadyReturned);
   }
 
@@ -192,7 +193,7 @@ final class RefundRules {
    * Credits a refund to the balance. An order that was paid only from the balance gets a history
    * entry even if the amount is zero.
    */
-  void giveBack(Order order, long toBalance) {
+  void creditBalance(Order order, long toBalance) {
     if (toBalance > 0 || (order.is("PAID") && order.reference == null)) {
       model.refund(order, toBalance);
     }

@@ -1,6 +1,6 @@
 package io.orderingengine.contract.model;
 
-import io.orderingengine.contract.model.Call.Closing;
+import io.orderingengine.contract.model.Call.CloseResponse;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.CloseRequest;
 import io.orderingengine.payment.CloseResult;
@@ -41,16 +41,16 @@ final class ScriptedCloser implements PaymentCloser {
    * may be unable to record the payment.
    */
   static boolean canFail(Call.UseCloser script) {
-    return script.response() == Closing.FAILS || script.response() == Closing.PAID;
+    return script.response() == CloseResponse.FAILS || script.response() == CloseResponse.PAID;
   }
 
   /**
    * Returns the response for an order's payments. If the order has several open payments, returns
    * only responses that do not depend on the closing order, which is unspecified.
    */
-  static Closing response(Call.UseCloser script, int openPayments) {
-    boolean isScripted = openPayments == 1 || script.response() == Closing.FAILS;
-    return isScripted ? script.response() : Closing.CANCELLED;
+  static CloseResponse response(Call.UseCloser script, int openPayments) {
+    boolean isScripted = openPayments == 1 || script.response() == CloseResponse.FAILS;
+    return isScripted ? script.response() : CloseResponse.CANCELLED;
   }
 
   @Override

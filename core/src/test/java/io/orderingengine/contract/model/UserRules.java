@@ -5,30 +5,30 @@ import io.orderingengine.contract.model.Call.Erase;
 import io.orderingengine.contract.model.Call.Register;
 import io.orderingengine.contract.model.Call.TopUp;
 import io.orderingengine.contract.model.Call.Withdraw;
-import io.orderingengine.contract.model.ModelRows.User;
+import io.orderingengine.contract.model.ModelState.User;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** The model's rules for users and their balances. */
 final class UserRules {
-  private final Model model;
+  private final ReferenceModel model;
 
-  UserRules(Model model) {
+  UserRules(ReferenceModel model) {
     this.model = model;
   }
 
   String register(Register c) {
     if (c.opening() < 0) {
-      return Text.BAD;
+      return ResultFormat.INVALID_ARGUMENT;
     }
     List<Object> content = Arrays.asList(c.name(), c.externalId(), c.opening());
-    return model.keyed("register", 0, c.key(), content, () -> known(c));
+    return model.keyed("register", 0, c.key(), content, () -> registerOnce(c));
   }
 
-  private String known(Register c) {
+  private String registerOnce(Register c) {
     if (model.isTaken("user", c.externalId())) {
-      return Text.line("user", model.rows.externalIds.get("user" + c.externalId()));
+      return ResultFormat.line("user", model.rows.externalIds.get("user" + c.externalId()));
     }
     User user = new User();
     user.id = model.rows.users.size() + 1L;
@@ -39,10 +39,10 @@ final class UserRules {
     user.modified = model.now;
     user.changed = model.now;
     model.rows.users.put(user.id, user);
-    model.take("user", c.externalId(), user.id);
+    model.claimExternalId("user", c.externalId(), user.id);
     model.write("history", user.id, "TOP_UP", c.opening(), null, null, model.now);
     model.write("event", "USER_REGISTERED", user.id, user.id, c.opening(), 0, model.now);
-    return Text.line("user", user.id);
+    return ResultFormat.line("user", user.id);
   }
 
   String change(ChangeUser c) {
@@ -56,7 +56,7 @@ final class UserRules {
   private String change(long id, String event, Consumer<User> change) {
     User user = model.rows.users.get(id);
     if (user == null) {
-      return Text.no("USER_NOT_FOUND", id);
+      return ResultFormat.rejection("USER_NOT_FOUND", id);
     }
     List<Object> before = Arrays.asList(user.name, user.email, user.externalId);
     change.accept(user);
@@ -64,7 +64,7 @@ final class UserRules {
       user.changed = model.modified(user.changed);
       model.write("event", event, user.id, user.id, 0, 0, model.now);
     }
-    return Text.line("user", user.id);
+    return ResultFormat.line("user", user.id);
   }
 
   private static void named(User user, String name, String email) {
@@ -80,39 +80,39 @@ final class UserRules {
 
   String topUp(TopUp c) {
     return c.amount() < 1
-        ? Text.BAD
+        ? ResultFormat.INVALID_ARGUMENT
         : model.keyed("top-up", c.user(), c.key(), c.amount(), () -> topUpOnce(c));
   }
 
   private String topUpOnce(TopUp c) {
     User user = model.rows.users.get(c.user());
     if (user == null) {
-      return Text.no("USER_NOT_FOUND", c.user());
+      return ResultFormat.rejection("USER_NOT_FOUND", c.user());
     }
     if (user.balance > Long.MAX_VALUE - c.amount()) {
-      return Text.no("AMOUNT_OUT_OF_RANGE", "balance", c.amount());
+      return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "balance", c.amount());
     }
     model.move(user, c.amount(), "TOP_UP", null, null);
     model.write("event", "BALANCE_TOPPED_UP", user.id, user.id, c.amount(), 0, model.now);
-    return Text.line("user", user.id);
+    return ResultFormat.line("user", user.id);
   }
 
   String withdraw(Withdraw c) {
     return c.amount() < 1
-        ? Text.BAD
+        ? ResultFormat.INVALID_ARGUMENT
         : model.keyed("withdraw", c.user(), c.key(), c.amount(), () -> withdrawOnce(c));
   }
 
   private String withdrawOnce(Withdraw c) {
     User user = model.rows.users.get(c.user());
     if (user == null) {
-      return Text.no("USER_NOT_FOUND", c.user());
+      return ResultFormat.rejection("USER_NOT_FOUND", c.user());
     }
     if (user.balance < c.amount()) {
-      return Text.no("INSUFFICIENT_BALANCE", user.id, c.amount(), user.balance);
+      return ResultFormat.rejection("INSUFFICIENT_BALANCE", user.id, c.amount(), user.balance);
     }
     model.move(user, -c.amount(), "WITHDRAWAL", null, null);
     model.write("event", "BALANCE_WITHDRAWN", user.id, user.id, c.amount(), 0, model.now);
-    return Text.line("user", user.id);
+    return ResultFormat.line("user", user.id);
   }
 }

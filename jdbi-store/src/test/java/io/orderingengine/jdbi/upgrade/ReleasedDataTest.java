@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.Conservation;
-import io.orderingengine.contract.books.Histories;
+import io.orderingengine.contract.books.OrderHistoryInvariants;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.SchemaTestSupport;
@@ -137,7 +137,7 @@ class ReleasedDataTest {
         SampleShopData.engine(database, SettableClock.at(SampleShopData.OPENED))) {
       for (Order order :
           engine.orders().page(OrderQuery.all(), PageRequest.oldestFirst(ORDERS)).items()) {
-        Histories.assertPlausible(order, engine.orders().history(order.id()));
+        OrderHistoryInvariants.assertPlausible(order, engine.orders().history(order.id()));
       }
       var day = LocalDate.ofInstant(SampleShopData.OPENED, ZoneOffset.UTC);
       var sales = new Amounts(Money.of(3_767 + 2_000 + 80), Money.of(2_200 + 950));

@@ -2,8 +2,8 @@ package io.orderingengine.jdbi.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.contract.books.Api;
-import io.orderingengine.contract.books.Shop;
+import io.orderingengine.contract.books.ApiVersion;
+import io.orderingengine.contract.books.ShopFacade;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -29,8 +29,8 @@ final class ReleasedJarsClassLoader extends URLClassLoader {
       List.of(
           CardShopDriver.class.getName(),
           FakeCardProvider.class.getName(),
-          Shop.class.getName(),
-          Api.class.getName());
+          ShopFacade.class.getName(),
+          ApiVersion.class.getName());
 
   ReleasedJarsClassLoader(String version) throws MalformedURLException {
     super(
@@ -39,7 +39,7 @@ final class ReleasedJarsClassLoader extends URLClassLoader {
           JARS.resolve(version).resolve("jdbi-store.jar").toUri().toURL(),
           JARS.resolve(version).resolve("shop-import.jar").toUri().toURL(), // may be absent
           ReleasedJarsClassLoader.class.getProtectionDomain().getCodeSource().getLocation(),
-          Shop.class.getProtectionDomain().getCodeSource().getLocation()
+          ShopFacade.class.getProtectionDomain().getCodeSource().getLocation()
         },
         ReleasedJarsClassLoader.class.getClassLoader());
   }

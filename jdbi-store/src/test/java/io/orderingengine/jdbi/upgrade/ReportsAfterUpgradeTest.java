@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
-import io.orderingengine.contract.books.Api;
-import io.orderingengine.contract.books.BooksCheck;
-import io.orderingengine.contract.books.EngineShop;
-import io.orderingengine.contract.books.Shop;
-import io.orderingengine.contract.books.ShopLife;
-import io.orderingengine.contract.books.Timing;
+import io.orderingengine.contract.books.ApiVersion;
+import io.orderingengine.contract.books.BooksVerifier;
+import io.orderingengine.contract.books.ClockMode;
+import io.orderingengine.contract.books.EngineShopFacade;
+import io.orderingengine.contract.books.RandomShopActivity;
+import io.orderingengine.contract.books.ShopFacade;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.SampleShopData;
 import io.orderingengine.jdbi.fixture.TestSql;
@@ -37,7 +37,7 @@ class ReportsAfterUpgradeTest {
 
   @ParameterizedTest
   @EnumSource(names = {"LEDGER", "REPAYMENTS", "UNTRACKED"})
-  void reportsMatchReferenceModelAfterUpgrade(Api api) throws Exception {
+  void reportsMatchReferenceModelAfterUpgrade(ApiVersion api) throws Exception {
     try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_6.commit)) {
       long from = Long.getLong("books.from", 1);
       for (long seed = from; seed < from + Long.getLong("books.seeds", 1); seed++) {
@@ -52,14 +52,17 @@ class ReportsAfterUpgradeTest {
     DataSource database = H2Databases.inMemory();
     long order;
     try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_6.commit);
-        AutoCloseable older = older(classes, Api.LEDGER, database, clock, false)) {
-      var shop = (Shop) older;
-      var mug = new Shop.Line(shop.addOption(100), 100, 1, 0, 0);
+        AutoCloseable older = older(classes, ApiVersion.LEDGER, database, clock, false)) {
+      var shop = (ShopFacade) older;
+      var mug = new ShopFacade.Line(shop.addOption(100), 100, 1, 0, 0);
       order =
-          shop.order(new Shop.Cart(shop.register(100), List.of(mug), 0, 0, null, 0, null, null));
-      for (Shop.Verb verb : List.of(Shop.Verb.REFUND, Shop.Verb.CANCEL)) {
+          shop.order(
+              new ShopFacade.Cart(shop.register(100), List.of(mug), 0, 0, null, 0, null, null));
+      for (ShopFacade.Operation verb :
+          List.of(ShopFacade.Operation.REFUND, ShopFacade.Operation.CANCEL)) {
         clock.advance(Duration.ofDays(1));
-        assertThat(shop.run(new Shop.Call(verb, order, 0, 0, 100, null, null, null))).isTrue();
+        assertThat(shop.run(new ShopFacade.Call(verb, order, 0, 0, 100, null, null, null)))
+            .isTrue();
       }
     }
     try (OrderingEngine engine = Version6ShopDriver.engine(database, clock).build()) {
@@ -70,13 +73,13 @@ class ReportsAfterUpgradeTest {
     }
   }
 
-  static void run(ReleasedJarsClassLoader classes, Api api, long seed) throws Exception {
-    var life = new ShopLife(seed, Timing.TICKING);
+  static void run(ReleasedJarsClassLoader classes, ApiVersion api, long seed) throws Exception {
+    var life = new RandomShopActivity(seed, ClockMode.TICKING);
     DataSource database = H2Databases.inMemory();
     try {
       try (AutoCloseable shop = older(classes, api, database, life.clock(), life.sharesRefunds())) {
         for (int i = 0; i < STEPS; i++) {
-          life.step(List.of((Shop) shop), api);
+          life.step(List.of((ShopFacade) shop), api);
         }
       }
       life.upgrade();
@@ -91,7 +94,7 @@ class ReportsAfterUpgradeTest {
 
   private static AutoCloseable older(
       ReleasedJarsClassLoader classes,
-      Api api,
+      ApiVersion api,
       DataSource database,
       Clock clock,
       boolean sharesRefunds)
@@ -99,18 +102,19 @@ class ReportsAfterUpgradeTest {
     return (AutoCloseable)
         classes
             .loadClass(Version6ShopDriver.class.getName())
-            .getConstructor(DataSource.class, Clock.class, boolean.class, Api.class)
+            .getConstructor(DataSource.class, Clock.class, boolean.class, ApiVersion.class)
             .newInstance(database, clock, sharesRefunds, api);
   }
 
-  private static void continueAfterUpgrade(ShopLife life, DataSource database, long seed) {
+  private static void continueAfterUpgrade(
+      RandomShopActivity life, DataSource database, long seed) {
     OrderingEngineBuilder builder = Version6ShopDriver.engine(database, life.clock());
     try (OrderingEngine engine =
         builder.sharedRefunds(life.sharesRefunds()).repayments(true).build()) {
-      var check = new BooksCheck(engine, life, seed);
+      var check = new BooksVerifier(engine, life, seed);
       check.run();
       for (int i = 0; i < STEPS; i++) {
-        life.step(List.of(new EngineShop(engine)), Api.CURRENT);
+        life.step(List.of(new EngineShopFacade(engine)), ApiVersion.CURRENT);
       }
       check.run();
     }

@@ -2,8 +2,8 @@ package io.orderingengine.jdbi.upgrade;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
-import io.orderingengine.contract.books.Api;
-import io.orderingengine.contract.books.EngineShop;
+import io.orderingengine.contract.books.ApiVersion;
+import io.orderingengine.contract.books.EngineShopFacade;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.order.Order;
@@ -23,14 +23,15 @@ import javax.sql.DataSource;
  * ReleasedJarsClassLoader} loads this class together with that version's jars.
  */
 @SuppressWarnings("deprecation")
-public final class Version6ShopDriver extends EngineShop implements AutoCloseable {
-  private final Api api;
+public final class Version6ShopDriver extends EngineShopFacade implements AutoCloseable {
+  private final ApiVersion api;
 
-  public Version6ShopDriver(DataSource database, Clock clock, boolean sharesRefunds, Api api) {
+  public Version6ShopDriver(
+      DataSource database, Clock clock, boolean sharesRefunds, ApiVersion api) {
     super(
         engine(database, clock)
             .sharedRefunds(sharesRefunds)
-            .repayments(api != Api.UNTRACKED)
+            .repayments(api != ApiVersion.UNTRACKED)
             .build());
     this.api = api;
   }
@@ -46,14 +47,14 @@ public final class Version6ShopDriver extends EngineShop implements AutoCloseabl
 
   @Override
   public boolean run(Call call) {
-    if (api == Api.LEDGER || call.payment() == null) {
+    if (api == ApiVersion.LEDGER || call.payment() == null) {
       return super.run(call);
     }
     var order = OrderId.of(call.order());
     Money amount = Money.of(call.amount());
-    if (api == Api.UNTRACKED) {
+    if (api == ApiVersion.UNTRACKED) {
       return call.reason() == null && confirm(order, call.payment(), amount);
-    } else if (call.verb() == Verb.RECEIVED) {
+    } else if (call.verb() == Operation.RECEIVED) {
       Orders orders =
           call.reason() == null ? engine.orders() : engine.orders().withReason(call.reason());
       return orders.reportPayment(order, call.payment(), amount).isAccepted();
@@ -76,19 +77,20 @@ public final class Version6ShopDriver extends EngineShop implements AutoCloseabl
     Repayments repayments = engine.repayments();
     String reference = call.payment();
     String movement = call.reference();
-    return call.verb() == Verb.REFUNDED
+    return call.verb() == Operation.REFUNDED
         ? repayments.returned(reference, movement, amount).isAccepted()
         : repayments.failed(reference, movement, amount).isAccepted();
   }
 
   @Override
-  public void sendRefunds(Function<Owed, String> provider) {
-    if (api == Api.LEDGER) {
+  public void sendRefunds(Function<OwedRefund, String> provider) {
+    if (api == ApiVersion.LEDGER) {
       super.sendRefunds(provider);
-    } else if (api == Api.REPAYMENTS) {
+    } else if (api == ApiVersion.REPAYMENTS) {
       for (Repayment due : engine.repayments().due(PageRequest.oldestFirst(100)).items()) {
         if (provider.apply(
-                new Owed(due.id(), due.orderId().value(), due.reference(), due.amount().amount()))
+                new OwedRefund(
+                    due.id(), due.orderId().value(), due.reference(), due.amount().amount()))
             != null) {
           engine.repayments().done(due.id()).orElseThrow();
         }

@@ -1,0 +1,27 @@
+package io.orderingengine.contract.books;
+
+import io.orderingengine.contract.books.ShopFacade.Operation;
+
+/** The engine's schema version, combined with the payment API that the application uses. */
+public enum ApiVersion {
+  /** The current version. */
+  CURRENT,
+  /** Schema version 6 with the payment ledger. */
+  LEDGER,
+  /**
+   * Schema version 6 with the deprecated repayments API, whose refunds lack either a type or an id.
+   */
+  REPAYMENTS,
+  /** Schema version 6 without refund tracking. */
+  UNTRACKED;
+
+  boolean has(Operation verb) {
+    return switch (verb) {
+      case APPLY_COUPON, REMOVE_COUPON, CHANGE_DEADLINE, SHIP_PART, VOID_SHIPMENT ->
+          this == CURRENT;
+      case REVERSED, REINSTATED, REFUND_MANUALLY -> this == CURRENT || this == LEDGER;
+      case REFUNDED, REFUND_FAILED -> this != UNTRACKED;
+      default -> true;
+    };
+  }
+}

@@ -1,0 +1,11 @@
+package io.orderingengine.contract.books;
+
+/** How time advances between the calls of a {@link RandomShopActivity}. */
+public enum ClockMode {
+  /** The clock advances before every call. */
+  TICKING,
+  /** The clock rarely advances, as in an application's unit tests. */
+  STANDING,
+  /** The calls go to two engines whose clock skew exceeds the time between most calls. */
+  SKEWED
+}

@@ -1,0 +1,117 @@
+package io.orderingengine.contract.books;
+
+import io.orderingengine.contract.books.ShopFacade.Call;
+import io.orderingengine.contract.books.ShopFacade.Operation;
+import io.orderingengine.report.Amounts;
+import io.orderingengine.value.Money;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The expected balance payments and provider payments of one order, computed with the ledger's
+ * formulas.
+ */
+final class ExpectedOrderAmounts {
+  final ExpectedInvoice invoice;
+  final Map<String, ExpectedPayment> payments = new LinkedHashMap<>();
+  private final boolean sharesRefunds;
+  ApiVersion api;
+  boolean wasPaid;
+  boolean isCancelled;
+
+  /** The part of the price that is paid from the balance. */
+  long points;
+
+  /** The amount paid from the balance to cover chargebacks. */
+  long settled;
+
+  /** The refunds that lowered the amount due before the order was paid. */
+  long deducted;
+
+  ExpectedOrderAmounts(ExpectedInvoice invoice, boolean sharesRefunds, ApiVersion api) {
+    this.api = api;
+    this.invoice = invoice;
+    this.sharesRefunds = sharesRefunds;
+  }
+
+  ExpectedPayment payment(String id) {
+    return payments.computeIfAbsent(id, ExpectedPayment::new);
+  }
+
+  /**
+   * Returns whether the books can predict a call's effect. They cannot for three kinds of event: an
+   * event before its payment in schema version 6, an event that the deprecated API matches by
+   * amount, and a refund event for a refund that was first recorded without a type.
+   */
+  boolean canBook(Call call) {
+    if (call.payment() == null || call.verb() == Operation.RECEIVED) {
+      return true;
+    }
+    ExpectedPayment payment =
+        payments.getOrDefault(call.payment(), new ExpectedPayment(call.payment()));
+    boolean isRetyped =
+        call.verb() == Operation.REFUNDED && payment.untyped.contains(call.reference());
+    boolean isMatched = api == ApiVersion.REPAYMENTS && (payment.sentWithoutId > 0 || owed() > 0);
+    return !isRetyped && !isMatched && (api == ApiVersion.CURRENT || payment.received > 0);
+  }
+
+  /**
+   * Marks all owed refunds as sent, because an application without refund tracking sends them
+   * immediately.
+   */
+  void assumeRefundsSent() {
+    payments.values().forEach(payment -> payment.sentWithoutId += owed());
+  }
+
+  long netPayments() {
+    return payments.values().stream().mapToLong(ExpectedPayment::held).sum();
+  }
+
+  private long chargebacks() {
+    return payments.values().stream().mapToLong(ExpectedPayment::chargebacks).sum();
+  }
+
+  boolean hasChargeback() {
+    return payments.values().stream().anyMatch(ExpectedPayment::hasChargeback);
+  }
+
+  private long providersShareOfRefunds() {
+    long refunded = invoice.refunded();
+    long part = invoice.amount() - points;
+    return sharesRefunds && refunded > deducted
+        ? deducted + (refunded - deducted) * (part - deducted) / (invoice.amount() - deducted)
+        : Math.min(refunded, part);
+  }
+
+  /** Returns the amount of provider payments that the shop is entitled to keep. */
+  long expected() {
+    return (isCancelled ? 0 : invoice.amount() - points - providersShareOfRefunds()) - settled;
+  }
+
+  long owed() {
+    return Math.max(0, netPayments() - expected());
+  }
+
+  /**
+   * Returns the amount due. In schema version 6, a refund in the provider's dashboard also made an
+   * amount due.
+   */
+  long due() {
+    long shortfall = Math.max(0, expected() - netPayments());
+    return wasPaid && api == ApiVersion.CURRENT
+        ? Math.min(shortfall, Math.max(0, chargebacks() - settled))
+        : shortfall;
+  }
+
+  /** Returns money to the balance if it was paid to cover a chargeback and is no longer needed. */
+  void release() {
+    long beyondChargebacks = api == ApiVersion.CURRENT ? settled - chargebacks() : 0;
+    settled -= Math.min(settled, Math.max(owed(), beyondChargebacks));
+  }
+
+  Amounts held() {
+    long pointsLeft = isCancelled ? 0 : points - invoice.refunded() + providersShareOfRefunds();
+    return new Amounts(
+        Money.of(pointsLeft + settled), Money.of(Math.min(netPayments(), Math.max(0, expected()))));
+  }
+}

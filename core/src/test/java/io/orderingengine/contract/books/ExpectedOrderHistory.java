@@ -1,0 +1,155 @@
+package io.orderingengine.contract.books;
+
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.report.Amounts;
+import io.orderingengine.report.Totals;
+import io.orderingengine.value.Money;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The expected history of one order, and each entry's contribution to the shop's totals. */
+final class ExpectedOrderHistory {
+  final List<OrderHistoryEntry> entries = new ArrayList<>();
+  final List<Posting> postings = new ArrayList<>();
+
+  /**
+   * Whether the expected history is approximate, because schema version 6 did not store the time or
+   * the units of some entry.
+   */
+  boolean isApproximate;
+
+  /**
+   * Whether schema version 6 did not store when each part of a payment was received, so that the
+   * engine may attribute an amount to a different day.
+   */
+  boolean hasLostReceipts;
+
+  private Amounts held = Amounts.ZERO;
+  private Amounts counted = Amounts.ZERO;
+  private boolean isSale;
+  private Instant now;
+  private String reason;
+
+  /** A change to the shop's totals at a given time. */
+  record Posting(Instant time, Totals totals) {}
+
+  /** The fields of a history entry, other than its time, reason and changes to the held amounts. */
+  record Step(OrderHistoryType type, long amount, long units, String payment, String reference) {}
+
+  /** Sets the time and reason for the next call. Only the call's first entry gets the reason. */
+  void begin(Instant time, String callReason) {
+    now = time;
+    reason = callReason;
+  }
+
+  /**
+   * Removes the placeholder entry of an event that arrived before its payment, and moves the
+   * event's reason to the next entry.
+   */
+  void reveal(String eventReason) {
+    entries.removeIf(entry -> eventReason != null && eventReason.equals(entry.reason()));
+    reason = eventReason;
+  }
+
+  void dropDetailsMissingInVersion6() {
+    entries.removeIf(
+        entry -> entry.type() == OrderHistoryType.COUPON_RETURNED && entry.reason() == null);
+    List<String> receipts =
+        entries.stream()
+            .filter(
+                entry ->
+                    entry.type() == OrderHistoryType.PAID
+                        || entry.type() == OrderHistoryType.PAYMENT_RECEIVED)
+            .map(OrderHistoryEntry::paymentId)
+            .filter(Objects::nonNull)
+            .toList();
+    hasLostReceipts = Set.copyOf(receipts).size() < receipts.size();
+    String types =
+        entries.stream().map(entry -> entry.type().name()).collect(Collectors.joining(" "));
+    isApproximate |= hasLostReceipts || types.matches(".*REFUNDED.*SHIPPED.*REFUNDED.*");
+    if (entries.stream()
+            .filter(ExpectedOrderHistory::isRefund)
+            .map(OrderHistoryEntry::time)
+            .distinct()
+            .count()
+        > 1) {
+      entries.replaceAll(entry -> isRefund(entry) ? withoutUnits(entry) : entry);
+    }
+  }
+
+  private static boolean isRefund(OrderHistoryEntry entry) {
+    return entry.type() == OrderHistoryType.REFUNDED;
+  }
+
+  private static OrderHistoryEntry withoutUnits(OrderHistoryEntry entry) {
+    return new OrderHistoryEntry(
+        entry.type(),
+        entry.time(),
+        entry.amount(),
+        entry.balanceChange(),
+        entry.providerChange(),
+        0,
+        entry.paymentId(),
+        entry.reference(),
+        entry.reason());
+  }
+
+  Amounts held() {
+    return held;
+  }
+
+  /** Adds a history entry. {@code newHeld} is the order's held amounts after the entry. */
+  void add(Step step, Amounts newHeld) {
+    Amounts change = newHeld.minus(held);
+    entries.add(
+        new OrderHistoryEntry(
+            step.type(),
+            now,
+            Money.of(step.amount()),
+            change.balance(),
+            change.provider(),
+            step.units(),
+            step.payment(),
+            step.reference(),
+            reason));
+    held = newHeld;
+    reason = null;
+    Amounts loss = new Amounts(Money.ZERO, Money.of(Math.min(0, held.provider().amount())));
+    Amounts counts = isSale ? held : loss;
+    postings.add(new Posting(now, totals(step, counts.minus(counted))));
+    counted = counts;
+  }
+
+  /** Adds the order to the sales totals. */
+  void sell(Amounts sales, long discounts, long fees) {
+    isSale = true;
+    counted = counted.plus(sales);
+    var sale =
+        new Totals(
+            1, sales, Money.of(discounts), Money.of(fees), Amounts.ZERO, Money.ZERO, Amounts.ZERO);
+    postings.add(new Posting(now, sale));
+  }
+
+  private static Totals totals(Step step, Amounts change) {
+    Money chargeback =
+        switch (step.type()) {
+          case CHARGED_BACK -> Money.of(step.amount());
+          case REINSTATED -> Money.of(-step.amount());
+          default -> Money.ZERO;
+        };
+    boolean isRefund =
+        switch (step.type()) {
+          case REFUNDED, CANCELLED, EXPIRED, REFUND_SENT, REFUND_PAID_MANUALLY, REFUND_FAILED ->
+              true;
+          default -> false;
+        };
+    Amounts refunds = isRefund ? Amounts.ZERO.minus(change) : Amounts.ZERO;
+    Amounts recovered = isRefund ? Amounts.ZERO : change.plus(new Amounts(Money.ZERO, chargeback));
+    return new Totals(0, Amounts.ZERO, Money.ZERO, Money.ZERO, refunds, chargeback, recovered);
+  }
+}

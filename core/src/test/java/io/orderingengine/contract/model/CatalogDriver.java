@@ -1,0 +1,108 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.NewProductOption;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.model.EntityNumbers.Kind;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.util.List;
+
+/** Executes catalog calls on the real engine. */
+final class CatalogDriver {
+  private final OrderingEngine engine;
+  private final EntityNumbers numbers;
+
+  CatalogDriver(OrderingEngine engine, EntityNumbers numbers) {
+    this.engine = engine;
+    this.numbers = numbers;
+  }
+
+  Outcome<Product> rename(Call.Rename c) {
+    return engine.catalog().rename(product(c.product()), c.name());
+  }
+
+  Outcome<Product> addProduct(Call.AddProduct c) {
+    NewProduct product = NewProduct.of("Acme", "Mug");
+    product = c.externalId() == null ? product : product.externalId(c.externalId());
+    for (Call.NewOption option : c.options()) {
+      product = product.option(option(option));
+    }
+    NewProduct mug = product;
+    Catalog catalog = engine.catalog();
+    return EngineDriver.keyed(c.key(), () -> catalog.add(mug), key -> catalog.add(mug, key));
+  }
+
+  Outcome<ProductOption> addOption(Call.AddOption c) {
+    ProductId product = product(c.product());
+    NewProductOption option = option(c.option());
+    Catalog catalog = engine.catalog();
+    return EngineDriver.keyed(
+        c.key(),
+        () -> catalog.addOption(product, option),
+        key -> catalog.addOption(product, option, key));
+  }
+
+  private static NewProductOption option(Call.NewOption c) {
+    NewProductOption option = NewProductOption.of("red", Money.of(c.price()), c.stock());
+    option = c.perCustomer() == null ? option : option.perCustomer(c.perCustomer());
+    return c.externalId() == null ? option : option.externalId(c.externalId());
+  }
+
+  Outcome<ProductOption> changePrice(Call.ChangePrice c) {
+    ProductOptionId option = option(c.option());
+    Money price = Money.of(c.price());
+    Catalog catalog = engine.catalog();
+    return EngineDriver.keyed(
+        c.key(),
+        () -> catalog.changePrice(option, price),
+        key -> catalog.changePrice(option, price, key));
+  }
+
+  Outcome<ProductOption> adjustStock(Call.AdjustStock c) {
+    ProductOptionId option = option(c.option());
+    Catalog catalog = engine.catalog();
+    return EngineDriver.keyed(
+        c.key(),
+        () -> catalog.adjustStock(option, c.units()),
+        key -> catalog.adjustStock(option, c.units(), key));
+  }
+
+  Outcome<ProductOption> setStock(Call.SetStock c) {
+    ProductOptionId option = option(c.option());
+    Catalog catalog = engine.catalog();
+    return EngineDriver.keyed(
+        c.key(),
+        () -> catalog.setStock(option, c.units()),
+        key -> catalog.setStock(option, c.units(), key));
+  }
+
+  Outcome<ProductOption> setForSale(Call.SetOnSale c) {
+    ProductOptionId option = option(c.option());
+    Catalog catalog = engine.catalog();
+    return EngineDriver.keyed(
+        c.key(),
+        () -> catalog.setForSale(option, c.onSale()),
+        key -> catalog.setForSale(option, c.onSale(), key));
+  }
+
+  Outcome<List<ProductOption>> limit(Call.Limit c) {
+    List<ProductOptionId> options = c.options().stream().map(this::option).toList();
+    return c.perCustomer() == null
+        ? engine.catalog().liftLimit(options)
+        : engine.catalog().limitPerCustomer(options, c.perCustomer());
+  }
+
+  private ProductId product(long number) {
+    return ProductId.of(numbers.id(Kind.PRODUCT, number));
+  }
+
+  private ProductOptionId option(long number) {
+    return ProductOptionId.of(numbers.id(Kind.OPTION, number));
+  }
+}

@@ -1,0 +1,91 @@
+package io.orderingengine.contract.model;
+
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Maps a store's ids to the entity numbers that {@link Call}s use. Each kind of entity is numbered
+ * from 1 in creation order.
+ */
+final class EntityNumbers {
+  /** The kinds of entity that are numbered. */
+  enum Kind {
+    USER,
+    PRODUCT,
+    OPTION,
+    COUPON,
+    ISSUED,
+    ORDER
+  }
+
+  private final Map<Kind, Map<Long, Long>> ids = new EnumMap<>(Kind.class);
+  private final Map<Kind, Map<Long, Long>> numbers = new EnumMap<>(Kind.class);
+  private final Set<Long> limited = new HashSet<>();
+
+  /** The order versions that have no counterpart in the model, by order id. */
+  private final Map<Long, Set<Long>> skipped = new HashMap<>();
+
+  private boolean ignoresVersions;
+
+  EntityNumbers() {
+    for (Kind kind : Kind.values()) {
+      ids.put(kind, new HashMap<>());
+      numbers.put(kind, new HashMap<>());
+    }
+  }
+
+  /** Returns the number for an id, assigning the next number if the id is new. */
+  long register(Kind kind, long id) {
+    Map<Long, Long> known = numbers.get(kind);
+    known.computeIfAbsent(id, any -> (long) known.size() + 1);
+    ids.get(kind).put(known.get(id), id);
+    return known.get(id);
+  }
+
+  /** Records that an option has a purchase limit. */
+  void markLimited(long option) {
+    limited.add(option);
+  }
+
+  boolean isLimited(long option) {
+    return limited.contains(option);
+  }
+
+  /**
+   * Records an order version that exists only because the engine split a refund into several rows.
+   */
+  void skipVersion(long orderId, long version) {
+    skipped.computeIfAbsent(orderId, any -> new HashSet<>()).add(version);
+  }
+
+  /** Makes {@link #version} always return zero; see {@link ModelState#version}. */
+  void ignoreVersions() {
+    ignoresVersions = true;
+  }
+
+  /** Converts an order's version in the store to its version in the model. */
+  long version(long orderId, long version) {
+    if (ignoresVersions) {
+      return 0;
+    }
+    return version
+        - skipped.getOrDefault(orderId, Set.of()).stream().filter(each -> each <= version).count();
+  }
+
+  /** Returns the number for an id. For an unknown id, reverses the fallback of {@link #id}. */
+  long number(Kind kind, long id) {
+    return numbers.get(kind).getOrDefault(id, Long.MAX_VALUE - id);
+  }
+
+  boolean isKnown(Kind kind, long number) {
+    return ids.get(kind).containsKey(number);
+  }
+
+  /** Returns the id for a number. For an unknown number, returns a huge id that no store uses. */
+  long id(Kind kind, long number) {
+    return ids.get(kind).getOrDefault(number, Long.MAX_VALUE - number);
+  }
+}

@@ -1,0 +1,77 @@
+package io.orderingengine.contract.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.contract.Calling;
+import io.orderingengine.contract.GroupedEngine;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Executes consecutive calls in one group commit, as long as no call depends on another's result.
+ *
+ * @param autoTracking whether recording a payment event may turn on refund tracking
+ * @param withLedger the orders that may have provider payments
+ */
+record GroupedCallRunner(
+    EngineDriver driver, GroupedEngine groups, boolean autoTracking, Set<Long> withLedger)
+    implements CallRunner {
+  GroupedCallRunner(EngineDriver driver, GroupedEngine groups, List<Call> calls) {
+    this(driver, groups, Call.usesAutoTracking(calls), new HashSet<>());
+  }
+
+  @Override
+  public List<Call> nextBatch(List<Call> calls) {
+    int end = 1;
+    trackLedger(calls.get(0));
+    if (!mustRunAlone(calls.get(0))) {
+      while (end < calls.size()
+          && !mustRunAlone(calls.get(end))
+          && CallDependencies.referencesExist(calls.get(end), driver.numbers())
+          && !rereadsLedger(calls.get(end), calls.subList(0, end))) {
+        end++;
+      }
+    }
+    return calls.subList(0, end);
+  }
+
+  private boolean mustRunAlone(Call call) {
+    return CallDependencies.mustRunAlone(call, driver.numbers())
+        || (autoTracking && call instanceof Call.RecordEvent);
+  }
+
+  private void trackLedger(Call call) {
+    if (call instanceof Call.OnLedger c) {
+      withLedger.add(c.order());
+    } else if (call instanceof Call.OpenPayment c) {
+      withLedger.add(c.order());
+    }
+  }
+
+  /**
+   * Returns whether a call would leave its group to reread an order's ledger, which happens if an
+   * earlier call in the group changes that order.
+   */
+  private boolean rereadsLedger(Call call, List<Call> earlier) {
+    trackLedger(call);
+    return call instanceof Call.OnOrder c
+        && withLedger.contains(c.order())
+        && earlier.stream()
+            .anyMatch(other -> other instanceof Call.OnOrder o && o.order() == c.order());
+  }
+
+  @Override
+  public List<String> run(List<Call> calls) {
+    if (calls.size() == 1) {
+      return List.of(driver.execute(calls.get(0)).get());
+    }
+    List<Supplier<Supplier<String>>> made =
+        calls.stream().<Supplier<Supplier<String>>>map(call -> () -> driver.execute(call)).toList();
+    List<Calling<Supplier<String>>> group = groups.together(made);
+    List<Supplier<String>> answers = group.stream().map(Calling::told).toList();
+    assertThat(groups.groups()).as("groups of calls made together").isLessThanOrEqualTo(1);
+    return answers.stream().map(Supplier::get).toList();
+  }
+}

@@ -1,0 +1,53 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.contract.model.ModelState.Item;
+import io.orderingengine.contract.model.ModelState.Order;
+import java.util.List;
+
+/** Formats an order of the model as text lines, for comparison with a store's rows. */
+final class ModelOrderFormatter {
+  private ModelOrderFormatter() {}
+
+  static void add(Order o, long version, List<String> lines) {
+    lines.add(
+        ResultFormat.line(
+            "order",
+            o.id,
+            o.user.id,
+            o.issued == null ? null : o.issued.id,
+            o.status,
+            o.total,
+            o.discount,
+            o.amount(),
+            o.fee == 0 ? null : o.fee,
+            o.prepaid,
+            o.goodwill,
+            o.withheld == 0 ? null : o.withheld,
+            o.settled,
+            o.deducted,
+            o.externalId,
+            o.expires,
+            o.accepted,
+            o.shippedAt,
+            version,
+            o.created,
+            o.lastChange()));
+    for (Item i : o.items) {
+      lines.add(
+          ResultFormat.line(
+              "item",
+              o.id,
+              i.option().id,
+              i.name(),
+              i.unitPrice(),
+              i.quantity(),
+              i.share(),
+              i.charge() == 0 ? null : i.charge(),
+              o.returned(i).refunded(),
+              o.returned(i).restocked()));
+    }
+    lines.add(
+        ResultFormat.line(
+            "payment", o.id, o.payment, o.amount(), o.paidAt, o.reference, o.created, o.modified));
+  }
+}

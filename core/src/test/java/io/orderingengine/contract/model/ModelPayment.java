@@ -1,0 +1,80 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.contract.model.ModelState.Order;
+import io.orderingengine.payment.PaymentEvent;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The model's record of one provider payment and its events. */
+final class ModelPayment {
+  final Order order;
+  final String reference;
+
+  /**
+   * Whether {@code confirmPayment} rejected the payment, in which case it must be refunded in full.
+   */
+  final boolean isRefused;
+
+  final Instant created;
+  Instant modified;
+
+  /** The largest received total that the provider has reported. */
+  long received;
+
+  /**
+   * The amount of refunds that were marked as sent without an id and that no webhook has matched
+   * yet.
+   */
+  long sentWithoutId;
+
+  /** The amount of each event, except for {@code RECEIVED} events. */
+  final Map<Identity, Long> events = new HashMap<>();
+
+  record Identity(PaymentEvent.Type type, String id) {}
+
+  ModelPayment(Order order, String reference, boolean isRefused, Instant now) {
+    this.order = order;
+    this.reference = reference;
+    this.isRefused = isRefused;
+    created = now;
+    modified = now;
+  }
+
+  static boolean isRefund(PaymentEvent.Type type) {
+    return type == PaymentEvent.Type.REFUNDED || type == PaymentEvent.Type.REFUND_FAILED;
+  }
+
+  boolean has(PaymentEvent.Type type, String id) {
+    return events.containsKey(new Identity(type, id));
+  }
+
+  /** Returns an event's recorded amount, or null. A refund and its failure share one amount. */
+  Long amountOf(Identity event) {
+    return isRefund(event.type())
+        ? events.getOrDefault(
+            new Identity(PaymentEvent.Type.REFUNDED, event.id()),
+            events.get(new Identity(PaymentEvent.Type.REFUND_FAILED, event.id())))
+        : events.get(event);
+  }
+
+  long sum(PaymentEvent.Type type) {
+    return events.entrySet().stream()
+        .filter(event -> event.getKey().type() == type)
+        .mapToLong(Map.Entry::getValue)
+        .sum();
+  }
+
+  /** Returns the sum of the recorded refunds that have not failed. */
+  long refunded() {
+    return events.entrySet().stream()
+        .filter(event -> event.getKey().type() == PaymentEvent.Type.REFUNDED)
+        .filter(event -> !has(PaymentEvent.Type.REFUND_FAILED, event.getKey().id()))
+        .mapToLong(Map.Entry::getValue)
+        .sum();
+  }
+
+  String line() {
+    return ResultFormat.line("paid", reference, order.id, received, isRefused, created, modified);
+  }
+}

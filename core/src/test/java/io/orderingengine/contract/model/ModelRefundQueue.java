@@ -1,0 +1,111 @@
+package io.orderingengine.contract.model;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The model's pending refunds for an order with one payment, and the refunds that the provider has
+ * made for that order.
+ */
+final class ModelRefundQueue {
+  /** The pending refunds, oldest first. */
+  final List<Pending> all = new ArrayList<>();
+
+  /** The refunds that the provider has made, whether or not the engine has recorded them. */
+  final List<ProviderRefund> providerRefunds = new ArrayList<>();
+
+  /**
+   * The refund whose last attempt has an unknown outcome, or null. That refund may no longer be
+   * pending.
+   */
+  Pending unknown;
+
+  /** The start time of the first attempt that left the outcome of {@link #unknown} open. */
+  Instant unknownSince;
+
+  /** The refund whose failed attempt last took the order's lease, or null. */
+  Pending leased;
+
+  Instant leasedUntil = Instant.MIN;
+  int keys;
+
+  static final class Pending {
+    final long amount;
+
+    /**
+     * The number of the idempotency key, counted per order by first use, or zero before the first
+     * attempt.
+     */
+    int key;
+
+    int attempts;
+    Instant retryAt = Instant.MIN;
+    boolean hasError;
+
+    Pending(long amount) {
+      this.amount = amount;
+    }
+  }
+
+  record ProviderRefund(String id, int key, Pending refund) {}
+
+  boolean isLeased(Instant now) {
+    return now.isBefore(leasedUntil);
+  }
+
+  /**
+   * Adjusts the pending refunds so that they add up to {@code owed}, and returns the added refund,
+   * or null. Removes the newest refunds first, but keeps a refund that may have been sent for as
+   * long as possible.
+   */
+  Pending adjustTo(long owed, Instant now) {
+    List<Pending> kept = new ArrayList<>(all);
+    kept.sort(Comparator.comparing(each -> each != unknown && !(each == leased && isLeased(now))));
+    while (sum() > owed) {
+      all.remove(kept.remove(kept.size() - 1));
+    }
+    if (sum() == owed) {
+      return null;
+    }
+    var rest = new Pending(owed - sum());
+    all.add(rest);
+    return rest;
+  }
+
+  /** Replaces a refund with a copy that has no idempotency key yet but keeps the attempt count. */
+  Pending renew(Pending refund) {
+    var renewed = new Pending(refund.amount);
+    renewed.attempts = refund.attempts;
+    all.remove(refund);
+    all.add(renewed);
+    return renewed;
+  }
+
+  private long sum() {
+    return all.stream().mapToLong(refund -> refund.amount).sum();
+  }
+
+  /** Removes a paid refund, and clears its unknown outcome and its lease. */
+  void paid(Pending refund) {
+    all.remove(refund);
+    unknown = unknown == refund ? null : unknown;
+    leasedUntil = leased == refund ? Instant.MIN : leasedUntil;
+  }
+
+  /**
+   * Simulates the provider: makes a refund, or returns the earlier refund with the same idempotency
+   * key.
+   */
+  ProviderRefund make(Pending refund) {
+    for (ProviderRefund earlier : providerRefunds) {
+      if (earlier.key() == refund.key) {
+        return earlier;
+      }
+    }
+    providerRefunds.add(
+        new ProviderRefund("re" + (providerRefunds.size() + 1), refund.key, refund));
+    return providerRefunds.get(providerRefunds.size() - 1);
+  }
+}

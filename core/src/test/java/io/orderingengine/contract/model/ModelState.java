@@ -1,0 +1,419 @@
+package io.orderingengine.contract.model;
+
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** The model's state: its entities by number, and its history entries and events. */
+final class ModelState {
+  final Map<Long, User> users = new LinkedHashMap<>();
+  final Map<Long, Product> products = new LinkedHashMap<>();
+  final Map<Long, Option> options = new LinkedHashMap<>();
+
+  /** The purchase limit that applied to each user's latest order, per purchase counter. */
+  final Map<LimitKey, Long> limits = new HashMap<>();
+
+  final Map<Long, Coupon> coupons = new LinkedHashMap<>();
+  final Map<Long, Issued> issued = new LinkedHashMap<>();
+  final Map<Long, Order> orders = new LinkedHashMap<>();
+
+  /**
+   * The entity number for each external id. The map key is the entity kind followed by the external
+   * id.
+   */
+  final Map<String, Long> externalIds = new HashMap<>();
+
+  /** The provider payments, by payment reference. */
+  final Map<String, ModelPayment> providerPayments = new LinkedHashMap<>();
+
+  /** The balance history entries, stock adjustments and events, in the order they were written. */
+  final List<String> entries = new ArrayList<>();
+
+  /** Whether the engine has a refund handler. */
+  boolean hasHandler;
+
+  static final class Product {
+    long id;
+    String name = "Mug";
+    String externalId;
+    Instant created;
+    Instant modified;
+  }
+
+  static final class User {
+    long id;
+    String name;
+    String email;
+    String externalId;
+    long balance;
+    Instant created;
+    Instant modified;
+    Instant changed;
+  }
+
+  static final class Option {
+    long id;
+    Product product;
+    String externalId;
+    long price;
+    long stock;
+    boolean onSale = true;
+    Long perCustomer;
+
+    /**
+     * The option that holds this option's purchase counter, or null if there is no purchase limit.
+     */
+    Option counter;
+
+    boolean sharesLimit;
+    Instant created;
+    Instant modified;
+
+    String itemName() {
+      return "Acme " + product.name + ", red";
+    }
+  }
+
+  static final class Coupon {
+    long id;
+    Call.CreateCoupon made;
+    String name;
+    long quantity;
+    long opening;
+    long validSeconds;
+    Instant openFrom;
+    Instant openUntil;
+    Instant usableUntil;
+    boolean followsEnd;
+    Instant created;
+    Instant modified;
+  }
+
+  static final class Issued {
+    long id;
+    User user;
+    Coupon coupon;
+    boolean used;
+    Instant usedAt;
+    Instant expires;
+    Instant created;
+  }
+
+  /** An order item. {@code counter} is the option's purchase counter at the time of the order. */
+  record Item(
+      Option option,
+      Option counter,
+      String name,
+      long unitPrice,
+      long quantity,
+      long share,
+      long charge) {
+    /**
+     * Returns the refund for the first {@code units} units: their price, minus their share of the
+     * discounts, plus their share of the charge. Both shares are rounded down.
+     */
+    BigInteger returned(long units) {
+      return BigInteger.valueOf(unitPrice)
+          .multiply(BigInteger.valueOf(units))
+          .subtract(part(share, units))
+          .add(part(charge, units));
+    }
+
+    Item withShare(long newShare) {
+      return new Item(option, counter, name, unitPrice, quantity, newShare, charge);
+    }
+
+    private BigInteger part(long amount, long units) {
+      return BigInteger.valueOf(amount)
+          .multiply(BigInteger.valueOf(units))
+          .divide(BigInteger.valueOf(quantity));
+    }
+  }
+
+  /** The number of units of one item that were refunded and that were restocked. */
+  record ReturnedCount(long refunded, long restocked) {
+    static final ReturnedCount NONE = new ReturnedCount(0, 0);
+
+    static ReturnedCount of(Call.Returned line) {
+      return new ReturnedCount(line.quantity(), line.restocked() ? line.quantity() : 0);
+    }
+
+    ReturnedCount plus(ReturnedCount other) {
+      return new ReturnedCount(refunded + other.refunded, restocked + other.restocked);
+    }
+  }
+
+  static final class Order {
+    long id;
+    User user;
+    Issued issued;
+    String status;
+    String payment;
+    List<Item> items;
+    long total;
+    long discount;
+    String externalId;
+    Instant expires;
+    Instant paidAt;
+    Instant shippedAt;
+    Instant couponReturnedAt;
+
+    /** The time of the last change to the order row, which can be later than the payment row's. */
+    Instant rowModified;
+
+    long version = 1;
+    Instant created;
+    Instant modified;
+
+    /** The order's fee, which is included in {@link #total}. */
+    long fee;
+
+    /** The application's discount on the whole order. */
+    long ownDiscount;
+
+    /** The application's discount on each item. */
+    List<Long> itemDiscounts;
+
+    boolean isExpired;
+
+    /** The part of the price paid from the balance while the rest was still due, or null. */
+    Long prepaid;
+
+    /** The amount refunded without returned items, or null. */
+    Long goodwill;
+
+    /** The amount that the shop withheld from item refunds. */
+    long withheld;
+
+    /** When the order was accepted unpaid, or null. */
+    Instant accepted;
+
+    /** The refunded and restocked units, by option number. */
+    final Map<Long, ReturnedCount> returned = new HashMap<>();
+
+    /** The reference of the provider payment that paid the order, or null. */
+    String reference;
+
+    final List<ModelPayment> payments = new ArrayList<>();
+
+    /** The amount of the final balance payment that completed the order's payment. */
+    long finalBalancePayment;
+
+    /** The amount paid from the balance to cover chargebacks. */
+    long settled;
+
+    /**
+     * The part of the refunds that only lowered the amount due, because the order was still unpaid.
+     */
+    long deducted;
+
+    boolean hasRefunds;
+
+    final ModelRefundQueue pending = new ModelRefundQueue();
+
+    boolean is(String wanted) {
+      return status.equals(wanted);
+    }
+
+    ReturnedCount returned(Item item) {
+      return returned.getOrDefault(item.option().id, ReturnedCount.NONE);
+    }
+
+    boolean awaitsPayment() {
+      return is("PLACED") && accepted == null;
+    }
+
+    /** Returns whether the order is unpaid and can still be paid from the balance. */
+    boolean isOpen(ReferenceModel model) {
+      return status.equals("PLACED") && (accepted != null || !model.isOver(expires));
+    }
+
+    boolean isReturned() {
+      return items.stream().allMatch(item -> returned(item).refunded() == item.quantity());
+    }
+
+    BigInteger worthOfReturned() {
+      return items.stream()
+          .map(item -> item.returned(returned(item).refunded()))
+          .reduce(BigInteger.ZERO, BigInteger::add);
+    }
+
+    long amount() {
+      return total - discount;
+    }
+
+    long prepaid() {
+      return prepaid == null ? 0 : prepaid;
+    }
+
+    /** Returns the part of the price that is not paid from the balance. */
+    long providerPart() {
+      return expires == null ? 0 : amount() - prepaid() - finalBalancePayment;
+    }
+
+    void touch(ReferenceModel model) {
+      rowModified = model.modified(lastChange());
+      version++;
+    }
+
+    /**
+     * Records a change to the order. Updates the payment row's time only if the payment status
+     * changes.
+     */
+    void change(ReferenceModel model, String paymentStatus) {
+      if (!paymentStatus.equals(payment)) {
+        payment = paymentStatus;
+        modified = model.modified(modified);
+      }
+      touch(model);
+    }
+
+    /**
+     * Returns the order's modification time, including changes that leave the payment row
+     * untouched.
+     */
+    Instant lastChange() {
+      return Stream.of(shippedAt, couponReturnedAt, rowModified)
+          .filter(Objects::nonNull)
+          .reduce(modified, (one, other) -> other.isAfter(one) ? other : one);
+    }
+  }
+
+  /** Identifies one user's purchases of the options that share a purchase counter. */
+  record LimitKey(User user, Option counter) {}
+
+  /**
+   * Returns an order's version, or zero if there is a refund handler, because the number of
+   * versions per refund attempt is unspecified.
+   */
+  long version(Order order) {
+    return hasHandler ? 0 : order.version;
+  }
+
+  /** Returns the state as sorted text lines, for comparison with a store's rows. */
+  List<String> lines() {
+    List<String> lines = new ArrayList<>(entries);
+    for (User u : users.values()) {
+      lines.add(
+          ResultFormat.line("user", u.id, u.name, u.email, u.externalId, u.created, u.changed));
+      lines.add(ResultFormat.line("balance", u.id, u.balance, u.created, u.modified));
+    }
+    products
+        .values()
+        .forEach(
+            p ->
+                lines.add(
+                    ResultFormat.line(
+                        "product", p.id, p.name, p.externalId, p.created, p.modified)));
+    for (Option o : options.values()) {
+      lines.add(
+          ResultFormat.line(
+              "option",
+              o.id,
+              o.product.id,
+              o.price,
+              o.stock,
+              o.onSale,
+              o.perCustomer,
+              o.counter == null ? null : o.counter.id,
+              o.itemName(),
+              o.externalId,
+              o.created,
+              o.modified));
+    }
+    for (Coupon c : coupons.values()) {
+      lines.add(
+          ResultFormat.line(
+              "coupon",
+              c.id,
+              c.name,
+              c.made.terms(),
+              c.quantity,
+              c.opening,
+              c.validSeconds,
+              c.openFrom,
+              c.openUntil,
+              c.usableUntil,
+              c.made.externalId(),
+              c.created,
+              c.modified));
+    }
+    for (Issued i : issued.values()) {
+      lines.add(
+          ResultFormat.line(
+              "issued",
+              i.id,
+              i.user.id,
+              i.coupon.id,
+              i.used ? "USED" : "ISSUED",
+              i.usedAt,
+              i.expires,
+              i.created));
+    }
+    orders.values().forEach(order -> ModelOrderFormatter.add(order, version(order), lines));
+    providerPayments.values().forEach(payment -> lines.add(payment.line()));
+    addLimits(lines);
+    addSales(lines);
+    return lines.stream().sorted().toList();
+  }
+
+  /**
+   * Returns the units that count against a user's purchase limit, excluding cancelled and refunded
+   * units.
+   */
+  long bought(User user, Option counter) {
+    return orders.values().stream()
+        .filter(order -> order.user == user && !order.status.equals("CANCELLED"))
+        .flatMap(
+            order ->
+                order.items.stream()
+                    .filter(item -> item.counter() == counter)
+                    .map(item -> item.quantity() - order.returned(item).refunded()))
+        .mapToLong(Long::longValue)
+        .sum();
+  }
+
+  /** Adds a line with the remaining allowance of each user who has ordered a limited option. */
+  private void addLimits(List<String> lines) {
+    limits.forEach(
+        (counted, most) -> {
+          long left = most - bought(counted.user(), counted.counter());
+          lines.add(
+              ResultFormat.line("limit", counted.user().id, counted.counter().id, most, left));
+        });
+  }
+
+  /**
+   * Adds the units sold per product and 15-minute interval, based on the orders' creation times.
+   */
+  private void addSales(List<String> lines) {
+    Map<List<Object>, Long> sales = new HashMap<>();
+    for (Order order : orders.values()) {
+      for (Item item : order.status.equals("CANCELLED") ? List.<Item>of() : order.items) {
+        Instant minute = order.created.truncatedTo(ChronoUnit.MINUTES);
+        Instant quarter = minute.minusSeconds(minute.getEpochSecond() % 900);
+        long units = item.quantity() - order.returned(item).refunded();
+        sales.merge(List.of(item.option().product.id, quarter), units, Long::sum);
+      }
+    }
+    addSales(sales, lines);
+  }
+
+  /** Adds a line for each product and interval with nonzero sales. */
+  static void addSales(Map<List<Object>, Long> sales, List<String> lines) {
+    sales.forEach(
+        (productAndTime, units) -> {
+          if (units != 0) {
+            lines.add(
+                ResultFormat.line("sold", productAndTime.get(0), productAndTime.get(1), units));
+          }
+        });
+  }
+}

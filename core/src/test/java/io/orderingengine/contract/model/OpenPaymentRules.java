@@ -1,0 +1,161 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.contract.model.Call.CloseResponse;
+import io.orderingengine.contract.model.ModelState.Order;
+import io.orderingengine.payment.PaymentEvent;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The model's rules for open payments and for how they delay an order's expiry. */
+final class OpenPaymentRules {
+  private final ReferenceModel model;
+  private final OrderRules orders;
+  private final PaymentRules payments;
+  private final Map<String, OpenedPayment> opened = new LinkedHashMap<>();
+  private Call.UseCloser closer;
+
+  /** A provider payment that was opened, and may have been closed since. */
+  private static final class OpenedPayment {
+    Order order;
+    String reference;
+    boolean isOpen = true;
+
+    /** When to check the payment again, if it is in progress but its order no longer needs it. */
+    Instant checkAt = Instant.MIN;
+  }
+
+  OpenPaymentRules(ReferenceModel model, OrderRules orders, PaymentRules payments) {
+    this.model = model;
+    this.orders = orders;
+    this.payments = payments;
+  }
+
+  String use(Call.UseCloser c) {
+    closer = c;
+    return ResultFormat.NOTHING;
+  }
+
+  String open(Order order, Call.OpenPayment c) {
+    OpenedPayment known = opened.get(c.reference());
+    ModelPayment paid = model.rows.providerPayments.get(c.reference());
+    Order owner = known != null ? known.order : paid != null ? paid.order : order;
+    if (owner != order) {
+      return ResultFormat.rejection("PAYMENT_OF_ANOTHER_ORDER", c.reference(), owner.id);
+    }
+    if (known == null) {
+      var payment = new OpenedPayment();
+      payment.order = order;
+      payment.reference = c.reference();
+      opened.put(c.reference(), payment);
+      syncWithOrders();
+    }
+    return listed(order);
+  }
+
+  String close(Order order, Call.ClosePayment c) {
+    open(order).stream()
+        .filter(payment -> payment.reference.equals(c.reference()))
+        .forEach(payment -> payment.isOpen = false);
+    return listed(order);
+  }
+
+  private String listed(Order order) {
+    return ResultFormat.line(
+        "open", order.id, open(order).stream().map(each -> each.reference).toList());
+  }
+
+  private List<OpenedPayment> open(Order order) {
+    return opened.values().stream().filter(each -> each.isOpen && each.order == order).toList();
+  }
+
+  /**
+   * Closes each open payment that was received for a fully paid order, and clears the next check
+   * time for orders that still need payment.
+   */
+  void syncWithOrders() {
+    for (OpenedPayment payment : opened.values()) {
+      ModelPayment paid = model.rows.providerPayments.get(payment.reference);
+      if (payments.due(payment.order) == 0 && paid != null && paid.order == payment.order) {
+        payment.isOpen &= paid.received == 0;
+      }
+      if (needsMoney(payment.order)) {
+        payment.checkAt = Instant.MIN;
+      }
+    }
+  }
+
+  private boolean needsMoney(Order order) {
+    return !order.is("CANCELLED") && payments.due(order) > 0;
+  }
+
+  /**
+   * Expires overdue orders as maintenance does if {@code max} is null. Otherwise expires up to
+   * {@code max} orders without waiting for their open payments.
+   */
+  String expire(Integer max) {
+    if (max != null) {
+      return max < 1
+          ? ResultFormat.INVALID_ARGUMENT
+          : ResultFormat.line("expired", orders.expire(max, any -> true), List.of());
+    }
+    List<String> requests = closer == null ? List.of() : askProvider();
+    syncWithOrders();
+    int expired = orders.expire(Integer.MAX_VALUE, this::mayExpire);
+    if (closer != null && ScriptedCloser.canFail(closer)) {
+      model.now = model.now.plus(ScriptedCloser.LONGEST_BACKOFF);
+    }
+    return ResultFormat.line("expired", expired, requests);
+  }
+
+  private boolean mayExpire(Order order) {
+    return open(order).isEmpty() || model.isOver(order.expires.plus(model.gracePeriod()));
+  }
+
+  private List<String> askProvider() {
+    List<String> requests = new ArrayList<>();
+    for (Order order : model.rows.orders.values()) {
+      CloseResponse response = ScriptedCloser.response(closer, open(order).size());
+      for (OpenedPayment payment : open(order).stream().filter(this::isDue).toList()) {
+        requests.add(
+            ResultFormat.line("close", order.id, payment.reference, order.awaitsPayment()));
+        respond(payment, response);
+      }
+    }
+    return requests.stream().sorted().toList();
+  }
+
+  private boolean isDue(OpenedPayment payment) {
+    Order order = payment.order;
+    return needsMoney(order)
+        ? order.awaitsPayment() && model.isOver(order.expires)
+        : model.isOver(payment.checkAt);
+  }
+
+  private void respond(OpenedPayment payment, CloseResponse response) {
+    switch (response) {
+      case CANCELLED -> payment.isOpen = false;
+      case PAID -> payment.isOpen = !record(payment);
+      case IN_PROGRESS -> postpone(payment);
+      case FAILS -> {}
+    }
+  }
+
+  private boolean record(OpenedPayment payment) {
+    String id = payment.reference;
+    var receipt =
+        new Call.RecordEvent(payment.order.id, PaymentEvent.Type.RECEIVED, id, id, closer.total());
+    return payments.record(receipt).startsWith("order");
+  }
+
+  private void postpone(OpenedPayment payment) {
+    if (payment.order.awaitsPayment()) {
+      payment.order.expires = model.postponed(payment.order);
+      payment.order.touch(model);
+    } else {
+      payment.checkAt = model.now.plus(ScriptedCloser.CHECK_AGAIN);
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.model.EntityNumbers.Kind;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.Refund;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.UserOrders;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.time.Duration;
+import java.util.List;
+
+/** Executes the calls that place, pay, refund, cancel and ship orders on the real engine. */
+final class OrderDriver {
+  private final OrderingEngine engine;
+  private final EntityNumbers numbers;
+
+  OrderDriver(OrderingEngine engine, EntityNumbers numbers) {
+    this.engine = engine;
+    this.numbers = numbers;
+  }
+
+  Outcome<Order> order(Call.Order c) {
+    Checkout cart = cart(c);
+    Orders orders = engine.orders();
+    return c.paysNow()
+        ? EngineDriver.keyed(
+            c.key(), () -> orders.checkout(cart), key -> orders.checkout(cart, key))
+        : EngineDriver.keyed(c.key(), () -> orders.place(cart), key -> orders.place(cart, key));
+  }
+
+  @SuppressWarnings("deprecation") // expectTotal
+  private Checkout cart(Call.Order c) {
+    Checkout cart = Checkout.by(user(c.user()));
+    for (Call.Line line : c.lines()) {
+      cart = with(line, cart);
+    }
+    cart =
+        c.issuedCoupon() == null
+            ? cart
+            : cart.coupon(IssuedCouponId.of(numbers.id(Kind.ISSUED, c.issuedCoupon())));
+    cart = c.discount() == 0 ? cart : cart.addDiscount(Money.of(c.discount()));
+    cart = c.expectedTotal() == null ? cart : cart.expectTotal(Money.of(c.expectedTotal()));
+    Long seconds = c.payWithinSeconds();
+    cart = seconds == null ? cart : cart.payWithin(Duration.ofSeconds(seconds));
+    cart = cart.addFee(Money.of(c.fee()));
+    cart = c.fromBalance() == 0 ? cart : cart.fromBalance(Money.of(c.fromBalance()));
+    cart = c.expectedPayment() == null ? cart : cart.expectPayment(Money.of(c.expectedPayment()));
+    return c.externalId() == null ? cart : cart.externalId(c.externalId());
+  }
+
+  private Checkout with(Call.Line line, Checkout cart) {
+    ProductOptionId option = option(line.option());
+    return cart.item(option, line.quantity())
+        .addCharge(option, Money.of(line.charge()))
+        .addDiscount(option, Money.of(line.discount()));
+  }
+
+  Outcome<Order> confirm(Call.ConfirmPayment c) {
+    OrderId order = id(c.order());
+    return c.amount() == null
+        ? engine.orders().confirmPayment(order, c.reference())
+        : engine.orders().confirmPayment(order, c.reference(), Money.of(c.amount()));
+  }
+
+  Outcome<Order> pay(Call.Pay c) {
+    OrderId order = id(c.order());
+    if (c.user() == null) {
+      Orders all = engine.orders();
+      return EngineDriver.keyed(c.key(), () -> all.pay(order), key -> all.pay(order, key));
+    }
+    UserOrders own = engine.orders().forUser(user(c.user()));
+    return EngineDriver.keyed(c.key(), () -> own.pay(order), key -> own.pay(order, key));
+  }
+
+  Outcome<Order> pay(Call.PayFromBalance c) {
+    Money amount = Money.of(c.amount());
+    return c.user() == null
+        ? engine.orders().payFromBalance(id(c.order()), amount)
+        : engine.orders().forUser(user(c.user())).payFromBalance(id(c.order()), amount);
+  }
+
+  Outcome<Order> acceptUnpaid(Call.AcceptUnpaid c) {
+    return engine.orders().acceptUnpaid(id(c.order()));
+  }
+
+  Outcome<Refund> refund(Call.Refund c) {
+    OrderId order = id(c.order());
+    List<ReturnedItem> items =
+        c.items().stream()
+            .map(
+                item ->
+                    new ReturnedItem(option(item.option()), item.quantity(), item.restocked())
+                        .keep(Money.of(item.kept())))
+            .toList();
+    Orders orders = engine.orders();
+    return EngineDriver.keyed(
+        c.key(),
+        () -> orders.refundItems(order, items),
+        key -> orders.refundItems(order, items, key));
+  }
+
+  Outcome<Refund> refund(Call.RefundMoney c) {
+    OrderId order = id(c.order());
+    Money amount = Money.of(c.amount());
+    Orders orders = engine.orders();
+    return EngineDriver.keyed(
+        c.key(), () -> orders.refund(order, amount), key -> orders.refund(order, amount, key));
+  }
+
+  Outcome<Order> cancel(Call.Cancel c) {
+    OrderId order = id(c.order());
+    if (c.user() == null) {
+      Orders all = engine.orders();
+      return EngineDriver.keyed(c.key(), () -> all.cancel(order), key -> all.cancel(order, key));
+    }
+    UserOrders own = engine.orders().forUser(user(c.user()));
+    return EngineDriver.keyed(c.key(), () -> own.cancel(order), key -> own.cancel(order, key));
+  }
+
+  Outcome<Order> ship(Call.Ship c) {
+    return engine.orders().ship(id(c.order()));
+  }
+
+  Outcome<Order> returnCoupon(Call.ReturnCoupon c) {
+    return engine.orders().returnCoupon(id(c.order()));
+  }
+
+  private OrderId id(long number) {
+    return OrderId.of(numbers.id(Kind.ORDER, number));
+  }
+
+  private UserId user(long number) {
+    return UserId.of(numbers.id(Kind.USER, number));
+  }
+
+  private ProductOptionId option(long number) {
+    return ProductOptionId.of(numbers.id(Kind.OPTION, number));
+  }
+}

@@ -1,0 +1,494 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.contract.model.ModelState.Coupon;
+import io.orderingengine.contract.model.ModelState.Issued;
+import io.orderingengine.contract.model.ModelState.Option;
+import io.orderingengine.contract.model.ModelState.Order;
+import io.orderingengine.contract.model.ModelState.User;
+import io.orderingengine.payment.PaymentEvent;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A simple reference implementation of the engine's rules, single-threaded and backed by plain
+ * maps. It was written from the design, independently of the engine's code. Each rule that a mutant
+ * overrides is a separate method.
+ */
+class ReferenceModel {
+  final ModelState rows = new ModelState();
+  private final CatalogRules catalogRules = new CatalogRules(this);
+  private final UserRules userRules = new UserRules(this);
+  private final CouponRules couponRules = new CouponRules(this);
+  private final CartRules cartRules = new CartRules(this);
+  private final PaymentRules paymentRules = new PaymentRules(this);
+  private final RefundRules refundRules = new RefundRules(this, paymentRules);
+  private final OrderRules orderRules = new OrderRules(this, refundRules, paymentRules);
+  private final RefundSendingRules sendingRules = new RefundSendingRules(this, paymentRules);
+  private final UnpaidOrderRules unpaidRules = new UnpaidOrderRules(this, cartRules, paymentRules);
+  private final OpenPaymentRules closingRules =
+      new OpenPaymentRules(this, orderRules, paymentRules);
+  private final Map<List<Object>, KeyUse> keys = new HashMap<>();
+  final Instant start;
+  final Duration unpaidFor;
+  Instant now;
+
+  /** Whether the engine was built with {@code repayments(true)}. */
+  boolean hasRepaymentsEnabled;
+
+  /** Whether the engine was built without a setting for refund tracking. */
+  boolean autoTracking;
+
+  /** Whether provider refunds stay pending until they are recorded as sent. */
+  boolean tracksRefunds;
+
+  /** Whether the engine was built with {@code sharedRefunds(true)}. */
+  boolean sharesRefunds;
+
+  /** The arguments and result of the first call with an idempotency key. */
+  private record KeyUse(Object content, String result) {}
+
+  ReferenceModel(Instant start, Duration unpaidFor) {
+    this.start = start;
+    this.unpaidFor = unpaidFor;
+    now = start;
+  }
+
+  /** Applies a call to the model and returns the result that the engine should return. */
+  final String apply(Call call) {
+    String answer = call instanceof Call.OnSending c ? sendingRules.apply(c) : decide(call);
+    sendingRules.updatePending();
+    closingRules.syncWithOrders();
+    return answer;
+  }
+
+  private String decide(Call call) {
+    if (call instanceof Call.Register c) {
+      return userRules.register(c);
+    } else if (call instanceof Call.TopUp c) {
+      return userRules.topUp(c);
+    } else if (call instanceof Call.Withdraw c) {
+      return userRules.withdraw(c);
+    } else if (call instanceof Call.AddProduct c) {
+      return catalogRules.addProduct(c);
+    } else if (call instanceof Call.AddOption c) {
+      return catalogRules.addOption(c);
+    } else if (call instanceof Call.ChangePrice c) {
+      return catalogRules.changePrice(c);
+    } else if (call instanceof Call.AdjustStock c) {
+      return catalogRules.adjustStock(c);
+    } else if (call instanceof Call.SetStock c) {
+      return catalogRules.setStock(c);
+    } else if (call instanceof Call.SetOnSale c) {
+      return catalogRules.setForSale(c);
+    } else if (call instanceof Call.Rename c) {
+      return catalogRules.rename(c);
+    } else if (call instanceof Call.Limit c) {
+      return catalogRules.limit(c);
+    } else if (call instanceof Call.ChangeUser c) {
+      return userRules.change(c);
+    } else if (call instanceof Call.Erase c) {
+      return userRules.erase(c);
+    } else if (call instanceof Call.CreateCoupon c) {
+      return couponRules.createCoupon(c);
+    } else if (call instanceof Call.Extend c) {
+      return couponRules.extend(c);
+    } else if (call instanceof Call.Stop c) {
+      return couponRules.end(c.coupon(), null);
+    } else if (call instanceof Call.ChangeEnd c) {
+      return couponRules.end(c.coupon(), start.plusSeconds(c.usableUntil()));
+    } else if (call instanceof Call.RenameCoupon c) {
+      return couponRules.rename(c);
+    } else if (call instanceof Call.Issue c) {
+      return couponRules.issue(c);
+    } else if (call instanceof Call.Order c) {
+      return cartRules.order(c);
+    } else if (call instanceof Call.Pay c) {
+      return onOrder("pay", c.user(), c.order(), c.key(), orderRules::pay);
+    } else if (call instanceof Call.PayFromBalance c) {
+      return c.amount() < 0
+          ? ResultFormat.INVALID_ARGUMENT
+          : onOrder("pay", c.user(), c.order(), null, order -> orderRules.pay(order, c.amount()));
+    } else if (call instanceof Call.AcceptUnpaid c) {
+      return onOrder("accept", null, c.order(), null, orderRules::acceptUnpaid);
+    } else if (call instanceof Call.ConfirmPayment c) {
+      return onOrder("confirm", null, c.order(), null, order -> paymentRules.confirm(order, c));
+    } else if (call instanceof Call.ReportPayment c) {
+      return paymentRules.report(c);
+    } else if (call instanceof Call.RecordEvent c) {
+      return paymentRules.record(c);
+    } else if (call instanceof Call.Refund c) {
+      return refundRules.refund(c);
+    } else if (call instanceof Call.RefundMoney c) {
+      return refundRules.refund(c);
+    } else if (call instanceof Call.Cancel c) {
+      return onOrder("cancel", c.user(), c.order(), c.key(), orderRules::cancel);
+    } else if (call instanceof Call.Ship c) {
+      return onOrder("ship", null, c.order(), null, orderRules::ship);
+    } else if (call instanceof Call.ReturnCoupon c) {
+      return onOrder("return", null, c.order(), null, orderRules::returnCoupon);
+    } else if (call instanceof Call.Expire c) {
+      return closingRules.expire(c.max());
+    } else if (call instanceof Call.ChangeCoupon c) {
+      return onOrder("coupon", c.user(), c.order(), null, order -> unpaidRules.change(order, c));
+    } else if (call instanceof Call.ChangeDeadline c) {
+      return onOrder("deadline", null, c.order(), null, order -> unpaidRules.change(order, c));
+    } else if (call instanceof Call.OpenPayment c) {
+      return onOrder("open", null, c.order(), null, order -> closingRules.open(order, c));
+    } else if (call instanceof Call.ClosePayment c) {
+      return onOrder("close", null, c.order(), null, order -> closingRules.close(order, c));
+    } else if (call instanceof Call.UseCloser c) {
+      return closingRules.use(c);
+    } else if (call instanceof Call.ShareRefunds) {
+      sharesRefunds = true;
+      return ResultFormat.NOTHING;
+    } else if (call instanceof Call.EnableRefundTracking) {
+      hasRepaymentsEnabled = true;
+      tracksRefunds = true;
+      return ResultFormat.NOTHING;
+    } else if (call instanceof Call.UseAutoTracking) {
+      autoTracking = true;
+      return ResultFormat.NOTHING;
+    } else if (call instanceof Call.FindPendingRefunds) {
+      return paymentRules.findDue();
+    } else if (call instanceof Call.MarkRefundsSent c) {
+      return paymentRules.repaid(c);
+    } else if (call instanceof Call.FindAmounts c) {
+      return onOrder("find", null, c.order(), null, paymentRules::money);
+    } else if (call instanceof Call.FindByKey c) {
+      KeyUse used = keys.get(List.of("order", c.user(), c.key()));
+      return used == null ? ResultFormat.NOTHING : used.result();
+    }
+    now = now.plusSeconds(((Call.AdvanceClock) call).seconds());
+    return ResultFormat.NOTHING;
+  }
+
+  /**
+   * Runs a command at most once per idempotency key. A repeat with the same arguments returns the
+   * first result. Rejections are not stored.
+   */
+  final String keyed(
+      String kind, long scope, String key, Object content, Supplier<String> command) {
+    if (key == null) {
+      return command.get();
+    }
+    List<Object> named = List.of(kind, scope, key);
+    KeyUse used = keys.get(named);
+    if (used != null) {
+      return isSame(used.content(), content)
+          ? used.result()
+          : ResultFormat.rejection("KEY_REUSED", key);
+    }
+    String result = command.get();
+    if (ResultFormat.isAccepted(result)) {
+      keys.put(named, new KeyUse(content, result));
+    }
+    return result;
+  }
+
+  boolean isSame(Object content, Object other) {
+    return content.equals(other);
+  }
+
+  /**
+   * Runs a command on an order. Another user's order is reported as not found, before the
+   * idempotency key is checked.
+   */
+  private String onOrder(
+      String kind, Long caller, long id, String key, Function<Order, String> command) {
+    return onOrder(kind, caller, id, key, id, command);
+  }
+
+  final String onOrder(
+      String kind,
+      Long caller,
+      long id,
+      String key,
+      Object content,
+      Function<Order, String> command) {
+    Order order = rows.orders.get(id);
+    if (order == null || !isVisible(order, caller)) {
+      return ResultFormat.rejection("ORDER_NOT_FOUND", id);
+    }
+    return keyed(kind, caller == null ? 0 : caller, key, content, () -> command.apply(order));
+  }
+
+  boolean isVisible(Order order, Long caller) {
+    return caller == null || order.user.id == caller;
+  }
+
+  /** Returns a row's new modification time, which never decreases even if the clock moves back. */
+  Instant modified(Instant last) {
+    return now.isAfter(last) ? now : last;
+  }
+
+  boolean isOver(Instant end) {
+    return !now.isBefore(end);
+  }
+
+  final void write(String what, Object... facts) {
+    rows.entries.add(ResultFormat.line(what, facts));
+  }
+
+  final void write(String event, Order order) {
+    writeEvent(event, order, order.amount());
+  }
+
+  final void writeEvent(String event, Order order, long amount) {
+    rows.entries.add(
+        ResultFormat.line(
+            "event", event, order.id, order.user.id, amount, rows.version(order), now));
+  }
+
+  /** Returns the model's state as sorted text lines, for comparison with a store's rows. */
+  final List<String> lines() {
+    return Stream.concat(rows.lines().stream(), paymentRules.owed().stream()).sorted().toList();
+  }
+
+  /** Returns the value that the deprecated {@code toReturn()} methods report for an amount. */
+  final long toReturn(long amount) {
+    return autoTracking && tracksRefunds ? 0 : amount;
+  }
+
+  /** Returns the payment status of an order that has refunds. */
+  final String refundStatus(Order order) {
+    boolean isWhole = order.isReturned() || order.goodwill != null;
+    return isWhole && totalRefunds(order) == order.amount() ? "REFUNDED" : "PARTLY_REFUNDED";
+  }
+
+  final boolean isTaken(String kind, String externalId) {
+    return externalId != null && rows.externalIds.containsKey(kind + externalId);
+  }
+
+  final void claimExternalId(String kind, String externalId, long id) {
+    if (externalId != null) {
+      rows.externalIds.put(kind + externalId, id);
+    }
+  }
+
+  final String rejectIfTaken(String kind, String externalId) {
+    return isTaken(kind, externalId)
+        ? ResultFormat.rejection("EXTERNAL_ID_TAKEN", externalId)
+        : null;
+  }
+
+  /** Changes a user's balance and writes the matching history entry. */
+  final void move(User user, long amount, String type, Long issued, Long order) {
+    user.balance += amount;
+    user.modified = modified(user.modified);
+    write("history", user.id, type, amount, issued, order, now);
+  }
+
+  final void move(Option option, long units) {
+    option.stock += units;
+    option.modified = modified(option.modified);
+  }
+
+  /** Restocks units of an order. */
+  final void restock(Order order, Option option, long units) {
+    if (units > 0) {
+      move(option, units);
+      write("adjustment", option.id, units, order.id, now);
+    }
+  }
+
+  /** Pays for an order from the balance. */
+  final void payFromBalance(Order order, long amount) {
+    Long issued = order.issued == null ? null : (Long) order.issued.id;
+    move(order.user, -amount, "USE", issued, order.id);
+  }
+
+  // Rules that mutants override.
+
+  boolean hasLeft(Coupon coupon) {
+    return coupon.quantity > 0;
+  }
+
+  boolean isOpen(Coupon coupon) {
+    return (coupon.openFrom == null || !now.isBefore(coupon.openFrom))
+        && (coupon.openUntil == null || now.isBefore(coupon.openUntil));
+  }
+
+  boolean hasStock(Option option, long quantity) {
+    return option.stock >= quantity;
+  }
+
+  /** Returns how many more units of a limited option the user can buy. */
+  long remainingAllowance(User user, Option option) {
+    return Math.max(0, option.perCustomer - rows.bought(user, option.counter));
+  }
+
+  /** Returns the option that holds the purchase counter for options that share a limit. */
+  Option counter(List<Option> options) {
+    return options.get(0);
+  }
+
+  boolean reachesMinimum(long total, Call.Terms terms) {
+    return total >= terms.minimum();
+  }
+
+  boolean isShipped(Order order) {
+    return order.shippedAt != null;
+  }
+
+  /** Returns an issued coupon's expiry time, capped at the end date of its campaign. */
+  Instant end(Issued issued) {
+    return CouponRules.earlier(issued.expires, issued.coupon.usableUntil);
+  }
+
+  long discount(long price, long total) {
+    return Math.min(price, total);
+  }
+
+  boolean isOwner(Issued issued, User user) {
+    return issued.user == user;
+  }
+
+  void releaseCoupon(Issued issued) {
+    issued.used = false;
+    issued.usedAt = null;
+  }
+
+  void refund(Order order, long amount) {
+    move(order.user, amount, "REFUND", null, order.id);
+  }
+
+  /**
+   * Returns the amount that a percentage coupon applies to: the discounted goods, without fees or
+   * charges.
+   */
+  long percentageBase(long goods, Order order) {
+    return goods;
+  }
+
+  /**
+   * Returns an order's total refunds, for items and for plain amounts, capped at the order's price.
+   */
+  long totalRefunds(Order order) {
+    BigInteger all =
+        order
+            .worthOfReturned()
+            .add(BigInteger.valueOf(order.goodwill == null ? 0 : order.goodwill));
+    return all.min(BigInteger.valueOf(order.amount())).longValueExact() - order.withheld;
+  }
+
+  /**
+   * Returns the provider's share of an order's total refunds; the rest goes to the balance. With
+   * shared refunds, only the part that did not lower the amount due is split, and the provider's
+   * share is rounded down.
+   */
+  long providerShare(Order order, long returned) {
+    if (!sharesRefunds || returned <= order.deducted) {
+      return Math.min(returned, order.providerPart());
+    }
+    BigInteger share =
+        BigInteger.valueOf(returned - order.deducted)
+            .multiply(BigInteger.valueOf(order.providerPart() - order.deducted))
+            .divide(BigInteger.valueOf(order.amount() - order.deducted));
+    return order.deducted + share.longValueExact();
+  }
+
+  /** Returns the total that was already reported as received for a payment. */
+  long alreadyReceived(ModelPayment payment) {
+    return payment.received;
+  }
+
+  /** Returns whether a payment's refunds and reversals take effect, which requires its receipt. */
+  boolean hasEffect(ModelPayment payment) {
+    return payment.received > 0;
+  }
+
+  /** Returns the amount due for an order that was already paid once. */
+  long dueAgain(long shortfall, long unsettledReversals) {
+    return Math.min(shortfall, unsettledReversals);
+  }
+
+  long refunded(ModelPayment payment) {
+    return payment.refunded();
+  }
+
+  long reversed(ModelPayment payment) {
+    return Math.max(
+        0, payment.sum(PaymentEvent.Type.REVERSED) - payment.sum(PaymentEvent.Type.REINSTATED));
+  }
+
+  /** Returns the part of a reported refund that matches refunds marked as sent without an id. */
+  long matchedAmount(ModelPayment payment, long amount) {
+    return Math.min(payment.sentWithoutId, amount);
+  }
+
+  long owed(Order order, long surplus) {
+    return surplus;
+  }
+
+  /**
+   * Returns the part of a surplus that goes back to the balance, because the balance covered a
+   * chargeback.
+   */
+  long released(Order order, long surplus) {
+    return Math.min(order.settled, surplus);
+  }
+
+  /** Returns the amount that the shop withholds from the refund of one returned line. */
+  long withheld(long wanted, long worth) {
+    return Math.min(wanted, worth);
+  }
+
+  boolean isAccepted(Order order) {
+    return order.accepted != null;
+  }
+
+  /** Returns the application's discount, which is kept when the order's coupon changes. */
+  long ownDiscount(Order order) {
+    return order.ownDiscount;
+  }
+
+  /** Refunds the part of a balance payment that exceeds the order's new price. */
+  void refundExcess(Order order, long excess) {
+    refund(order, excess);
+  }
+
+  /** Returns how long open payments can delay the expiry of an overdue order. */
+  Duration gracePeriod() {
+    return ScriptedCloser.GRACE_PERIOD;
+  }
+
+  /** Returns the new deadline for an order whose payment is still in progress. */
+  Instant postponed(Order order) {
+    return now.plus(ScriptedCloser.CHECK_AGAIN);
+  }
+
+  /** Returns the number of attempts after which a refund needs an operator. */
+  int maxAttempts() {
+    return 10;
+  }
+
+  Duration backoff(int attempts) {
+    return Duration.ofMinutes(1L << (attempts - 1));
+  }
+
+  /**
+   * Returns whether an attempt that starts now would end before the provider's idempotency key
+   * expires.
+   */
+  boolean isKeyKept(Instant firstAttempt) {
+    return now.plus(ScriptedProvider.LEASE)
+        .isBefore(firstAttempt.plus(ScriptedProvider.KEY_LIFETIME));
+  }
+
+  /** Returns whether the attempt after a definite refusal needs a new idempotency key. */
+  boolean endsKey(boolean hasUnknownOutcome) {
+    return !hasUnknownOutcome;
+  }
+
+  /** Returns whether a retry reuses the previous attempt's idempotency key. */
+  boolean keepsKey() {
+    return true;
+  }
+}

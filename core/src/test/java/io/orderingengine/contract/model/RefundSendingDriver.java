@@ -1,0 +1,127 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.MaintenanceReport;
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.model.EntityNumbers.Kind;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.value.Outcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.LongFunction;
+
+/** Executes the calls for sending refunds on the real engine. */
+final class RefundSendingDriver {
+  private final OrderingEngine engine;
+  private final EntityNumbers numbers;
+  private final RejectionFormatter rejections;
+  private ScriptedProvider provider;
+
+  RefundSendingDriver(OrderingEngine engine, EntityNumbers numbers, RejectionFormatter rejections) {
+    this.engine = engine;
+    this.numbers = numbers;
+    this.rejections = rejections;
+  }
+
+  String execute(Call.OnSending call) {
+    if (call instanceof Call.HandleRefunds c) {
+      provider = new ScriptedProvider(c.listsEvents());
+      MaintenanceSettings.of(engine.maintenance()).refundHandler(provider);
+      numbers.ignoreVersions();
+      return ResultFormat.NOTHING;
+    } else if (provider == null) {
+      return ResultFormat.NOT_TRACKED;
+    } else if (call instanceof Call.SendRefunds c) {
+      return run(c.response());
+    } else if (call instanceof Call.RetryRefund c) {
+      return onRefund("retried", c.order(), c.isOldest(), engine.payments()::retryRefund);
+    } else if (call instanceof Call.ManualRefund c) {
+      return onRefund("manual", c.order(), c.isOldest(), engine.payments()::recordManualRefund);
+    }
+    return webhook((Call.RefundWebhook) call);
+  }
+
+  /**
+   * Runs the refund task once. Sorts the requests by order number, because the engine may process
+   * orders in any sequence.
+   */
+  private String run(Call.Response response) {
+    provider.response = response;
+    int before = provider.requests.size();
+    MaintenanceReport report = engine.maintenance().runOnce(MaintenanceTask.REFUNDS);
+    List<String> requests =
+        provider.requests.stream()
+            .skip(before)
+            .sorted(Comparator.comparing(this::order))
+            .map(
+                request ->
+                    ResultFormat.line("request", order(request), key(request), request.amount()))
+            .toList();
+    return ResultFormat.line(
+        "sent", report.sentRefunds(), report.failures().size(), requests, pending());
+  }
+
+  private long order(RefundRequest request) {
+    return numbers.number(Kind.ORDER, request.orderId().value());
+  }
+
+  /**
+   * Returns the number of a request's idempotency key. Each order's keys are numbered by first use.
+   */
+  private int key(RefundRequest request) {
+    return 1
+        + provider.requests.stream()
+            .filter(other -> other.orderId().equals(request.orderId()))
+            .map(RefundRequest::key)
+            .distinct()
+            .toList()
+            .indexOf(request.key());
+  }
+
+  private String webhook(Call.RefundWebhook c) {
+    List<PaymentEvent> refunds = provider.refunds(id(c.order()));
+    if (refunds.isEmpty()) {
+      return ResultFormat.NOTHING;
+    }
+    PaymentEvent latest = refunds.get(refunds.size() - 1);
+    var type = c.hasFailed() ? PaymentEvent.Type.REFUND_FAILED : PaymentEvent.Type.REFUNDED;
+    var event =
+        new PaymentEvent(
+            type, latest.paymentId(), latest.id(), latest.amount(), latest.refundKey());
+    return answer("webhook", engine.payments().record(id(c.order()), event));
+  }
+
+  private String onRefund(
+      String kind, long order, boolean isOldest, LongFunction<Outcome<Order>> action) {
+    List<PendingRefund> pending = engine.payments().pendingRefunds(id(order));
+    return pending.isEmpty()
+        ? ResultFormat.NOTHING
+        : answer(kind, action.apply(pending.get(isOldest ? 0 : pending.size() - 1).id()));
+  }
+
+  private String answer(String kind, Outcome<Order> outcome) {
+    return outcome.fold(order -> ResultFormat.line(kind, pending()), rejections::text);
+  }
+
+  private List<String> pending() {
+    List<String> lines = new ArrayList<>();
+    for (long order = 1; numbers.isKnown(Kind.ORDER, order); order++) {
+      for (PendingRefund refund : engine.payments().pendingRefunds(id(order))) {
+        lines.add(
+            ResultFormat.line(
+                "pending", order, refund.amount(), refund.status(), refund.lastError() != null));
+      }
+    }
+    return lines;
+  }
+
+  private OrderId id(long number) {
+    return OrderId.of(numbers.id(Kind.ORDER, number));
+  }
+}

@@ -1,0 +1,74 @@
+package io.orderingengine.contract.model;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** Mutants of the model, each with one seeded bug in how refunds are sent. */
+final class RefundSendingMutants {
+  static final List<ModelMutant> ALL =
+      List.of(
+          new ModelMutant("retries under a new key", "request", NewKey::new),
+          new ModelMutant(
+              "repeats a request after its key has expired", "NEEDS_OPERATOR", EternalKey::new),
+          new ModelMutant("retries a refusal under its key", "request", ReplaysRefusal::new),
+          new ModelMutant("does not double the backoff", "sent", ConstantBackoff::new),
+          new ModelMutant("makes an eleventh attempt", "NEEDS_OPERATOR", ElevenAttempts::new));
+
+  private RefundSendingMutants() {}
+
+  private static final class NewKey extends ReferenceModel {
+    NewKey(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    boolean keepsKey() {
+      return false;
+    }
+  }
+
+  private static final class ReplaysRefusal extends ReferenceModel {
+    ReplaysRefusal(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    boolean endsKey(boolean hasUnknownOutcome) {
+      return false;
+    }
+  }
+
+  private static final class EternalKey extends ReferenceModel {
+    EternalKey(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    boolean isKeyKept(Instant firstAttempt) {
+      return true;
+    }
+  }
+
+  private static final class ConstantBackoff extends ReferenceModel {
+    ConstantBackoff(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    Duration backoff(int attempts) {
+      return super.backoff(1);
+    }
+  }
+
+  private static final class ElevenAttempts extends ReferenceModel {
+    ElevenAttempts(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    int maxAttempts() {
+      return 11;
+    }
+  }
+}

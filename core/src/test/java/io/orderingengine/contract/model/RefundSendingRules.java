@@ -1,0 +1,253 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.contract.model.Call.Response;
+import io.orderingengine.contract.model.ModelRefundQueue.Pending;
+import io.orderingengine.contract.model.ModelRefundQueue.ProviderRefund;
+import io.orderingengine.contract.model.ModelState.Order;
+import io.orderingengine.payment.PaymentEvent;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/**
+ * The model's rules for sending refunds, as documented in {@code RefundHandler} and {@code
+ * Payments}. Assumes that each order has one payment.
+ */
+final class RefundSendingRules {
+  private final ReferenceModel model;
+  private final PaymentRules payments;
+  private boolean listsEvents;
+
+  // The results of the current maintenance run.
+  private final List<String> requests = new ArrayList<>();
+  private int sent;
+  private int failures;
+
+  RefundSendingRules(ReferenceModel model, PaymentRules payments) {
+    this.model = model;
+    this.payments = payments;
+  }
+
+  String apply(Call.OnSending call) {
+    if (call instanceof Call.HandleRefunds c) {
+      model.rows.hasHandler = true;
+      model.autoTracking = true;
+      model.tracksRefunds = true;
+      listsEvents = c.listsEvents();
+      return ResultFormat.NOTHING;
+    } else if (!model.rows.hasHandler) {
+      return ResultFormat.NOT_TRACKED;
+    } else if (call instanceof Call.SendRefunds c) {
+      return run(c.response());
+    } else if (call instanceof Call.RetryRefund c) {
+      return onRefund("retried", c.order(), c.isOldest(), this::retry);
+    } else if (call instanceof Call.ManualRefund c) {
+      return onRefund("manual", c.order(), c.isOldest(), this::payManually);
+    }
+    return webhook((Call.RefundWebhook) call);
+  }
+
+  /** Adjusts every order's pending refunds to the amount owed. Runs after each call. */
+  void updatePending() {
+    if (model.rows.hasHandler) {
+      model.rows.orders.values().forEach(this::updatePending);
+    }
+  }
+
+  private Pending updatePending(Order order) {
+    return order.pending.adjustTo(payments.owed(order).longValueExact(), model.now);
+  }
+
+  private String run(Response response) {
+    requests.clear();
+    sent = 0;
+    failures = 0;
+    for (Order order : model.rows.orders.values()) {
+      while (next(order) != null) {
+        attempt(order, response);
+      }
+    }
+    return ResultFormat.line("sent", sent, failures, requests, pending());
+  }
+
+  private void attempt(Order order, Response response) {
+    if (listsEvents && response == Response.IS_DOWN) {
+      failListing(next(order));
+      return;
+    }
+    boolean isListed = listsEvents && response != Response.DOES_NOT_KNOW;
+    if (isListed) {
+      order.pending.providerRefunds.forEach(
+          made -> record(order, made, PaymentEvent.Type.REFUNDED));
+    }
+    order.pending.unknown = isListed ? null : order.pending.unknown;
+    Pending refund = next(order);
+    if (refund != null && maySend(order, refund)) {
+      send(order, refund, response);
+    }
+  }
+
+  /** Returns the refund to attempt now, or null. A refund with an unknown outcome has priority. */
+  private Pending next(Order order) {
+    return order.pending.isLeased(model.now)
+        ? null
+        : order.pending.all.stream()
+            .filter(refund -> !needsOperator(refund) && !model.now.isBefore(refund.retryAt))
+            .min(Comparator.comparing(refund -> refund != order.pending.unknown))
+            .orElse(null);
+  }
+
+  private boolean needsOperator(Pending refund) {
+    return refund.attempts >= model.maxAttempts();
+  }
+
+  /** Records a failure to list the provider's events, which counts as a failed refund attempt. */
+  private void failListing(Pending refund) {
+    refund.attempts++;
+    failures++;
+    backOff(refund);
+  }
+
+  /**
+   * Returns whether a refund can be sent now. A refund with an unknown outcome blocks the order's
+   * other refunds, and can be retried only until its idempotency key expires.
+   */
+  private boolean maySend(Order order, Pending refund) {
+    Pending unknown = order.pending.unknown;
+    if (unknown == null) {
+      return true;
+    }
+    boolean canRepeat =
+        order.pending.all.contains(unknown)
+            && !needsOperator(unknown)
+            && model.isKeyKept(order.pending.unknownSince);
+    if (canRepeat) {
+      refund.retryAt = unknown.retryAt;
+    } else {
+      giveUp(refund);
+    }
+    return canRepeat && refund == unknown;
+  }
+
+  private void giveUp(Pending refund) {
+    refund.attempts = model.maxAttempts();
+    refund.hasError = true;
+  }
+
+  private void send(Order order, Pending refund, Response response) {
+    ModelRefundQueue pending = order.pending;
+    refund.attempts++;
+    refund.key = refund.key > 0 && model.keepsKey() ? refund.key : ++pending.keys;
+    requests.add(ResultFormat.line("request", order.id, refund.key, refund.amount));
+    if (response == Response.ACCEPTS) {
+      sent++;
+      record(order, pending.make(refund), PaymentEvent.Type.REFUNDED);
+      return;
+    }
+    failures++;
+    if (response == Response.DOES_NOT_KNOW) {
+      giveUp(refund);
+    } else if (response == Response.REFUSES) {
+      backOff(model.endsKey(pending.unknown == refund) ? pending.renew(refund) : refund);
+    } else {
+      leaveUnknown(pending, refund, response);
+    }
+  }
+
+  private void leaveUnknown(ModelRefundQueue pending, Pending refund, Response response) {
+    if (response == Response.TIMES_OUT) {
+      pending.make(refund);
+    }
+    pending.unknownSince = pending.unknown == refund ? pending.unknownSince : model.now;
+    pending.unknown = refund;
+    pending.leased = refund;
+    pending.leasedUntil = model.now.plus(ScriptedProvider.LEASE);
+    backOff(refund);
+    refund.retryAt = pending.isLeased(refund.retryAt) ? pending.leasedUntil : refund.retryAt;
+  }
+
+  private void backOff(Pending refund) {
+    refund.retryAt = model.now.plus(model.backoff(refund.attempts));
+    refund.hasError = true;
+  }
+
+  /**
+   * Records a provider's refund or its failure. After a failure, the replacement refund continues
+   * the previous backoff.
+   */
+  private void record(Order order, ProviderRefund made, PaymentEvent.Type type) {
+    Pending refund = made.refund();
+    order.pending.paid(refund);
+    record(order, type, made.id(), refund.amount);
+    Pending again = updatePending(order);
+    if (again != null && type == PaymentEvent.Type.REFUND_FAILED) {
+      again.attempts = Math.max(1, refund.attempts);
+      backOff(again);
+    }
+  }
+
+  private void record(Order order, PaymentEvent.Type type, String id, long amount) {
+    payments.record(
+        new Call.RecordEvent(order.id, type, order.payments.get(0).reference, id, amount));
+  }
+
+  private String webhook(Call.RefundWebhook c) {
+    Order order = model.rows.orders.get(c.order());
+    if (order == null || order.pending.providerRefunds.isEmpty()) {
+      return ResultFormat.NOTHING;
+    }
+    ProviderRefund latest =
+        order.pending.providerRefunds.get(order.pending.providerRefunds.size() - 1);
+    record(
+        order,
+        latest,
+        c.hasFailed() ? PaymentEvent.Type.REFUND_FAILED : PaymentEvent.Type.REFUNDED);
+    return ResultFormat.line("webhook", pending());
+  }
+
+  private String onRefund(
+      String kind, long id, boolean isOldest, BiConsumer<Order, Pending> action) {
+    Order order = model.rows.orders.get(id);
+    if (order == null || order.pending.all.isEmpty()) {
+      return ResultFormat.NOTHING;
+    }
+    action.accept(order, order.pending.all.get(isOldest ? 0 : order.pending.all.size() - 1));
+    return ResultFormat.line(kind, pending());
+  }
+
+  /**
+   * Applies an operator's retry. If the refund needed an operator, assumes that the operator has
+   * checked the unknown outcome with the provider.
+   */
+  private void retry(Order order, Pending refund) {
+    if (needsOperator(refund) && !order.pending.isLeased(model.now)) {
+      order.pending.unknown = null;
+    }
+    for (Pending each : order.pending.all) {
+      each.attempts = 0;
+      each.retryAt = Instant.MIN;
+    }
+  }
+
+  private void payManually(Order order, Pending refund) {
+    order.pending.paid(refund);
+    record(
+        order,
+        PaymentEvent.Type.REFUNDED,
+        "manual" + order.payments.get(0).events.size(),
+        refund.amount);
+  }
+
+  private List<String> pending() {
+    List<String> lines = new ArrayList<>();
+    for (Order order : model.rows.orders.values()) {
+      for (Pending refund : order.pending.all) {
+        String status = needsOperator(refund) ? "NEEDS_OPERATOR" : "WAITING";
+        lines.add(ResultFormat.line("pending", order.id, refund.amount, status, refund.hasError));
+      }
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,91 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.contract.model.Call.Response;
+import io.orderingengine.payment.PaymentEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * Generates a random sequence in which maintenance and an operator process the refunds of two
+ * orders.
+ */
+final class RefundSequenceGenerator {
+  private static final int MAX_STEPS = 24;
+  private static final Response[] RESPONSES = Response.values();
+
+  private final Random random;
+  private final List<Call> calls = new ArrayList<>();
+
+  private RefundSequenceGenerator(Random random) {
+    this.random = random;
+  }
+
+  static List<Call> of(Random random) {
+    var sequence = new RefundSequenceGenerator(random);
+    sequence.openShop();
+    for (int steps = random.nextInt(MAX_STEPS); steps > 0; steps--) {
+      sequence.step(random.nextInt(4) == 0 ? 2 : 1);
+    }
+    return sequence.calls;
+  }
+
+  private void openShop() {
+    calls.add(new Call.HandleRefunds(random.nextBoolean()));
+    calls.add(new Call.Register("Ada", null, 500, null));
+    calls.add(new Call.AddProduct(null, List.of(new Call.NewOption(50, 9, null, null)), null));
+    List<Call.Line> two = List.of(new Call.Line(1, 2));
+    for (long order = 1; order <= 2; order++) {
+      long points = oneOf(0, 30);
+      calls.add(new Call.Order(false, 1, two, null, 0, null, null, null, 0, points, null));
+      calls.add(received(order, oneOf(100, 110) - points));
+    }
+  }
+
+  private void step(long order) {
+    switch (random.nextInt(24)) {
+      case 0, 1, 2, 3 -> calls.add(new Call.RefundMoney(order, oneOf(5, 10, 10, 40), null));
+      case 4 -> calls.add(new Call.Cancel(null, order, null));
+      case 5 -> calls.add(received(order, oneOf(110, 130)));
+      case 6 -> calls.add(dispute(order));
+      case 7, 8 -> calls.add(new Call.RetryRefund(order, random.nextBoolean()));
+      case 9, 10 -> payManually(order);
+      case 11, 12, 13 -> calls.add(new Call.RefundWebhook(order, random.nextBoolean()));
+      case 14 -> calls.add(new Call.FindAmounts(order));
+      case 15 -> send(random.nextInt(3) == 0 ? 11 : 4, oneOf(300, 1_200, 40_000));
+      default -> send(1, oneOf(0, 59, 60, 299, 300, 300, 3_300, 4_000));
+    }
+  }
+
+  /**
+   * Adds a manual refund. Records the provider's latest refund first, so that no refund is paid
+   * twice.
+   */
+  private void payManually(long order) {
+    calls.add(new Call.RefundWebhook(order, false));
+    calls.add(new Call.ManualRefund(order, random.nextBoolean()));
+  }
+
+  /** Adds several maintenance runs in which the provider always gives the same response. */
+  private void send(int runs, long pauseSeconds) {
+    Response response = RESPONSES[random.nextInt(RESPONSES.length)];
+    for (int i = 0; i < runs; i++) {
+      calls.add(new Call.SendRefunds(response));
+      calls.add(new Call.AdvanceClock(pauseSeconds));
+    }
+  }
+
+  private static Call received(long order, long total) {
+    return new Call.RecordEvent(order, PaymentEvent.Type.RECEIVED, "r" + order, "r" + order, total);
+  }
+
+  private Call dispute(long order) {
+    PaymentEvent.Type type =
+        random.nextInt(3) == 0 ? PaymentEvent.Type.REINSTATED : PaymentEvent.Type.REVERSED;
+    return new Call.RecordEvent(order, type, "r" + order, "dispute", 13);
+  }
+
+  private long oneOf(long... values) {
+    return values[random.nextInt(values.length)];
+  }
+}

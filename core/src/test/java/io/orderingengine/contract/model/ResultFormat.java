@@ -1,0 +1,32 @@
+package io.orderingengine.contract.model;
+
+import java.util.Arrays;
+import java.util.stream.Collectors;
+
+/** The text format in which the results and rows of the model and the engine are compared. */
+final class ResultFormat {
+  static final String INVALID_ARGUMENT = "bad argument";
+  static final String NOT_TRACKED = "off";
+  static final String NOTHING = "nothing";
+  static final String ORDER_MONEY = "money of the order";
+  private static final String REJECTION_PREFIX = "no ";
+
+  private ResultFormat() {}
+
+  /** Formats a rejection from its code and fields. */
+  static String rejection(String code, Object... facts) {
+    return REJECTION_PREFIX + line(code, facts);
+  }
+
+  static boolean isAccepted(String answer) {
+    return !answer.startsWith(REJECTION_PREFIX) && !answer.equals(INVALID_ARGUMENT);
+  }
+
+  /** Formats a row or a result as its kind followed by its values, with "-" for null. */
+  static String line(String what, Object... facts) {
+    return what
+        + Arrays.stream(facts)
+            .map(fact -> " " + (fact == null ? "-" : fact))
+            .collect(Collectors.joining());
+  }
+}

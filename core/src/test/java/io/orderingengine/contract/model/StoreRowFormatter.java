@@ -1,0 +1,361 @@
+package io.orderingengine.contract.model;
+
+import io.orderingengine.contract.model.EntityNumbers.Kind;
+import io.orderingengine.event.EventType;
+import io.orderingengine.spi.CouponRow;
+import io.orderingengine.spi.EventRow;
+import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.PaymentRow;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RefundRow;
+import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.SalesRow;
+import io.orderingengine.spi.StockAdjustmentRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Formats a store's rows as text lines, for comparison with the model's state. */
+final class StoreRowFormatter {
+  private static final int CHUNK = 1_000;
+  private static final Pattern PRODUCT = Pattern.compile("(\\d+):(-?\\d+)");
+
+  private final StoreQueries queries;
+  private final EntityNumbers numbers;
+  private final List<String> lines = new ArrayList<>();
+
+  private StoreRowFormatter(StoreQueries queries, EntityNumbers numbers) {
+    this.queries = queries;
+    this.numbers = numbers;
+  }
+
+  static List<String> of(StoreQueries queries, EntityNumbers numbers) {
+    var rows = new StoreRowFormatter(queries, numbers);
+    rows.readUsers();
+    rows.readCatalog();
+    rows.readCoupons();
+    rows.readOrders();
+    rows.add(Table.EVENTS, rows::event);
+    rows.readSales();
+    return rows.lines.stream().sorted().toList();
+  }
+
+  private void readSales() {
+    Map<List<Object>, Long> sales = new HashMap<>();
+    for (SalesRow row : queries.chunk(Table.SALES, 0, Integer.MAX_VALUE)) {
+      Matcher product = PRODUCT.matcher(row.units());
+      while (product.find()) {
+        Long number = number(Kind.PRODUCT, Long.valueOf(product.group(1)));
+        sales.merge(List.of(number, row.createdAt()), Long.valueOf(product.group(2)), Long::sum);
+      }
+    }
+    ModelState.addSales(sales, lines);
+  }
+
+  /**
+   * Returns whether a row is a write-off that changed no stock. The stock history omits such rows.
+   */
+  private static boolean onlyServesLaterCounts(Row row) {
+    return row instanceof StockAdjustmentRow entry && entry.units() == 0 && entry.orderId() != null;
+  }
+
+  private <R extends Row> void add(Table<R> table, Function<R, String> line) {
+    long after = 0;
+    List<R> chunk;
+    do {
+      chunk = queries.chunk(table, after, CHUNK);
+      chunk.stream()
+          .filter(row -> !onlyServesLaterCounts(row))
+          .forEach(row -> lines.add(line.apply(row)));
+      after = chunk.isEmpty() ? after : chunk.get(chunk.size() - 1).id();
+    } while (chunk.size() == CHUNK);
+  }
+
+  private Long number(Kind kind, Long id) {
+    return id == null ? null : (Long) numbers.number(kind, id);
+  }
+
+  private void readUsers() {
+    add(
+        Table.USERS,
+        u ->
+            ResultFormat.line(
+                "user",
+                number(Kind.USER, u.id()),
+                u.name(),
+                u.email(),
+                u.externalId(),
+                u.createdAt(),
+                u.modifiedAt()));
+    add(
+        Table.BALANCES,
+        b ->
+            ResultFormat.line(
+                "balance",
+                number(Kind.USER, b.userId()),
+                b.balance(),
+                b.createdAt(),
+                b.modifiedAt()));
+    add(
+        Table.BALANCE_HISTORIES,
+        h ->
+            ResultFormat.line(
+                "history",
+                number(Kind.USER, h.balanceId()),
+                h.transactionType(),
+                h.amount(),
+                number(Kind.ISSUED, h.issuedCouponId()),
+                number(Kind.ORDER, h.orderId()),
+                h.createdAt()));
+  }
+
+  private void readCatalog() {
+    add(
+        Table.PRODUCTS,
+        p ->
+            ResultFormat.line(
+                "product",
+                number(Kind.PRODUCT, p.id()),
+                p.name(),
+                p.externalId(),
+                p.createdAt(),
+                p.modifiedAt()));
+    add(Table.PRODUCT_OPTIONS, this::option);
+    add(
+        Table.STOCK_ADJUSTMENTS,
+        a ->
+            ResultFormat.line(
+                "adjustment",
+                number(Kind.OPTION, a.productDetailId()),
+                a.units(),
+                number(Kind.ORDER, a.orderId()),
+                a.createdAt()));
+  }
+
+  private String option(ProductOptionRow o) {
+    return ResultFormat.line(
+        "option",
+        number(Kind.OPTION, o.id()),
+        number(Kind.PRODUCT, o.productId()),
+        o.price(),
+        o.stock(),
+        o.onSale(),
+        o.perCustomer(),
+        number(Kind.OPTION, o.limitCounterId()),
+        o.itemName(),
+        o.externalId(),
+        o.createdAt(),
+        o.modifiedAt());
+  }
+
+  private void readCoupons() {
+    add(Table.COUPONS, this::coupon);
+    add(Table.ISSUED_COUPONS, this::issued);
+  }
+
+  private String coupon(CouponRow c) {
+    return ResultFormat.line(
+        "coupon",
+        number(Kind.COUPON, c.id()),
+        c.name(),
+        terms(c),
+        c.quantity(),
+        c.openingQuantity(),
+        c.validityMicros() / 1_000_000,
+        c.issueFrom(),
+        c.issueUntil(),
+        c.usableUntil(),
+        c.externalId(),
+        c.createdAt(),
+        c.modifiedAt());
+  }
+
+  private static Call.Terms terms(CouponRow c) {
+    if (c.percent() > 0) {
+      return new Call.Terms(c.percent(), true, c.highestDiscount(), c.minimumOrder());
+    }
+    long fixed = c.minimumOrder() == 0 ? c.discountPrice() : c.highestDiscount();
+    return new Call.Terms(fixed, false, null, c.minimumOrder());
+  }
+
+  private String issued(IssuedCouponRow i) {
+    return ResultFormat.line(
+        "issued",
+        number(Kind.ISSUED, i.id()),
+        number(Kind.USER, i.userId()),
+        number(Kind.COUPON, i.couponId()),
+        i.status(),
+        i.usedAt(),
+        i.expiredAt(),
+        i.createdAt());
+  }
+
+  private void readOrders() {
+    add(Table.ORDERS, this::order);
+    add(
+        Table.ORDER_ITEMS,
+        i ->
+            ResultFormat.line(
+                "item",
+                number(Kind.ORDER, i.orderId()),
+                number(Kind.OPTION, i.productDetailId()),
+                i.name(),
+                i.unitPrice(),
+                i.quantity(),
+                i.discountShare(),
+                i.charge(),
+                i.refunded(),
+                i.restocked()));
+    add(Table.PAYMENTS, this::payment);
+    add(
+        Table.CUSTOMER_LIMITS,
+        l ->
+            ResultFormat.line(
+                "limit",
+                number(Kind.USER, l.userId()),
+                number(Kind.OPTION, l.productDetailId()),
+                l.mostUnits(),
+                l.unitsLeft()));
+    add(Table.REFUNDS, this::refund);
+    readRepayments();
+    add(
+        Table.OUTSIDE_PAYMENTS,
+        p ->
+            ResultFormat.line(
+                "paid",
+                p.reference(),
+                number(Kind.ORDER, p.orderId()),
+                p.received(),
+                p.isRefused(),
+                p.createdAt(),
+                p.modifiedAt()));
+  }
+
+  private String refund(RefundRow r) {
+    return ResultFormat.line(
+        "refund",
+        number(Kind.ORDER, r.orderId()),
+        r.amount(),
+        orZero(r.balanceAmount()),
+        orZero(r.releasedAmount()),
+        orZero(r.deductedAmount()),
+        r.createdAt());
+  }
+
+  private static long orZero(Long amount) {
+    return amount == null ? 0 : amount;
+  }
+
+  /**
+   * Adds a line with each order's total pending refunds, and an error line for each pending refund
+   * that its payment cannot cover.
+   */
+  private void readRepayments() {
+    Map<String, Long> left = new HashMap<>();
+    queries
+        .chunk(Table.OUTSIDE_PAYMENTS, 0, Integer.MAX_VALUE)
+        .forEach(payment -> left.put(payment.reference(), payment.received()));
+    List<RepaymentRow> rows = queries.chunk(Table.REPAYMENTS, 0, Integer.MAX_VALUE);
+    rows.stream()
+        .filter(row -> row.failedAt() == null)
+        .forEach(row -> left.merge(row.reference(), -row.amount(), Long::sum));
+    Map<Long, BigInteger> owed = new HashMap<>();
+    for (RepaymentRow row : rows) {
+      if (row.doneAt() == null) {
+        owed.merge(
+            number(Kind.ORDER, row.orderId()), BigInteger.valueOf(row.amount()), BigInteger::add);
+        if (row.amount() <= 0 || left.get(row.reference()) < 0) {
+          lines.add(ResultFormat.line("not covered by its payment:", row));
+        }
+      }
+    }
+    lines.addAll(owed(owed));
+  }
+
+  /** Returns one line per order with the order's total pending refunds. */
+  static List<String> owed(Map<Long, BigInteger> byOrder) {
+    return byOrder.entrySet().stream()
+        .map(sum -> ResultFormat.line("owed", sum.getKey(), sum.getValue()))
+        .sorted()
+        .toList();
+  }
+
+  private String order(OrderRow o) {
+    return ResultFormat.line(
+        "order",
+        number(Kind.ORDER, o.id()),
+        number(Kind.USER, o.userId()),
+        number(Kind.ISSUED, o.issuedCouponId()),
+        o.status(),
+        o.totalAmount(),
+        o.discountAmount(),
+        o.paymentAmount(),
+        o.feeAmount(),
+        o.fromBalance() == 0 ? null : o.fromBalance(),
+        o.otherRefunds(),
+        o.keptAmount(),
+        orZero(o.settledAmount()),
+        orZero(o.deductedAmount()),
+        o.externalId(),
+        o.expiresAt(),
+        o.acceptedAt(),
+        o.shippedAt(),
+        numbers.version(o.id(), o.version()),
+        o.createdAt(),
+        o.modifiedAt());
+  }
+
+  private String payment(PaymentRow p) {
+    return ResultFormat.line(
+        "payment",
+        number(Kind.ORDER, p.orderId()),
+        p.status(),
+        p.amount(),
+        p.paidAt(),
+        p.reference(),
+        p.createdAt(),
+        p.modifiedAt());
+  }
+
+  private String event(EventRow e) {
+    return ResultFormat.line(
+        "event",
+        e.type(),
+        number(subject(e.type()), e.subjectId()),
+        e.userId() == 0 ? (Long) 0L : number(Kind.USER, e.userId()),
+        e.amount(),
+        numbers.version(e.subjectId(), e.version()),
+        e.createdAt());
+  }
+
+  private static Kind subject(EventType type) {
+    return switch (type) {
+      case USER_REGISTERED, BALANCE_TOPPED_UP, BALANCE_WITHDRAWN, USER_CHANGED, USER_ERASED ->
+          Kind.USER;
+      case PRODUCT_ADDED, PRODUCT_RENAMED -> Kind.PRODUCT;
+      case OPTION_ADDED, PRICE_CHANGED, STOCK_ADJUSTED, SALE_OPENED, SALE_CLOSED -> Kind.OPTION;
+      case COUPON_CREATED, COUPON_EXTENDED, COUPON_STOPPED -> Kind.COUPON;
+      case COUPON_ISSUED -> Kind.ISSUED;
+      case ORDER_PLACED,
+          ORDER_PAID,
+          ORDER_REFUNDED,
+          ORDER_CANCELLED,
+          ORDER_EXPIRED,
+          ORDER_SHIPPED,
+          ORDER_PARTLY_SHIPPED,
+          ORDER_SHIPMENT_VOIDED,
+          ORDER_MONEY_CHANGED,
+          ORDER_ACCEPTED ->
+          Kind.ORDER;
+    };
+  }
+}

@@ -1,0 +1,256 @@
+package io.orderingengine.memory;
+
+import io.orderingengine.exception.StoreException;
+import io.orderingengine.memory.UniqueKeyEntry.LookupKey;
+import io.orderingengine.spi.CommandKeyRow;
+import io.orderingengine.spi.CouponRow;
+import io.orderingengine.spi.EventDelayRow;
+import io.orderingengine.spi.FoundRows;
+import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.SalesRow;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.StampedLock;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data of an in-memory store. Rows are immutable, so an update replaces the row. Commits hold
+ * the write lock, and readers either hold the read lock or validate an optimistic read. A reader
+ * therefore never sees a partial commit.
+ */
+final class InMemoryTables implements ReadIsolation {
+  /** The id of the shop-wide timeline, which lists all products and coupons. */
+  static final long SHOP_TIMELINE = 0;
+
+  /**
+   * The number of times to spin for the write lock before blocking. The lock is held for a few
+   * microseconds, and waking a blocked thread takes ten times as long.
+   */
+  private static final int MAX_SPINS = Runtime.getRuntime().availableProcessors() > 1 ? 1_000 : 0;
+
+  /** The orders that await payment, sorted by expiry time. */
+  final TreeSet<Expiry> expiring = new TreeSet<>();
+
+  final UndeliveredEvents events = new UndeliveredEvents();
+
+  /** The rows that track failed event deliveries, by id. */
+  final Map<Long, EventDelayRow> delays = new TreeMap<>();
+
+  /** The sales rows for best sellers, sorted by time. */
+  final TreeSet<SalesRow> sales =
+      new TreeSet<>(Comparator.comparing(SalesRow::createdAt).thenComparingLong(SalesRow::id));
+
+  private final AtomicLong nextId = new AtomicLong(1);
+  private final RowsById rows = new RowsById();
+  private final PagedIdMap<TimelineIndex> timelines = new PagedIdMap<>();
+
+  /**
+   * The unique keys in use. Each entry is its own map key, and is looked up with a {@link
+   * LookupKey}.
+   */
+  private final Map<Object, UniqueKeyEntry<?>> keys = new ConcurrentHashMap<>();
+
+  private final StampedLock lock = new StampedLock();
+  private volatile @Nullable Throwable failure;
+
+  /** The expiry time of an order. */
+  record Expiry(Instant at, long orderId) implements Comparable<Expiry> {
+    @Override
+    public int compareTo(Expiry other) {
+      int byTime = at.compareTo(other.at);
+      return byTime != 0 ? byTime : Long.compare(orderId, other.orderId);
+    }
+  }
+
+  long reserveIds(int count) {
+    return nextId.getAndAdd(count);
+  }
+
+  /** Makes sure that all ids reserved later are greater than {@code last}. */
+  void reserveIdsUpTo(long last) {
+    nextId.accumulateAndGet(last + 1, Math::max);
+  }
+
+  RowsById rows() {
+    return rows;
+  }
+
+  <R> @Nullable R find(Table<R> table, long id) {
+    return rows.get(table, id);
+  }
+
+  <R> @Nullable R find(UniqueKey<R> key) {
+    UniqueKeyEntry<?> entry = keys.get(new LookupKey(key));
+    Object row = entry == null ? null : entry.row();
+    return row instanceof Row stored
+        ? find(key.table(), stored.id())
+        : key.table().rowType().cast(row);
+  }
+
+  boolean containsKey(UniqueKey<?> key) {
+    return keys.containsKey(new LookupKey(key));
+  }
+
+  void addKey(UniqueKeyEntry<?> key) {
+    keys.put(key, key);
+  }
+
+  /**
+   * Returns the rows of the idempotency keys, which have no ids and so are only in the key index.
+   */
+  Stream<CommandKeyRow> keyRows() {
+    return keys.values().stream()
+        .map(UniqueKeyEntry::row)
+        .filter(CommandKeyRow.class::isInstance)
+        .map(CommandKeyRow.class::cast);
+  }
+
+  void remove(CommandKeyRow row) {
+    UniqueKey<CommandKeyRow> key = Objects.requireNonNull(Table.COMMAND_KEYS.keyOf(row));
+    if (row.equals(find(key))) {
+      keys.remove(new LookupKey(key));
+    }
+  }
+
+  /** Removes a row and its unique key, if the row exists. */
+  <R extends Row> void remove(Table<R> table, R row) {
+    releaseKey(table, row.id());
+    rows.remove(table, row.id());
+  }
+
+  /** Removes a row's unique key from the index, so that another row can use the key. */
+  <R extends Row> void releaseKey(Table<R> table, long id) {
+    R row = find(table, id);
+    UniqueKey<R> key = row == null ? null : table.keyOf(row);
+    if (key != null) {
+      keys.remove(new LookupKey(key));
+    }
+  }
+
+  /** Returns the timeline of a user, product, option or order, or the shop-wide timeline. */
+  TimelineIndex timeline(long owner) {
+    return Objects.requireNonNullElse(timelines.get(owner), TimelineIndex.EMPTY);
+  }
+
+  void addToTimeline(long owner, Table<?> table, Row row) {
+    TimelineIndex timeline = timelines.get(owner);
+    if (timeline == null) {
+      timeline = new TimelineIndex();
+      timelines.put(owner, timeline);
+    }
+    timeline.add(table, row, rows);
+  }
+
+  /**
+   * Reads the requested rows optimistically, and falls back to the read lock if a commit
+   * interferes.
+   */
+  Rows read(RowKeys requested) {
+    long stamp = lock.tryOptimisticRead();
+    if (stamp != 0) {
+      Rows found = findAll(requested);
+      if (lock.validate(stamp)) {
+        requireConsistent();
+        return found;
+      }
+    }
+    return read(() -> findAll(requested));
+  }
+
+  private Rows findAll(RowKeys requested) {
+    var found = new FoundRows(requested);
+    requested.tables().forEach(table -> add(table, requested.ids(table), found));
+    requested.uniqueKeys().forEach(key -> add(key, found));
+    return found;
+  }
+
+  private <R extends Row> void add(Table<R> table, RowIds ids, FoundRows found) {
+    for (int i = 0; i < ids.size(); i++) {
+      R row = find(table, ids.get(i));
+      if (row != null) {
+        found.add(table, row);
+      }
+      if (row instanceof IssuedCouponRow issued) {
+        CouponRow coupon = find(Table.COUPONS, issued.couponId());
+        found.bring(Objects.requireNonNull(coupon));
+      }
+    }
+  }
+
+  private <R> void add(UniqueKey<R> key, FoundRows found) {
+    R row = find(key);
+    if (row != null) {
+      found.add(key, row);
+    }
+  }
+
+  /** Runs a query under the read lock, so that the query sees one snapshot. */
+  @Override
+  public <R extends @Nullable Object> R read(Supplier<R> query) {
+    long stamp = lock.readLock();
+    try {
+      requireConsistent();
+      return query.get();
+    } finally {
+      lock.unlockRead(stamp);
+    }
+  }
+
+  /**
+   * Applies a commit, checking all guards before writing anything. If writing fails, for example
+   * because memory runs out, the commit may be half written, and all later calls fail.
+   */
+  void commit(InMemoryCommit commit) {
+    long stamp = writeLock();
+    try {
+      requireConsistent();
+      commit.check();
+      write(commit);
+    } finally {
+      lock.unlockWrite(stamp);
+    }
+  }
+
+  private void write(InMemoryCommit commit) {
+    try {
+      commit.write();
+    } catch (RuntimeException | Error halfWritten) {
+      failure = halfWritten;
+      throw halfWritten;
+    }
+  }
+
+  private long writeLock() {
+    for (int i = 0; i < MAX_SPINS; i++) {
+      long stamp = lock.tryWriteLock();
+      if (stamp != 0) {
+        return stamp;
+      }
+      Thread.onSpinWait();
+    }
+    return lock.writeLock();
+  }
+
+  private void requireConsistent() {
+    if (failure != null) {
+      throw new StoreException(
+          "a commit failed halfway, so the rows in memory may be inconsistent:"
+              + " start with a new store",
+          failure);
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package io.orderingengine.memory;
+
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
+import java.util.Objects;
+
+/**
+ * An entry of the unique-key index. The entry derives the key's values from the row instead of
+ * storing them, to save memory, because every command adds an entry.
+ *
+ * @param hash the hash code of the {@link UniqueKey}
+ * @param row the row as it was inserted; updates do not change its key
+ */
+record UniqueKeyEntry<R>(int hash, Table<R> table, R row) {
+  static <R> UniqueKeyEntry<R> of(UniqueKey<?> key, Table<R> table, R row) {
+    return new UniqueKeyEntry<>(key.hashCode(), table, row);
+  }
+
+  private UniqueKey<R> key() {
+    return Objects.requireNonNull(table.keyOf(row));
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof UniqueKeyEntry<?> entry
+        && hash == entry.hash
+        && key().equals(entry.key());
+  }
+
+  @Override
+  public int hashCode() {
+    return hash;
+  }
+
+  /** A lookup key that is equal to the index entry with the same {@link UniqueKey}. */
+  record LookupKey(UniqueKey<?> key) {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof UniqueKeyEntry<?> entry && key.equals(entry.key());
+    }
+
+    @Override
+    public int hashCode() {
+      return key.hashCode();
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package io.orderingengine.handlers;
+
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.value.Money;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The true record of one order's payments and refunds, kept independently of the engine. Not
+ * thread-safe.
+ */
+final class PaymentRecords {
+  static final long PRICE = 1_000;
+
+  /** The id of a bank transfer, which the refund handler rejects as an unknown payment. */
+  static final String TRANSFER = "transfer";
+
+  /** All payment events so far. A refund has an idempotency key only if the engine requested it. */
+  final List<PaymentEvent> events = new ArrayList<>();
+
+  /** The events that a webhook or an operator has recorded in the engine. */
+  final Set<PaymentEvent> delivered = new HashSet<>();
+
+  /** The amount that the shop is entitled to keep. */
+  long entitled = PRICE;
+
+  long paidManually;
+
+  PaymentEvent add(PaymentEvent event) {
+    events.add(event);
+    return event;
+  }
+
+  PaymentEvent refund(String payment, long amount, String key) {
+    return add(
+        PaymentEvent.refunded(payment, "re" + events.size(), Money.of(amount)).withRefundKey(key));
+  }
+
+  Stream<PaymentEvent> all(PaymentEvent.Type type) {
+    return events.stream().filter(event -> event.type() == type);
+  }
+
+  /** Returns the refunds that have not failed and the chargebacks that were not reinstated. */
+  Stream<PaymentEvent> outflows() {
+    return Stream.concat(
+        outstanding(PaymentEvent.Type.REFUNDED, PaymentEvent.Type.REFUND_FAILED), chargebacks());
+  }
+
+  Stream<PaymentEvent> chargebacks() {
+    return outstanding(PaymentEvent.Type.REVERSED, PaymentEvent.Type.REINSTATED);
+  }
+
+  private Stream<PaymentEvent> outstanding(PaymentEvent.Type type, PaymentEvent.Type undo) {
+    return all(type).filter(event -> all(undo).noneMatch(other -> other.id().equals(event.id())));
+  }
+
+  /** Returns a payment's received amount minus its outstanding refunds and chargebacks. */
+  long held(String payment) {
+    Predicate<PaymentEvent> isOfPayment = event -> event.paymentId().equals(payment);
+    return sum(all(PaymentEvent.Type.RECEIVED).filter(isOfPayment))
+        - sum(outflows().filter(isOfPayment));
+  }
+
+  /**
+   * Returns how much more the shop holds than it is entitled to, deducting only the outflows that
+   * match {@code counts}.
+   */
+  long excess(Predicate<PaymentEvent> counts) {
+    return sum(all(PaymentEvent.Type.RECEIVED))
+        - sum(outflows().filter(counts))
+        - paidManually
+        - entitled;
+  }
+
+  /**
+   * Returns the total of the reinstated chargebacks whose own webhook has not been delivered. Until
+   * that webhook arrives, the engine may offset the reinstatement against another chargeback.
+   */
+  long earlyReinstatements() {
+    return sum(all(PaymentEvent.Type.REVERSED).filter(event -> !delivered.contains(event)))
+        - sum(chargebacks().filter(event -> !delivered.contains(event)));
+  }
+
+  static long sum(Stream<PaymentEvent> events) {
+    return events.mapToLong(event -> event.amount().amount()).sum();
+  }
+}

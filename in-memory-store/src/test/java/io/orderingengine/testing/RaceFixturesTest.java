@@ -1,0 +1,231 @@
+package io.orderingengine.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.Coupons;
+import io.orderingengine.coupon.IssuedCoupon;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.user.User;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Checks that the race fixtures detect each kind of error, and report it with the right message.
+ */
+@ExtendWith(OrderingEngineExtension.class)
+final class RaceFixturesTest {
+  private final TestShop shop;
+  private final ProductOption mug;
+
+  RaceFixturesTest(TestShop shop) {
+    this.shop = shop;
+    mug = shop.product("Mug", 1_000, 5);
+  }
+
+  private Outcome<Order> buy(User buyer) {
+    return buy(shop, buyer, mug);
+  }
+
+  private static Outcome<Order> buy(ShopFixtures shop, User buyer, ProductOption mug) {
+    return shop.engine().orders().checkout(Checkout.by(buyer.id()).item(mug.id(), 1));
+  }
+
+  private void assertRaceFails(String message, Function<User, Outcome<Order>> purchase) {
+    assertThatExceptionOfType(AssertionError.class)
+        .isThrownBy(() -> shop.race(2, purchase))
+        .withMessageContaining(message);
+  }
+
+  @Test
+  void noUnitIsSoldTwice() {
+    RaceResult race = shop.race(100, this::buy);
+    assertThat(race.accepted()).isEqualTo(5);
+    assertThat(race.rejected()).isEqualTo(Map.of("OUT_OF_STOCK", 95));
+    assertThat(shop.stock(mug)).isZero();
+  }
+
+  private static RaceResult raceForMugs(OrderingStore store) {
+    try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+      ShopFixtures shop = ShopFixtures.over(engine);
+      ProductOption mug = shop.product("Mug", 1_000, 5);
+      return shop.race(20, buyer -> buy(shop, buyer, mug));
+    }
+  }
+
+  @Test
+  void oversellingIsDetected() {
+    assertThatExceptionOfType(AssertionError.class)
+        .isThrownBy(() -> raceForMugs(new LostUpdateStore(InMemoryStore.create())))
+        .withMessageMatching(
+            "(?s)the store does not match the returned orders .*\n- stock of option \\d+ is \\d, but the other rows add up to .*");
+    assertThat(raceForMugs(InMemoryStore.create()).accepted()).isEqualTo(5);
+  }
+
+  @Test
+  void storedOrderMissingFromResultsIsDetected() {
+    assertRaceFails(
+        "is stored, but no purchase returned it",
+        buyer -> {
+          buy(buyer).orElseThrow();
+          return buy(buyer);
+        });
+  }
+
+  @Test
+  void returnedOrderMissingFromStoreIsDetected() {
+    try (TestShop other = TestShop.open()) {
+      ProductOption hat = other.product("Hat", 1_000, 5);
+      User bob = other.user("Bob", 10_000);
+      assertRaceFails("was returned, but is not stored", buyer -> buy(other, bob, hat));
+    }
+  }
+
+  @Test
+  void mismatchBetweenReturnedAndStoredOrderIsDetected() {
+    assertRaceFails(
+        ", but is stored as Order[", buyer -> buy(buyer).map(RaceFixturesTest::cheaper));
+  }
+
+  private static Order cheaper(Order order) {
+    return new Order(
+        order.id(),
+        order.userId(),
+        order.issuedCouponId(),
+        order.status(),
+        order.totalAmount(),
+        order.discountAmount(),
+        Money.of(1),
+        order.externalId(),
+        order.expiresAt(),
+        order.version(),
+        order.createdAt(),
+        order.modifiedAt(),
+        order.items(),
+        order.payment());
+  }
+
+  @Test
+  void orderUpdatedAfterCheckoutPassesVerification() {
+    RaceResult race =
+        shop.race(
+            2,
+            buyer -> {
+              Outcome<Order> bought = buy(buyer);
+              shop.engine().orders().cancel(bought.orElseThrow().id()).orElseThrow();
+              return bought;
+            });
+    assertThat(race.accepted()).isEqualTo(2);
+  }
+
+  @Test
+  void exceptionInPurchaseFailsRace() {
+    assertRaceFails(
+        "2 of 2 purchases threw an exception, the first: java.lang.UnsupportedOperationException",
+        buyer -> {
+          throw new UnsupportedOperationException();
+        });
+    assertRaceFails("the purchase returned null", buyer -> null);
+    assertThatIllegalArgumentException().isThrownBy(() -> shop.race(0, this::buy));
+  }
+
+  @Test
+  void hangingPurchaseFailsRace() {
+    var never = new CountDownLatch(1);
+    var race =
+        new PurchaseRace<>(
+            List.of(shop.user("Ada", 0)),
+            buyer -> {
+              try {
+                never.await();
+                return buy(buyer);
+              } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+              }
+            });
+    assertThatExceptionOfType(AssertionError.class)
+        .isThrownBy(() -> race.run(Duration.ofMillis(1)))
+        .withMessageStartingWith("1 of 1 purchases did not finish in time")
+        .withStackTraceContaining("Ada is here");
+  }
+
+  private static final class SoldOutException extends Exception {
+    private static final long serialVersionUID = 1;
+  }
+
+  @Test
+  void expectedExceptionsCountAsRejections() {
+    RaceResult plain = shop.raceOrders(8, buyer -> buy(buyer).orElseThrow());
+    assertThat(plain.orders()).hasSize(5);
+    assertThat(plain.rejected()).isEqualTo(Map.of("OUT_OF_STOCK", 3));
+
+    ServiceCall<Order> wrapping =
+        buyer ->
+            CompletableFuture.completedFuture(buy(buyer)).thenApply(Outcome::orElseThrow).get();
+    assertThat(shop.raceOrders(2, wrapping).rejected()).isEqualTo(Map.of("OUT_OF_STOCK", 2));
+
+    ServiceCall<Order> own = buyer -> buy(buyer).orElseThrow(reason -> new SoldOutException());
+    assertThat(shop.raceOrders(2, own, SoldOutException.class).rejected())
+        .isEqualTo(Map.of("SoldOutException", 2));
+    assertThatExceptionOfType(AssertionError.class)
+        .isThrownBy(() -> shop.raceOrders(2, own))
+        .withCauseInstanceOf(SoldOutException.class);
+  }
+
+  @Test
+  void orderStoredDespiteRejectionIsDetected() {
+    ServiceCall<Order> service =
+        buyer -> {
+          buy(buyer).orElseThrow();
+          throw new SoldOutException();
+        };
+    assertThatExceptionOfType(AssertionError.class)
+        .isThrownBy(() -> shop.raceOrders(2, service, SoldOutException.class))
+        .withMessageContaining("is stored, but no purchase returned it");
+  }
+
+  private ServiceCall<IssuedCoupon> claim(long quantity) {
+    Coupons coupons = shop.engine().coupons();
+    CouponId id = coupons.create(NewCoupon.of(Money.of(5), quantity)).orElseThrow().id();
+    return user -> coupons.issue(id, user.id()).orElseThrow();
+  }
+
+  @Test
+  void couponQuantityIsNeverExceeded() {
+    RaceResult race = shop.raceCoupons(20, claim(3));
+    assertThat(race.coupons()).hasSize(3);
+    assertThat(race).hasToString("3 accepted, rejected: {COUPON_SOLD_OUT=17}");
+  }
+
+  @Test
+  void mismatchBetweenReturnedAndStoredCouponsIsDetected() {
+    ServiceCall<IssuedCoupon> claim = claim(2);
+    try (TestShop other = TestShop.open()) {
+      IssuedCoupon foreign = other.coupon(other.user("Bob", 0), 5);
+      ServiceCall<IssuedCoupon> service =
+          user -> {
+            assertThat(claim.call(user).userId()).isEqualTo(user.id());
+            return foreign;
+          };
+      assertThatExceptionOfType(AssertionError.class)
+          .isThrownBy(() -> shop.raceCoupons(2, service))
+          .withMessageContainingAll("more than once", "is not stored", "no call returned it");
+    }
+  }
+}
