@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 final class DefaultExecutor {
   private DefaultExecutor() {}
 
-  /** Returns the executor, whose tasks have the context class loader of the calling thread. */
+  /** Returns an executor that runs its tasks with the calling thread's context class loader. */
   static Executor get() {
     Executor threads = threads();
     ClassLoader loader = Thread.currentThread().getContextClassLoader();

@@ -52,7 +52,7 @@ final class EngineMaintenance implements Maintenance {
   }
 
   /** Returns the maintenance for an application's own implementation of {@link OrderingEngine}. */
-  @SuppressWarnings("deprecation") // such an engine can purge keys only with forgetKeys
+  @SuppressWarnings("deprecation") // a custom engine can purge keys only with forgetKeys
   static Maintenance forCustomEngine(OrderingEngine engine) {
     var work =
         new LegacyMaintenanceWork(
@@ -81,7 +81,10 @@ final class EngineMaintenance implements Maintenance {
     return handle;
   }
 
-  /** Returns the tasks with their threads. Expiry gets a second thread to call the provider. */
+  /**
+   * Returns a background task for each batch. If a payment closer is set, expiry gets a second task
+   * that calls the provider.
+   */
   private List<PeriodicTask> periodic(Map<MaintenanceTask, TaskRun.Batch> tasks) {
     List<PeriodicTask> periodic = new ArrayList<>();
     tasks.forEach(
@@ -196,7 +199,7 @@ final class EngineMaintenance implements Maintenance {
     runner.wake(threadName(task));
   }
 
-  /** See {@link MaintenanceRunner#close}. */
+  /** Stops all tasks permanently, and closes the engine's event relays with {@code closeRelays}. */
   void close(Duration timeout, Runnable closeRelays) {
     runner.close(timeout, closeRelays);
   }

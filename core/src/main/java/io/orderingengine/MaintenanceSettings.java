@@ -74,7 +74,10 @@ public final class MaintenanceSettings {
     return this;
   }
 
-  /** Runs an action whenever a refund handler is set, and now if there is one. */
+  /**
+   * Registers an action that runs whenever a refund handler is set. Runs the action immediately if
+   * a handler is already set.
+   */
   void whenRefundHandlerIsSet(Runnable action) {
     onRefundHandler = action;
     if (refundHandler != null) {

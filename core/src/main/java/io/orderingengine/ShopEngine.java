@@ -53,7 +53,7 @@ import java.time.InstantSource;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link OrderingEngine} implementation. Its constructor puts all parts together. */
+/** The {@link OrderingEngine} implementation. Its constructor creates and wires all components. */
 final class ShopEngine implements OrderingEngine {
   private static final int MAX_KEYS = 1_000_000;
 

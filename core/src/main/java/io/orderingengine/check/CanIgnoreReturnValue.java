@@ -5,7 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a method of a {@link CheckReturnValue} package whose result may be ignored. */
+/**
+ * Marks a method whose result may be ignored, although its package is annotated with {@link
+ * CheckReturnValue}.
+ */
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)
 public @interface CanIgnoreReturnValue {}

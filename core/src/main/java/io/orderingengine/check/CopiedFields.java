@@ -3,13 +3,14 @@ package io.orderingengine.check;
 import java.util.function.Consumer;
 
 /**
- * The fields of an immutable object. To change one, the object copies them all, and puts the copy
- * into a new object. A subclass only declares the fields.
+ * A base class for the field holder of an immutable object. To change a field, the object clones
+ * its holder, modifies the clone, and wraps the clone in a new object. A subclass only declares the
+ * fields.
  *
  * @param <F> the subclass
  */
 public abstract class CopiedFields<F extends CopiedFields<F>> implements Cloneable {
-  /** A copy with a change. */
+  /** Returns a clone to which {@code change} has been applied. */
   public final F with(Consumer<F> change) {
     try {
       @SuppressWarnings("unchecked") // a clone has the class of its original

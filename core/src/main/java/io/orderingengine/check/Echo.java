@@ -3,25 +3,28 @@ package io.orderingengine.check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shortens values for exception messages, problem responses and log lines, so that a huge input is
- * never copied into them. A text that has passed {@link Require#text} is short enough already.
+ * Truncates values for exception messages, problem responses and log lines, so that a huge input is
+ * never copied into them. Strings that have passed {@link Require#text} need no truncation.
  */
 public final class Echo {
   private static final int FAILURE = 1_000;
 
   private Echo() {}
 
-  /** Returns the value as a text, cut after {@link Require#TEXT} characters. */
+  /** Returns the value as a string, truncated to {@link Require#TEXT} characters. */
   public static String of(@Nullable Object value) {
     return cut(String.valueOf(value), Require.TEXT);
   }
 
-  /** Returns the class and the message of a failure, cut after 1,000 characters. */
+  /** Returns the class and the message of a failure, truncated to 1,000 characters. */
   public static String failure(Throwable failure) {
     return cut(String.valueOf(failure), FAILURE);
   }
 
-  /** Marks a cut with an ellipsis, and never splits a surrogate pair. */
+  /**
+   * Truncates a string longer than {@code max} and appends an ellipsis. Never splits a surrogate
+   * pair.
+   */
   static String cut(String text, int max) {
     if (text.length() <= max) {
       return text;

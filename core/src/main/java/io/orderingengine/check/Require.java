@@ -7,8 +7,8 @@ import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Argument checks. Each method returns a valid value, and throws an {@link
- * InvalidArgumentException} with the field and the value for an invalid one.
+ * Argument checks. Each method returns the value if it is valid, and otherwise throws an {@link
+ * InvalidArgumentException} that names the field and the value.
  */
 public final class Require {
   /** The maximum length of names, brands, options and external ids. */
@@ -69,18 +69,18 @@ public final class Require {
         return number;
       }
     } catch (NumberFormatException notANumber) {
-      // Reported below, like a number in another format.
+      // Falls through to the exception below.
     }
     throw invalid(field, shown(text), "must be a whole number");
   }
 
-  /** An idempotency key: 1 to 255 characters, not blank. */
+  /** Requires a valid idempotency key: 1 to 255 characters, and not blank. */
   public static String key(String key) {
     return text("key", key, TEXT);
   }
 
   /**
-   * Requires a text of 1 to {@code most} characters, not blank, that every database can store
+   * Requires a non-blank string of at most {@code max} characters that every database can store
    * unchanged.
    */
   public static String text(String field, String value, int most) {
@@ -100,8 +100,8 @@ public final class Require {
   }
 
   /**
-   * Checks the character at {@code i} and returns the index of its last char. PostgreSQL cannot
-   * store NUL.
+   * Rejects an unpaired surrogate or NUL at index {@code i}; PostgreSQL cannot store NUL. Returns
+   * the index of the code point's last {@code char}.
    */
   private static int storable(String field, String value, int i) {
     char c = value.charAt(i);
@@ -117,7 +117,7 @@ public final class Require {
     return i;
   }
 
-  /** Requires 1 microsecond to 100 years, and truncates to microseconds. */
+  /** Requires a duration from 1 microsecond to 100 years, and truncates it to microseconds. */
   public static Duration positive(String field, Duration value) {
     return within(MICROSECOND, CENTURY, field, value).truncatedTo(ChronoUnit.MICROS);
   }
@@ -130,7 +130,9 @@ public final class Require {
     return value;
   }
 
-  /** Requires a time to which the longest duration can be added. */
+  /**
+   * Requires a time that is still storable after the longest allowed duration, 100 years, is added.
+   */
   public static Instant now(String field, Instant value) {
     return time(field, value, LAST_NOW);
   }

@@ -18,11 +18,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the best-selling products. Results that took many rows are cached for a minute; after half
- * of that, one caller refreshes the result, and nobody else waits. Thread-safe.
+ * Computes the best-selling products. A result that required reading many rows is cached for one
+ * minute. After 30 seconds, one caller refreshes the result while other callers still get the
+ * cached value. Thread-safe.
  */
 public final class BestSellers {
-  /** Reading this many rows takes some milliseconds. */
+  /**
+   * The row count above which a result is cached. Reading this many rows takes a few milliseconds.
+   */
   private static final int MANY_ROWS = 1_000;
 
   private static final int MAX_KEPT = 100;
@@ -38,9 +41,9 @@ public final class BestSellers {
   }
 
   /**
-   * What is asked for.
+   * The parameters of a best-seller query, also used as the cache key.
    *
-   * @param until the end of the window, or null if it ends now
+   * @param until the end of the window, or null if the window ends now
    */
   private record Question(Duration window, @Nullable Instant until, int limit) {
     Instant from(Instant now) {
@@ -49,7 +52,7 @@ public final class BestSellers {
           : SalesRow.periodOf(until.minus(window));
     }
 
-    /** The first time that does not count. */
+    /** Returns the exclusive end of the window. */
     Instant end(Instant now) {
       Instant next = now.truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.HOURS);
       if (until == null || until.isAfter(next)) {
@@ -62,8 +65,8 @@ public final class BestSellers {
 
   private record Answer(Instant time, List<BestSeller> products, AtomicBoolean isRenewed) {
     /**
-     * Whether the caller can use this answer. In the second half of its life the first caller
-     * cannot, and so refreshes it.
+     * Returns whether the caller may use this cached result. In the second half of the result's
+     * lifetime, returns false to the first caller, who then refreshes it.
      */
     boolean serves(Instant now) {
       Duration age = Duration.between(time, now);
@@ -74,9 +77,9 @@ public final class BestSellers {
   }
 
   /**
-   * The best sellers in a window.
+   * Returns the best sellers in a time window.
    *
-   * @param until its end, or null if it ends now
+   * @param until the end of the window, or null if the window ends now
    */
   List<BestSeller> of(Duration window, @Nullable Instant until, int limit) {
     var question = new Question(window, until, limit);
@@ -88,9 +91,9 @@ public final class BestSellers {
   }
 
   /**
-   * Compacts the counts, and returns whether more expired rows may be waiting.
+   * Compacts the sales counts, and returns whether more expired rows may remain.
    *
-   * @param removed receives the number of rows by which the counts shrank
+   * @param removed receives the net number of rows removed
    */
   public boolean compact(IntConsumer removed) {
     return gateway.read(queries -> ledger.compact(gateway.now(), queries, removed));
@@ -114,7 +117,7 @@ public final class BestSellers {
     return products;
   }
 
-  /** Leaves out a product that somebody has deleted. */
+  /** Returns the product's best-seller entry, or an empty stream if the product was deleted. */
   private static Stream<BestSeller> bestSeller(long product, long units, StoreQueries queries) {
     return Stream.ofNullable(queries.product(product))
         .map(rows -> new BestSeller(RowConverter.product(rows), units));

@@ -37,8 +37,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry point for the calls of all features. Rejects calls once the engine is closed.
- * Thread-safe.
+ * The entry point for all commands and queries. Chooses the {@link Execution} for each call, and
+ * rejects calls after the engine is closed. Thread-safe.
  */
 public final class CommandGateway {
   private final CommandContext context;
@@ -53,9 +53,9 @@ public final class CommandGateway {
   /**
    * Creates a gateway.
    *
-   * @param own runs commands in transactions of the engine
-   * @param joining runs commands in a store that has joined a transaction of the application
-   * @param timeout how long a command may take, and {@link #close} waits for running calls
+   * @param own runs commands in the engine's own transactions
+   * @param joining creates the execution for a call in the application's transaction
+   * @param timeout how long a command may take, and how long {@link #close} waits for running calls
    */
   public CommandGateway(
       CommandContext context,
@@ -78,7 +78,7 @@ public final class CommandGateway {
     return context.now();
   }
 
-  /** The deadline of a command that begins now, and of the reads that prepare it. */
+  /** Returns the deadline for a command that begins now, including its preparatory reads. */
   Deadline deadline() {
     return Deadline.after(timeout);
   }
@@ -102,14 +102,20 @@ public final class CommandGateway {
     return run(mayBeNewer ? new RepeatLookupCommand<>(command.kind(), lookup) : command, deadline);
   }
 
-  /** Looks up an order for a command. Calls that share their commits share this query too. */
+  /**
+   * Looks up an order for a command, and returns null if it does not exist. With group commit,
+   * concurrent lookups share one query.
+   */
   @Nullable PrefetchedOrder lookUp(long orderId, boolean needsLedger, StoreQueries queries) {
     return own instanceof GroupedExecution && !isJoined()
         ? lookups.find(orderId, needsLedger, queries)
         : OrderLookups.findAlone(orderId, needsLedger, queries);
   }
 
-  /** How calls of this thread run: in the transaction that it has open, or else in the engine's. */
+  /**
+   * Returns the execution for the calling thread, which joins the application's transaction if one
+   * is open.
+   */
   private Execution execution() {
     OrderingStore joined = context.store().joined();
     return joined == null ? own : joining.apply(context.in(joined));
@@ -124,7 +130,8 @@ public final class CommandGateway {
   }
 
   /**
-   * Runs a command without blocking the calling thread. If the command is refused, the stage fails.
+   * Runs a command without blocking the calling thread. If the command cannot be submitted, returns
+   * a failed stage.
    */
   private <T> CompletionStage<Outcome<T>> submit(Command<T> command, Deadline deadline) {
     requireAsync();
@@ -143,7 +150,10 @@ public final class CommandGateway {
     return submit(new KeyedCommand<>(command, key));
   }
 
-  /** Looks the rows up on the executor; no thread blocks during the command. */
+  /**
+   * Runs the lookup on the executor, and then submits the resulting command without blocking a
+   * thread.
+   */
   <T> CompletionStage<Outcome<T>> submit(CommandLookup<T> lookup) {
     requireAsync();
     return CompletableFuture.supplyAsync(
@@ -156,9 +166,9 @@ public final class CommandGateway {
   }
 
   /**
-   * Makes a call that cannot join a transaction of the application.
+   * Runs a call that is not allowed inside the application's transaction.
    *
-   * @param what the subject of the error message
+   * @param what the name of the operation, for the error message
    */
   public <R> R outside(String what, Supplier<R> call) {
     if (isJoined()) {
@@ -168,20 +178,23 @@ public final class CommandGateway {
     return lifecycle.during(call);
   }
 
-  /** Reads for a caller, who learns early that the store is away. */
+  /**
+   * Runs a standalone query. It has a short deadline, so that it fails quickly if the store is
+   * unavailable.
+   */
   public <R> R read(Function<StoreQueries, R> query) {
     return read(query, Deadline.ofQuery(timeout));
   }
 
-  /** Reads for a command, within its deadline. */
+  /** Runs a query as part of a command, within the command's deadline. */
   <R> R read(Function<StoreQueries, R> query, Deadline deadline) {
     return lifecycle.during(() -> execution().read(query, deadline));
   }
 
   /**
-   * Reads for a command that must find all rows, also those that are newer than the snapshot of the
-   * application's transaction. The command must already have updated their parent row: where the
-   * store cannot show newer rows, that update has then failed.
+   * Runs a query that must also find rows committed after the snapshot of the application's
+   * transaction was taken. The command must already have updated the parent row of those rows. On a
+   * store that cannot read past the snapshot, that update fails if newer rows exist.
    */
   <R> R readLatest(Function<StoreQueries, R> query, Deadline deadline) {
     return lifecycle.during(() -> execution().readLatest(query, deadline));
@@ -192,12 +205,12 @@ public final class CommandGateway {
     return find(query, Deadline.ofQuery(timeout)).map(view);
   }
 
-  /** Finds a row for a command, within its deadline. */
+  /** Finds a row as part of a command, within the command's deadline. */
   <R> Optional<R> find(RowQuery<R> query, Deadline deadline) {
     return read(queries -> Optional.<R>ofNullable(query.row(queries)), deadline);
   }
 
-  /** A query for one row, or null if it does not exist. */
+  /** A query that returns one row, or null if the row does not exist. */
   interface RowQuery<R> {
     @Nullable R row(StoreQueries queries);
   }
@@ -209,7 +222,7 @@ public final class CommandGateway {
     return find(queries -> queries.find(table.key(externalId)), view);
   }
 
-  /** Reads one page. */
+  /** Reads one page, and converts each row with {@code view}. */
   public <R, T> Page<T> page(
       PageRequest request,
       PageQuery<R> query,
@@ -219,7 +232,7 @@ public final class CommandGateway {
   }
 
   /**
-   * Reads one page, and one more row to find out whether another page follows.
+   * Reads one page. Fetches one extra row to determine whether another page follows.
    *
    * @param view converts all rows of the page together
    */
@@ -247,7 +260,7 @@ public final class CommandGateway {
     List<R> rows(StoreQueries queries, Keyset keyset);
   }
 
-  /** Whether the application has a transaction open on the calling thread. */
+  /** Returns whether the application has a transaction open on the calling thread. */
   boolean isJoined() {
     return context.store().joined() != null;
   }

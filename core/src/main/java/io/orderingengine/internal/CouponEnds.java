@@ -14,23 +14,25 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes when coupons end. Thread-safe.
+ * Changes the end date of a coupon and of its issued coupons. Thread-safe.
  *
- * <p>Orders go by the earlier of two ends: the coupon's, and that of the issued coupon. So a new
- * end of the coupon applies at once, also to those that are issued from now on, and the others
- * follow in steps. Only a process that remembers the old coupon may accept an order until the
- * issued coupon has changed too.
+ * <p>An order uses the earlier of the coupon's end and the issued coupon's end. A new end is stored
+ * on the coupon first, where it takes effect immediately and applies to coupons that are issued
+ * later. The existing issued coupons are then updated in chunks. Until an issued coupon is updated,
+ * only a process that has cached the old coupon may still accept an order with it.
  *
- * <p>Until all have followed, the coupon remembers the earliest end that they may still have. So if
- * the process dies, or others change the end meanwhile, the next change or a repeated call finds
- * all of them.
+ * <p>Until all chunks are done, the coupon stores the earliest end that an issued coupon may still
+ * have. If the process dies or the end is changed concurrently, the next change or a repeated call
+ * therefore finds all remaining issued coupons.
  *
- * <p>In the application's transaction, all steps commit together. The first one locks the coupon,
- * so no other is issued until then. Copying the end is what lets checkouts leave the coupon's row
- * unlocked: a checkout guards only its own issued coupon.
+ * <p>In the application's transaction, all steps commit together. The first step locks the coupon,
+ * so the coupon cannot be issued until the commit.
+ *
+ * <p>The end is copied to the issued coupons so that a checkout needs to guard only its own issued
+ * coupon, and does not lock the coupon's row.
  */
 final class CouponEnds {
-  /** How many issued coupons are changed together. */
+  /** The number of issued coupons that one command updates. */
   private static final int CHUNK = 1_000;
 
   private final CommandGateway gateway;
@@ -42,7 +44,7 @@ final class CouponEnds {
   /**
    * Changes the end of a coupon.
    *
-   * @param end the new end, or null for now
+   * @param end the new end, or null to end the coupon now
    */
   Outcome<Coupon> change(CouponId id, @Nullable Instant end) {
     Outcome<Coupon> changed = gateway.run(new ChangeCouponEnd(id, end));

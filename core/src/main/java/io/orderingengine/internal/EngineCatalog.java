@@ -103,8 +103,9 @@ public final class EngineCatalog implements Catalog {
   }
 
   /**
-   * Runs again if an option was added in the meantime, which may have the old name. Those added
-   * later have the new one.
+   * Changes a product's name or brand. Runs a second time if an option was added concurrently,
+   * because that option may have copied the old name. Options that are added later get the new
+   * name.
    */
   private Outcome<Product> renaming(ProductId id, @Nullable String name, @Nullable String brand) {
     Require.present("id", id);

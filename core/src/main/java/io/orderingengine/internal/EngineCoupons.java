@@ -186,7 +186,7 @@ public final class EngineCoupons implements Coupons {
     return allWithTerms(List.of(row)).get(0);
   }
 
-  /** Reads the coupons of all rows together. */
+  /** Converts issued coupon rows, and reads all their parent coupons in one query. */
   private List<IssuedCoupon> allWithTerms(List<IssuedCouponRow> rows) {
     if (rows.isEmpty()) {
       return List.of();
@@ -207,7 +207,11 @@ public final class EngineCoupons implements Coupons {
     return issued;
   }
 
-  /** On H2, a transaction of the application takes the snapshot of each table when it reads it. */
+  /**
+   * Returns the exception for an issued coupon whose parent coupon was not found. In the
+   * application's transaction this is a conflict, because H2 takes a separate snapshot of each
+   * table when the table is first read.
+   */
   private RuntimeException missing(IssuedCouponRow row) {
     String message =
         "coupon %d is missing, but issued coupon %d refers to it"

@@ -60,7 +60,7 @@ public final class EngineEvents implements Events {
     return startRelay(delivery)::close;
   }
 
-  /** Starts a relay, which {@link #close} closes. */
+  /** Starts a relay, and registers it to be closed by {@link #close}. */
   public synchronized Relay startRelay(Delivery delivery) {
     Require.present("delivery", delivery);
     if (closed) {
@@ -106,7 +106,10 @@ public final class EngineEvents implements Events {
         Delayed::view);
   }
 
-  /** A delay, and the first of its events, unless that was delivered in the meantime. */
+  /**
+   * A delay row and its first blocked event. The event is null if it has been delivered in the
+   * meantime.
+   */
   private record Delayed(EventDelayRow row, @Nullable EventRow event) {
     static List<Delayed> of(List<EventDelayRow> rows, StoreQueries queries) {
       Map<Long, EventRow> events =
@@ -133,7 +136,10 @@ public final class EngineEvents implements Events {
     return gateway.run(new RetryEvents(events.subjectId(), events.eventId())).orElseThrow();
   }
 
-  /** Ends with a chunk that is not full, because events may go on failing meanwhile. */
+  /**
+   * Retries the delayed events in chunks. Stops at the first partial chunk instead of an empty one,
+   * because new failures may keep adding rows.
+   */
   @Override
   public int retryAll() {
     List<EventDelayRow> chunk = chunkAfter(0);

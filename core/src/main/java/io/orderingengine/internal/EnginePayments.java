@@ -122,7 +122,7 @@ public final class EnginePayments implements Payments {
   /**
    * Sends pending refunds, and returns the number of attempts.
    *
-   * @param isStopped whether no further attempt may begin
+   * @param isStopped checked before each attempt; true ends the run
    * @param onSent runs after each recorded refund
    * @param onFailure receives the failure of each attempt, which is also logged
    */
@@ -149,7 +149,7 @@ public final class EnginePayments implements Payments {
     return outcome;
   }
 
-  /** Sets what runs after each call of {@link #retryRefund}. */
+  /** Sets the action that runs after each call of {@link #retryRefund}. */
   public void afterRetry(Runnable action) {
     afterRetry = action;
   }

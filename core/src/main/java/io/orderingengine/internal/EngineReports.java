@@ -25,14 +25,17 @@ import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 
 /**
- * Reads the totals and the open work. Thread-safe.
+ * The {@link Reports} implementation. Thread-safe.
  *
- * @param grace how long open payments keep an overdue order
+ * @param grace how long open payments keep an overdue order from expiring
  */
 public record EngineReports(OrderCalls calls, Duration grace) implements Reports {
   private static final Duration MAX_REFUND_AGE = Duration.ofHours(1);
 
-  /** Far longer than running maintenance takes to find an overdue order. */
+  /**
+   * How long an order must be overdue to be reported. Running maintenance expires orders much
+   * sooner.
+   */
   private static final Duration MAX_EXPIRY_DELAY = Duration.ofMinutes(5);
 
   private static final PageRequest COUNTED = PageRequest.newestFirst(OpenWork.MAX_COUNT);

@@ -9,12 +9,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** The used idempotency keys. Thread-safe. */
+/** Deletes old idempotency keys. Thread-safe. */
 public record IdempotencyKeys(CommandGateway gateway, OrderingStore store, Retry retry) {
   private static final int READ_AT_ONCE = 50_000;
   private static final int DELETED_AT_ONCE = 1_000;
 
-  /** Deletes keys of at least this age, oldest first. */
+  /**
+   * Deletes up to {@code max} keys of at least the given age, oldest first, and returns their
+   * number.
+   */
   public int forget(Duration age, int max) {
     return gateway.outside(
         "the deletion of idempotency keys", () -> forgetBefore(gateway.now().minus(age), max));

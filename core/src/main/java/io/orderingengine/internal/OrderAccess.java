@@ -9,7 +9,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.Optional;
 
-/** The calls that the shop and a user have in common. Thread-safe. */
+/** The methods that {@link EngineOrders} and {@link EngineUserOrders} share. Thread-safe. */
 abstract class OrderAccess {
   final OrderCalls calls;
   final CommandGateway gateway;

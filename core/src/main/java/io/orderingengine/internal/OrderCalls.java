@@ -29,16 +29,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs operations on existing orders. Thread-safe.
+ * Runs operations and queries on existing orders, on behalf of the shop or of one user.
+ * Thread-safe.
  *
- * @param caller the user, who cannot see other users' orders, or null for the shop
+ * @param caller the user whose orders are visible, or null for the shop, which sees all orders
  */
 public record OrderCalls(
     CommandGateway gateway,
     ShopTracking shopTracking,
     @Nullable UserId caller,
     OrderChangeOptions options) {
-  /** Creates the calls of the shop. */
+  /** Creates an instance that acts on behalf of the shop. */
   public OrderCalls(CommandGateway gateway, ShopTracking shopTracking) {
     this(gateway, shopTracking, null, OrderChangeOptions.NONE);
   }
@@ -60,9 +61,10 @@ public record OrderCalls(
   }
 
   /**
-   * Runs an operation on the order that another row belongs to.
+   * Runs an operation on the order that owns another row, such as a refund.
    *
-   * @param owner looks up the order's id, or returns empty to reject the call
+   * @param owner looks up the order's id; if the result is empty, the call is rejected with {@code
+   *     notFound}
    */
   public <T> Outcome<T> runOnOwner(
       Function<StoreQueries, Optional<Long>> owner,
@@ -77,7 +79,7 @@ public record OrderCalls(
     return gateway.run(lookup);
   }
 
-  /** Returns the lookup of the order that owes a refund. */
+  /** Returns a query for the id of the order that a refund belongs to. */
   public static Function<StoreQueries, Optional<Long>> ownerOfRefund(long id) {
     return queries ->
         Optional.ofNullable(queries.find(Table.REPAYMENTS, id)).map(RepaymentRow::orderId);
@@ -98,7 +100,7 @@ public record OrderCalls(
     };
   }
 
-  /** Finds the order whose id a query returns, if the caller can see it. */
+  /** Runs a query for an order id, and returns that order if it is visible to the caller. */
   Optional<Order> find(Function<StoreQueries, Optional<Long>> id) {
     return gateway.read(
         queries ->
@@ -121,7 +123,7 @@ public record OrderCalls(
         Function.identity());
   }
 
-  /** Returns whose idempotency keys these calls use: the user's, or 0 for the shop's. */
+  /** Returns the scope of the caller's idempotency keys: the user id, or 0 for the shop. */
   long scope() {
     return caller == null ? 0 : caller.value();
   }

@@ -18,12 +18,14 @@ public final class OrderExpiry {
   private static final int EXPIRED_AT_ONCE = 100;
 
   /**
-   * How many items one commit returns, unless a single order has more: it must fit into one packet
-   * of MariaDB or MySQL.
+   * The maximum number of order items in one commit, unless a single order has more. The commit
+   * must fit into one MariaDB or MySQL packet.
    */
   private static final int MAX_ITEMS = 1_000;
 
-  /** How often to search again after others have expired all orders that were found. */
+  /**
+   * The maximum number of searches if other processes keep expiring all the orders that were found.
+   */
   private static final int MAX_LOOKS = 100;
 
   private final OrderCalls calls;
@@ -31,9 +33,9 @@ public final class OrderExpiry {
   private final Duration grace;
 
   /**
-   * Creates an expiry.
+   * Creates an instance.
    *
-   * @param grace how long open payments keep an overdue order
+   * @param grace how long open payments keep an overdue order from expiring
    */
   public OrderExpiry(OrderCalls calls, Duration grace) {
     this.calls = calls;
@@ -41,13 +43,15 @@ public final class OrderExpiry {
     gateway = calls.gateway();
   }
 
-  /** Returns an expiry for one run, which keeps every order that has open payments. */
+  /**
+   * Returns a copy that never expires an order with open payments. Use the copy for one run only.
+   */
   public OrderExpiry withEndlessGrace() {
     return new OrderExpiry(calls, Duration.between(Instant.EPOCH, gateway.now()));
   }
 
   /**
-   * Cancels expired orders, and returns their number.
+   * Cancels up to {@code max} expired orders, and returns their number.
    *
    * @param broken receives the ids of the orders that cannot be cancelled
    */
@@ -92,7 +96,7 @@ public final class OrderExpiry {
     return expired;
   }
 
-  /** Returns expired orders, except those that cannot be cancelled. */
+  /** Returns expired orders, excluding those that could not be cancelled earlier in this run. */
   private List<PrefetchedOrder> over(int most, Set<Long> broken, StoreQueries queries) {
     Instant now = gateway.now();
     Instant withOpenPayments = Collections.max(List.of(Instant.EPOCH, now.minus(grace)));
@@ -103,7 +107,7 @@ public final class OrderExpiry {
         .toList();
   }
 
-  /** The first of these orders, as many as one commit can cancel. */
+  /** Returns as many orders from the start of the list as one commit can cancel. */
   private static List<PrefetchedOrder> first(List<PrefetchedOrder> orders) {
     int count = 1;
     int items = items(orders.get(0));

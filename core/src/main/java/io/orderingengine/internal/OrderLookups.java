@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines concurrent lookups of orders into one query, as group commit combines their writes.
- * Thread-safe.
+ * Combines concurrent order lookups into one query, as group commit does for writes. Thread-safe.
  *
- * <p>A caller that finds no query running reads for all who are waiting. Its query starts after
- * their calls did, so it sees every earlier commit. Nobody depends on that caller: after a failure,
- * or after {@link #PATIENCE}, each reads its own order.
+ * <p>If no query is running, a caller becomes the leader and reads the orders of all waiting
+ * callers. The query starts after all of their calls began, so it sees every commit that preceded
+ * those calls. If the leader fails or takes longer than {@link #PATIENCE}, each caller reads its
+ * own order.
  */
 final class OrderLookups {
   private static final long PATIENCE = Duration.ofMillis(100).toNanos();
@@ -34,7 +34,7 @@ final class OrderLookups {
 
   private final Queue<Request> waiting = new ConcurrentLinkedQueue<>();
 
-  /** One caller's lookup. The volatile write of {@code isOver} publishes the result. */
+  /** One caller's lookup. The volatile write of {@code isDone} publishes the result. */
   private static final class Request {
     final Thread caller = Thread.currentThread();
     final long id;

@@ -30,19 +30,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers an {@link OrderQuery}. A state is derived from amounts, so no store can select by it.
- * Each state has filters on plain columns that find all of its orders and few others. The search
- * merges their results, derives each order's state, and reads on until the page is full. Orders
- * with a reversal are found through their ledger rows instead.
+ * Runs an {@link OrderQuery}. Stores cannot filter by order state, because the state is derived
+ * from amounts. Instead, each state maps to column filters that match all orders in that state and
+ * few others. The search merges the filters' results, derives each order's state, and keeps reading
+ * until the page is full. Orders with a reversal are found through their ledger rows.
  *
- * @param isAmountDue whether only orders with an amount due after a reversal match
+ * @param isAmountDue whether to match only orders that have an amount due after a reversal
  */
 record OrderSearch(OrderQuery query, boolean isAmountDue) {
   OrderSearch(OrderQuery query) {
     this(query, false);
   }
 
-  /** Returns the search for paid and cancelled orders with an amount due after a reversal. */
+  /** Returns a search for paid or cancelled orders that have an amount due after a reversal. */
   static OrderSearch reversed() {
     return new OrderSearch(
         OrderQuery.all()
@@ -65,7 +65,10 @@ record OrderSearch(OrderQuery query, boolean isAmountDue) {
     }
   }
 
-  /** An order that changes between two queries may be in both results; the later one counts. */
+  /**
+   * Runs each filter and merges the results into one page. If an order changes between two queries
+   * and appears in both results, the later result wins.
+   */
   private List<OrderRows> candidates(
       List<OrderFilter> filters, StoreQueries queries, Keyset keyset) {
     Map<Long, OrderRows> byId = new LinkedHashMap<>();
@@ -97,14 +100,20 @@ record OrderSearch(OrderQuery query, boolean isAmountDue) {
     return query.states().size() == OrderState.values().length;
   }
 
-  /** Avoids reading the ledger of an order that matches neither with nor without an amount due. */
+  /**
+   * Returns whether the order could be in a requested state, with or without an amount due. This
+   * check avoids reading the ledger of orders that cannot match.
+   */
   private boolean mayHaveState(OrderRows rows) {
     var order = new OrderFacts(rows);
     return query.states().contains(order.state())
         || query.states().contains(order.stateIfNothingIsDue());
   }
 
-  /** Returns the coupons of the issued coupons, for the orders whose rows do not name them. */
+  /**
+   * Returns the coupon id for each issued coupon id. Covers only the orders that do not store the
+   * coupon id themselves.
+   */
   private static Map<Long, Long> coupons(List<OrderRows> orders, StoreQueries queries) {
     List<Long> issued =
         orders.stream()
@@ -117,8 +126,8 @@ record OrderSearch(OrderQuery query, boolean isAmountDue) {
   }
 
   /**
-   * Returns the filters in the order of an order's life, so that one that changes between two
-   * queries is found by the second.
+   * Returns the filters sorted by the order lifecycle, so that an order whose status advances
+   * between two queries is found by the later query.
    */
   private List<OrderFilter> filters() {
     if (!isInAnyState()) {
@@ -128,7 +137,7 @@ record OrderSearch(OrderQuery query, boolean isAmountDue) {
           .sorted(Comparator.comparing(filter -> Objects.requireNonNull(filter.status())))
           .toList();
     }
-    // No index orders all orders by time, but one does within each status.
+    // Orders are indexed by time only within each status, so each status is queried separately.
     return query.userId() == null && query.couponId() == null
         ? List.of(filter(PLACED), filter(PAID), filter(CANCELLED))
         : List.of(filter(null));

@@ -20,16 +20,18 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * One run that asks a provider to close the open payments that are due. {@link OpenPaymentTracker}
- * has the rules; each step here is a command of its own, so no transaction is open while the
- * provider is called.
+ * One maintenance run that calls the provider to close the open payments that are due. The rules
+ * are in {@link OpenPaymentTracker}. Each step is a separate command, so no transaction is open
+ * while the provider is called.
  */
 public final class PaymentClosing {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.payments");
   private static final int BATCH = 1_000;
   private static final int THREADS = 10;
 
-  /** After this many failures, the provider is down or limits the rate, so the run pauses. */
+  /**
+   * The number of failures that ends a run, because the provider is probably down or rate limiting.
+   */
   private static final int MAX_FAILURES = 50;
 
   private final EnginePayments payments;
@@ -51,7 +53,7 @@ public final class PaymentClosing {
     calls = payments.calls();
   }
 
-  /** Handles one batch, and returns whether more may be due. */
+  /** Closes one batch of payments, and returns whether more may be due. */
   public boolean run() {
     CommandGateway gateway = calls.gateway();
     List<OpenPaymentRow> due =

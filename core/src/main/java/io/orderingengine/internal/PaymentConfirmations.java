@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /** The deprecated calls of {@link Orders} that record a provider payment. Thread-safe. */
 public interface PaymentConfirmations {
   /**
-   * Pays a placed order with exactly the amount due, and refuses any other payment.
+   * Records a payment of exactly the amount due for a placed order, and rejects any other payment.
    *
-   * @param amount the money that was paid, or null if it is known to be what was due
+   * @param amount the amount paid, or null to assume the amount due
    */
   Outcome<Order> confirm(OrderId orderId, String reference, @Nullable Money amount);
 

@@ -35,8 +35,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * One run that sends pending refunds through a handler. {@link RefundScheduler} has the rules; each
- * step here is a command of its own, so no transaction is open while the provider is called.
+ * One maintenance run that sends pending refunds through a {@link RefundHandler}. The rules are in
+ * {@link RefundScheduler}. Each step is a separate command, so no transaction is open while the
+ * provider is called.
  */
 final class RefundSender {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.payments");
@@ -67,7 +68,10 @@ final class RefundSender {
     keyLifetime = Require.present("keyLifetime", handler.keyLifetime());
   }
 
-  /** Returns the number of attempts. A stop or an interrupt ends the run after the current one. */
+  /**
+   * Sends pending refunds, and returns the number of attempts. A stop request or an interrupt ends
+   * the run after the current attempt.
+   */
   int send(int max, BooleanSupplier isStopped) {
     CommandGateway gateway = calls.gateway();
     Iterator<RepaymentRow> open =
@@ -90,7 +94,10 @@ final class RefundSender {
     return attempts;
   }
 
-  /** A ledger that cannot be changed must not hold up the refunds of later orders. */
+  /**
+   * Tries to send an order's next refund. Logs a corrupt ledger instead of throwing, so that it
+   * does not block the refunds of later orders.
+   */
   private boolean tryOrder(OrderId order) {
     try {
       return sendNext(order);
@@ -100,7 +107,10 @@ final class RefundSender {
     }
   }
 
-  /** Returns false if another sender has the order, or nothing of it is ready. */
+  /**
+   * Tries to send an order's next refund. Returns false if another sender holds the lease or no
+   * refund is ready.
+   */
   private boolean sendNext(OrderId order) {
     Lease lease = step(order, "lease refund", attempts -> attempts.lease(leaseTime)).orElse(null);
     if (lease == null) {
@@ -118,7 +128,10 @@ final class RefundSender {
     return true;
   }
 
-  /** Returns the payments whose events the provider has listed. */
+  /**
+   * Fetches the provider's events for the leased payments and records them. Returns the ids of the
+   * payments for which the provider returned a list.
+   */
   private Set<String> recordEvents(OrderId order, Lease lease) throws Exception {
     Set<String> listed = new HashSet<>();
     for (String paymentId : lease.paymentIds()) {

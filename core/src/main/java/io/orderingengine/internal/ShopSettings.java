@@ -10,13 +10,16 @@ import io.orderingengine.spi.Table;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
-/** Stores the features that are on for the whole shop. */
+/** Stores the settings that enable a feature for the whole shop. */
 public final class ShopSettings {
   private static final Logger LOGGER = System.getLogger("io.orderingengine");
 
   private ShopSettings() {}
 
-  /** Stores a setting unless the shop has it. An engine on a replica, for example, only warns. */
+  /**
+   * Stores a setting unless it already exists. A store failure, for example on a read-only replica,
+   * is only logged.
+   */
   public static void turnOn(SettingRow setting, OrderingStore store) {
     try {
       if (store

@@ -6,21 +6,21 @@ import io.orderingengine.spi.Table;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether an engine tracks provider refunds: by its own setting, because it has a refund handler,
- * or because the shop does. Thread-safe.
+ * Determines whether an engine tracks provider refunds. Tracking is enabled by the engine's own
+ * setting, by a refund handler, or by a setting stored for the whole shop. Thread-safe.
  */
 public final class ShopTracking {
   private final CommandGateway gateway;
   private final Runnable turnOnForShop;
   private volatile RefundTrackingMode mode;
 
-  /** Whether the shop is known to have the setting. */
+  /** Whether the shop's refund tracking setting has been found in the store. */
   private volatile boolean isStored;
 
   /**
-   * Creates the tracking of an engine.
+   * Creates an instance.
    *
-   * @param setting the builder's {@code repayments} setting, or null
+   * @param setting the builder's {@code repayments} setting, or null if it was not set
    */
   public ShopTracking(CommandGateway gateway, @Nullable Boolean setting, Runnable turnOnForShop) {
     this.gateway = gateway;
@@ -35,7 +35,10 @@ public final class ShopTracking {
     return mode;
   }
 
-  /** Tracks refunds from now on, unless the engine has an explicit setting. */
+  /**
+   * Enables tracking because a refund handler was registered, unless the engine has an explicit
+   * setting.
+   */
   public void onRefundHandler() {
     if (mode == RefundTrackingMode.AS_STORED) {
       mode = RefundTrackingMode.FOR_HANDLER;
@@ -43,12 +46,15 @@ public final class ShopTracking {
     }
   }
 
-  /** Returns whether refunds are tracked, or will be from the shop's first payment on. */
+  /**
+   * Returns whether refunds are tracked. Also true for a shop without provider payments, because
+   * its first payment enables tracking.
+   */
   boolean isOn() {
     if (mode != RefundTrackingMode.AS_STORED || isStored) {
       return mode != RefundTrackingMode.OFF;
     }
-    // The first payment commits together with the setting, so the setting is read second.
+    // Read the setting after the payments, because the first payment is committed with the setting.
     boolean hasPayments =
         !gateway.read(queries -> queries.chunk(Table.OUTSIDE_PAYMENTS, 0, 1)).isEmpty();
     return isStored() || !hasPayments;
@@ -77,7 +83,10 @@ public final class ShopTracking {
     }
   }
 
-  /** Stores the setting for the shop, also if an earlier attempt to do so has failed. */
+  /**
+   * Stores the shop's refund tracking setting if it is missing, for example because an earlier
+   * write failed.
+   */
   void start() {
     requireOn();
     if (!isStored()) {

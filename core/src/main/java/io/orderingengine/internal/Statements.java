@@ -18,14 +18,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a balance's history with the running balance. Thread-safe.
+ * Reads a balance's history with a running balance. Thread-safe.
  *
- * <p>No entry stores that balance, because commands on one balance would then conflict. The store
- * derives it from the current balance and the newer entries. Further back, each page passes its
- * last balance on to the next. That is safe only where no transaction can still commit an entry.
+ * <p>History entries do not store the running balance, because commands on the same balance would
+ * then conflict. The store computes it from the current balance and the newer entries. For older
+ * entries, the request for the next page carries the running balance instead. That is safe only for
+ * entries so old that no transaction can still commit an entry among them.
  */
 record Statements(CommandGateway gateway) {
-  /** Longer than a command or an application's transaction takes to commit. */
+  /** An upper bound on the time that a command or the application's transaction takes to commit. */
   private static final Duration COMMIT_DELAY = Duration.ofMinutes(5);
 
   Page<StatementLine> page(long userId, PageRequest request) {

@@ -16,17 +16,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up what a stock count needs, and runs it.
+ * Reads the stock movements that a {@link CountStock} command needs, and runs the command.
  *
- * @param reason for the stock history, or null
+ * @param reason the reason to record in the stock history, or null
  */
 record StockCounts(CommandGateway gateway, @Nullable String reason) {
   private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
   /**
-   * A cancellation may restock units just before the count stores a shortage. No guard notices
-   * that, so a second, outdated count lets those units cover the shortage. From then on the
-   * shortage guards each cancellation.
+   * Records a stock count. A concurrent cancellation may restock units just before the count stores
+   * a shortage, and no guard detects that race. If the result has both available units and a
+   * shortage, a second count is therefore run, backdated so that it only offsets those units
+   * against the shortage. Later cancellations are guarded by the stored shortage.
    */
   Outcome<StockLevel> count(ProductOptionId id, long units, @Nullable Instant countedAt) {
     Require.present("id", id);

@@ -10,12 +10,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Warns of pending refunds that no process has tried to send. Thread-safe. */
+/** Logs a warning about pending refunds that no process has tried to send. Thread-safe. */
 public final class UnsentRefunds {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.payments");
   private static final PageRequest OLDEST = PageRequest.oldestFirst(100);
 
-  /** Longer than a process with a handler takes to start an attempt. */
+  /**
+   * The age at which a refund counts as unsent. A process with a refund handler starts an attempt
+   * sooner.
+   */
   private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
@@ -28,7 +31,7 @@ public final class UnsentRefunds {
     this.gateway = gateway;
   }
 
-  /** Looks at the oldest pending refunds, at most once per minute. */
+  /** Checks the oldest pending refunds, at most once per minute. */
   public void check() {
     Instant now = gateway.now();
     if (!claimCheck(now)) {

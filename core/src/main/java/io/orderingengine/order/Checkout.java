@@ -51,7 +51,7 @@ public final class Checkout {
     @Nullable Money fromBalance;
     @Nullable Money expectedPayment;
 
-    /** The options whose charges were added rather than set. */
+    /** The options whose charge was increased with {@code addCharge}, as opposed to being set. */
     Set<ProductOptionId> addedCharges = Set.of();
 
     @Nullable ProductOptionId droppedCharge;

@@ -116,7 +116,7 @@ public record Order(
    * @deprecated Use the canonical constructor.
    */
   @Deprecated
-  @SuppressWarnings("NullAway") // the last amounts follow from the others
+  @SuppressWarnings("NullAway") // the canonical constructor derives the null arguments
   public Order(
       OrderId id,
       UserId userId,
@@ -174,7 +174,7 @@ public record Order(
    * @deprecated Use the canonical constructor.
    */
   @Deprecated
-  @SuppressWarnings("NullAway") // the last values follow from the others
+  @SuppressWarnings("NullAway") // the canonical constructor derives the null arguments
   public Order(
       OrderId id,
       UserId userId,
@@ -228,7 +228,7 @@ public record Order(
    * @deprecated Use the canonical constructor.
    */
   @Deprecated
-  @SuppressWarnings("NullAway") // the last values follow from the others
+  @SuppressWarnings("NullAway") // the canonical constructor derives the null arguments
   public Order(
       OrderId id,
       UserId userId,
@@ -279,7 +279,7 @@ public record Order(
    * @deprecated Use the canonical constructor.
    */
   @Deprecated
-  @SuppressWarnings("NullAway") // the last amount follows from the others
+  @SuppressWarnings("NullAway") // the canonical constructor derives the null arguments
   public Order(
       OrderId id,
       UserId userId,

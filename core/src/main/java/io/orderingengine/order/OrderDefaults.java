@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of an {@link Order} that deprecated constructors and older JSON leave out. The engine
- * passes all values, and does not use this class.
+ * Derives the components of an {@link Order} that deprecated constructors and older JSON omit. The
+ * engine itself always passes every component.
  */
 final class OrderDefaults {
   private OrderDefaults() {}

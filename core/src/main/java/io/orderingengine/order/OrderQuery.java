@@ -50,7 +50,10 @@ public record OrderQuery(
     }
   }
 
-  /** Stored times are whole microseconds, so the next one selects the same orders. */
+  /**
+   * Rounds a time up to a whole microsecond. Stored times are whole microseconds, so rounding does
+   * not change which orders match.
+   */
   private static Instant roundedUp(String field, Instant time) {
     Instant micros = Require.time(field, time);
     return micros.equals(time) || micros.equals(Require.LAST) ? micros : micros.plusNanos(1_000);

@@ -73,7 +73,7 @@ public record Refund(
    *     toReturn}.
    */
   @Deprecated
-  @SuppressWarnings("NullAway") // the last values follow from the others
+  @SuppressWarnings("NullAway") // the canonical constructor derives the null arguments
   public Refund(
       long id,
       OrderId orderId,

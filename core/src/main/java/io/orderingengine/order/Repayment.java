@@ -48,7 +48,7 @@ public record Repayment(
   }
 
   /** Creates a repayment and derives its status from the timestamps. */
-  @SuppressWarnings("NullAway") // the last values follow from the others
+  @SuppressWarnings("NullAway") // the canonical constructor derives the null arguments
   public Repayment(
       long id,
       OrderId orderId,

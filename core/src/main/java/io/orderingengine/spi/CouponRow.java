@@ -210,7 +210,10 @@ public record CouponRow(
         at);
   }
 
-  /** A microsecond before the earliest, so that no two changes look alike while one goes on. */
+  /**
+   * Returns one microsecond before the earliest of the given times. The offset gives each
+   * overlapping change of the coupon's end a distinct value.
+   */
   private static Instant before(Instant end, @Nullable Instant... others) {
     Instant first = end;
     for (Instant other : others) {

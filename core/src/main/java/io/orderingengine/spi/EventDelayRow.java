@@ -28,7 +28,7 @@ public record EventDelayRow(
     Instant createdAt,
     @Column(STATE) boolean isBeingTried)
     implements Row {
-  /** How many characters of two reasons are compared. */
+  /** The number of leading characters of a failure reason that identify its cause. */
   private static final int SAME = 200;
 
   /**
@@ -61,7 +61,7 @@ public record EventDelayRow(
    * failed with the same cause are retried together once that cause appears to be resolved.
    */
   public static String cause(String reason) {
-    // The end of a long reason may have been cut off.
+    // Use only the prefix, because a long reason may have been truncated when it was stored.
     String start = reason.substring(0, Math.min(reason.length(), SAME));
     return start.replaceAll("\\w*\\d\\w*", "#");
   }

@@ -84,7 +84,10 @@ public final class RowKeys {
     private final RowIds[] ids;
     private Set<UniqueKey<?>> uniqueKeys;
 
-    /** Whether no other object has the same set. */
+    /**
+     * Whether {@code uniqueKeys} is private to this builder, so that it can be modified without
+     * copying.
+     */
     private boolean isOwnSet;
 
     private Builder(RowIds[] ids, Set<UniqueKey<?>> uniqueKeys) {

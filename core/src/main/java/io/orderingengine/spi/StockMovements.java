@@ -14,7 +14,10 @@ import java.util.Objects;
  * @param writtenOff the reserved units that orders have given up without restocking them
  */
 public record StockMovements(StockRows stock, long shipped, long adjusted, long writtenOff) {
-  /** Scans the tables. The caller checks that nothing has changed meanwhile. */
+  /**
+   * Computes the movements by scanning the tables. The caller must check that the stock did not
+   * change during the scan.
+   */
   static StockMovements scan(StoreQueries queries, StockRows stock, Instant since) {
     long option = stock.option().id();
     long adjusted = 0;

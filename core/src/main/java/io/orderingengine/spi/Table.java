@@ -149,7 +149,10 @@ public final class Table<R> {
   private final List<TableColumn<R>> stored;
   private final List<TableColumn<R>> keyColumns;
 
-  /** Those that an update of an unchanged row has to look at. */
+  /**
+   * The stored columns without a {@code STATE} guard. Only these need checking if the row has not
+   * changed since it was read.
+   */
   private final List<TableColumn<R>> bound;
 
   private Table(int ordinal, String name, Class<R> rowType) {

@@ -31,10 +31,10 @@ public final class TableColumn<R> {
   private final boolean isRetired;
   private final Function<R, @Nullable Object> accessor;
 
-  /** The same for a {@code long}, without boxing; null for other types. */
+  /** The accessor for a {@code long} column, which avoids boxing; null for other types. */
   private final @Nullable ToLongFunction<R> number;
 
-  @SuppressWarnings("unchecked") // the call sites create these functions
+  @SuppressWarnings("unchecked") // accessor() returns an instance of the requested interface
   TableColumn(RecordComponent component) {
     name = component.getName().replaceAll("([A-Z])", "_$1").toLowerCase(Locale.ROOT);
     type = component.getType();
@@ -99,7 +99,7 @@ public final class TableColumn<R> {
     return isErasable;
   }
 
-  /** Whether only earlier versions used it. */
+  /** Returns whether the column is obsolete: only earlier versions stored it. */
   boolean isRetired() {
     return isRetired;
   }
@@ -126,7 +126,10 @@ public final class TableColumn<R> {
     return accessor.apply(row);
   }
 
-  /** Whether an update can be applied to a row that may have changed since it was read. */
+  /**
+   * Returns whether this column's guard permits applying an update to the current row, which may
+   * have changed since {@code before} was read.
+   */
   boolean allows(R present, R before, R after) {
     return switch (guard) {
       case FIXED, KEY, TIME -> true;
@@ -135,7 +138,10 @@ public final class TableColumn<R> {
     };
   }
 
-  /** Whether the new row already has the value that an update of the unchanged row gives it. */
+  /**
+   * Returns whether {@code after} already holds this column's final value, assuming that the stored
+   * row still equals {@code before}.
+   */
   boolean isDone(R before, R after) {
     return switch (guard) {
       case FIXED, KEY -> areEqual(before, after);
@@ -144,7 +150,7 @@ public final class TableColumn<R> {
     };
   }
 
-  /** The value of this column after the update. */
+  /** Returns the value of this column after the update is applied to the current row. */
   @Nullable Object updated(R present, R before, R after) {
     return switch (guard) {
       case FIXED, KEY -> isErasable && get(after) == null ? null : get(present);
@@ -154,7 +160,10 @@ public final class TableColumn<R> {
     };
   }
 
-  /** Negative if the counter would fall below zero or exceed 64 bits. */
+  /**
+   * Returns the counter's value after the update. The result is negative if the counter would fall
+   * below zero or overflow.
+   */
   private long moved(R present, R before, R after) {
     ToLongFunction<R> counter = Objects.requireNonNull(number);
     return present == before

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
-/** What a commit does to one table. Nobody outside this package can change it. */
+/** The inserts, updates or deletions of one table in a commit. Read-only outside this package. */
 final class TableList<E> extends AbstractList<E> implements RandomAccess {
   final Table<?> table;
   private @Nullable Object[] elements = new @Nullable Object[4];
@@ -23,7 +23,10 @@ final class TableList<E> extends AbstractList<E> implements RandomAccess {
   }
 
   @Override
-  @SuppressWarnings({"unchecked", "NullAway"}) // only append(), insert() and replace() fill it
+  @SuppressWarnings({
+    "unchecked",
+    "NullAway"
+  }) // only append(), insert() and replace() write to the array
   public E get(int index) {
     if (index >= size) {
       throw new IndexOutOfBoundsException(index);

@@ -5,13 +5,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Lists by table, in the order of the tables. Most commits touch few tables, so a list is found by
- * looking at all. Not thread-safe while lists are added.
+ * One {@link TableList} per table, sorted by table ordinal. Lookups use a linear search, because
+ * most commits touch few tables. Not thread-safe while being modified.
  */
 final class TableLists {
   private TableList<?>[] lists;
 
-  /** Whether {@link #finished} lists are the same ones, which must not change. */
+  /**
+   * Whether the lists are shared with another instance, and must be copied before they are
+   * modified.
+   */
   private boolean areShared;
 
   TableLists() {
@@ -26,11 +29,11 @@ final class TableLists {
     return lists.length == 0;
   }
 
-  /** The tables that have a list. */
+  /** Returns the tables that have a list. */
   <T extends Table<?>> List<T> tables() {
     return new AbstractList<>() {
       @Override
-      @SuppressWarnings("unchecked") // each kind of list is only made for tables of its type
+      @SuppressWarnings("unchecked") // callers add lists only for tables of type T
       public T get(int index) {
         return (T) lists[index].table;
       }
@@ -42,15 +45,15 @@ final class TableLists {
     };
   }
 
-  /** The list of a table, to read. */
-  @SuppressWarnings("unchecked") // each table's list is made for its elements
+  /** Returns a table's list for reading, or an empty list if the table has none. */
+  @SuppressWarnings("unchecked") // callers use one element type per table
   <E> List<E> get(Table<?> table) {
     int index = indexOf(table);
     return index < 0 ? List.of() : (List<E>) lists[index];
   }
 
-  /** The list of a table, to change. */
-  @SuppressWarnings("unchecked") // each table's list is made for its elements
+  /** Returns a table's list for modification, and creates or copies the list if necessary. */
+  @SuppressWarnings("unchecked") // callers use one element type per table
   <E> TableList<E> forChange(Table<?> table) {
     if (areShared) {
       lists = Arrays.stream(lists).map(TableList::copy).toArray(TableList<?>[]::new);
@@ -64,7 +67,9 @@ final class TableLists {
     return (TableList<E>) lists[index];
   }
 
-  /** The index of a table's list, or a negative number that tells where it would be. */
+  /**
+   * Returns the index of a table's list, or {@code -(insertion point) - 1} if the table has none.
+   */
   private int indexOf(Table<?> table) {
     int index = 0;
     while (index < lists.length && lists[index].table.ordinal() < table.ordinal()) {
@@ -81,13 +86,13 @@ final class TableLists {
     return more;
   }
 
-  /** The lists so far, which no longer change. */
+  /** Returns a snapshot that is not affected by later changes to this instance. */
   TableLists finished() {
     areShared = true;
     return new TableLists(lists);
   }
 
-  /** These lists with one more element. */
+  /** Returns a copy with the element appended to the table's list. */
   <E> TableLists with(Table<?> table, E element) {
     var copy = new TableLists(lists);
     copy.areShared = indexOf(table) >= 0;
@@ -95,7 +100,7 @@ final class TableLists {
     return copy;
   }
 
-  /** These lists without that of a table. */
+  /** Returns a copy without the table's list. */
   TableLists without(Table<?> table) {
     return new TableLists(
         Arrays.stream(lists).filter(list -> list.table != table).toArray(TableList<?>[]::new));

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Finds users by a part of their name or email address, on any store. Used by one thread. */
+/**
+ * Finds users by a substring of their name or email address. Scans the user table, so it works on
+ * any store. Not thread-safe.
+ */
 final class UserSearch {
   private static final int CHUNK = 10_000;
 

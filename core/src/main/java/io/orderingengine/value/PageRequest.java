@@ -77,7 +77,7 @@ public record PageRequest(
         return request;
       }
     } catch (RuntimeException notAToken) {
-      // Reported below, like a token in another format.
+      // Falls through to the exception below.
     }
     throw new InvalidArgumentException(
         "token", token, "must come from PageRequest.token(), but was '" + Echo.of(token) + "'");

@@ -7,9 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcomes that are replays. {@link Outcome.Accepted} cannot hold that flag: applications
- * deconstruct the record, and compare a retry's outcome with the first. So replays are kept in a
- * weak identity set, which a first success never enters. Thread-safe.
+ * A weak identity set of the outcomes that are replays of an earlier call. The flag cannot be a
+ * component of {@link Outcome.Accepted}, because applications deconstruct that record and compare a
+ * retry's outcome with the original. The outcome of a first call is never added. Thread-safe.
  */
 final class Replays {
   private static final Set<Member> MEMBERS = ConcurrentHashMap.newKeySet();

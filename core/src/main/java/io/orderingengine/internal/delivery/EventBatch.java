@@ -15,8 +15,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events of one subject. A thread passes them to the handler one by one, until one fails or the
- * batch is stopped. Thread-safe.
+ * The events of one {@link EventSubject}, delivered in order. One thread passes the events to the
+ * handler until an event fails or the batch is stopped. Thread-safe.
  */
 final class EventBatch {
   /** The maximum length of a stored failure reason. */
@@ -35,8 +35,8 @@ final class EventBatch {
   /**
    * Creates a batch.
    *
-   * @param delay the delay whose lease reserves the events for this process, or null if the lease
-   *     of their bucket does
+   * @param delay the delay row through which this process leases the events, or null if they are
+   *     leased through their bucket
    */
   EventBatch(Collection<EventRow> events, @Nullable EventDelayRow delay) {
     left = new ArrayDeque<>(events);
@@ -44,7 +44,7 @@ final class EventBatch {
     this.delay = delay;
   }
 
-  /** The number of the {@link EventSubject}. */
+  /** Returns the subject number, as defined by {@link EventSubject}. */
   long subject() {
     return subject;
   }
@@ -57,7 +57,7 @@ final class EventBatch {
     delay = present;
   }
 
-  /** Calls the handler on the calling thread. */
+  /** Passes the events to the handler, on the calling thread. */
   void handOver(OrderingEventHandler handler) {
     for (EventRow row = begin(); row != null; row = begin()) {
       try {
@@ -92,9 +92,9 @@ final class EventBatch {
 
   private synchronized void end(@Nullable String reason) {
     thread = null;
-    Thread.interrupted(); // the interrupt was meant for the handler
+    Thread.interrupted(); // clear an interrupt that was meant for the handler
     if (failure != null) {
-      return; // the handler returned too late
+      return; // the handler returned after a timeout or after the batch was abandoned
     }
     if (reason == null) {
       delivered.add(left.remove());
@@ -103,7 +103,10 @@ final class EventBatch {
     }
   }
 
-  /** The failure reason, in characters that every database can store. */
+  /**
+   * Returns a description of the failure, truncated and limited to characters that every database
+   * can store.
+   */
   private static String reason(Throwable thrown) {
     String text;
     try {
@@ -115,17 +118,19 @@ final class EventBatch {
         .replaceAll("[\\x00\\p{Cs}]", "?");
   }
 
-  /** Whether a thread is still in the handler, even after the timeout. */
+  /** Returns whether a thread is still inside the handler, even if the handler has timed out. */
   synchronized boolean hasThread() {
     return thread != null;
   }
 
-  /** Whether the handler was running at the last call of {@link #stop}. */
+  /** Returns whether the last call of {@link #stop} reported that the handler was still running. */
   synchronized boolean isToldRunning() {
     return toldRunning;
   }
 
-  /** Interrupts a handler that exceeds the timeout. Its event then counts as failed. */
+  /**
+   * Interrupts the handler if it has exceeded the timeout, and marks the current event as failed.
+   */
   synchronized void interruptAfter(Duration timeout) {
     if (thread != null && failure == null && System.nanoTime() - begun >= timeout.toNanos()) {
       failure = "the handler did not return within " + timeout.toMillis() / 1_000.0 + " s";
@@ -133,7 +138,10 @@ final class EventBatch {
     }
   }
 
-  /** Gives the batch up. Its events are delivered again after the lease ends. */
+  /**
+   * Abandons the batch and interrupts its handler. The events are delivered again after the lease
+   * expires.
+   */
   synchronized void abandon() {
     stopped = true;
     toldRunning = false;
@@ -147,9 +155,9 @@ final class EventBatch {
    * The progress of a batch.
    *
    * @param delivered the events delivered since the last call of {@link #stop}
-   * @param next the event that is being handled, has failed, or comes next; null if none is left
-   * @param failure the reason why it failed, or null
-   * @param isRunning whether the handler is still working on it
+   * @param next the first undelivered event, or null if none is left
+   * @param failure the reason why {@code next} failed, or null
+   * @param isRunning whether the handler is still processing {@code next}
    */
   record Progress(
       List<EventRow> delivered,
@@ -157,7 +165,7 @@ final class EventBatch {
       @Nullable String failure,
       boolean isRunning) {}
 
-  /** Starts no further event, and returns the progress. */
+  /** Prevents further events from starting, and returns the progress. */
   synchronized Progress stop() {
     stopped = true;
     toldRunning = thread != null && failure == null;

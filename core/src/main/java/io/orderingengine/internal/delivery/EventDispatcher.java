@@ -13,19 +13,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
 /**
- * Delivers events in rounds: takes some from the outbox, passes them to the handler, and writes the
- * results. Used by one thread, which makes all calls to the store; the handler runs on other
- * threads.
+ * Delivers events in rounds. Each round claims events from the outbox, passes them to the handler,
+ * and stores the results. A single thread runs the rounds and makes all store calls; the handler
+ * runs on other threads.
  */
 final class EventDispatcher {
   private static final int MAX_EVENTS = 500;
 
-  /** How long a round waits for its handlers; slower ones keep running. */
+  /** How long a round waits for its handlers. Slower handlers keep running during later rounds. */
   private static final Duration PATIENCE = Duration.ofMillis(500);
 
   private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
 
-  /** The maximum number of threads whose handlers ignore interrupts. */
+  /** The maximum number of threads that may be stuck in handlers that ignore interrupts. */
   private static final int MAX_LOST = 100;
 
   private final IntFunction<Claim> source;
@@ -38,14 +38,14 @@ final class EventDispatcher {
   private int most = MAX_EVENTS;
   private boolean found;
 
-  /** Whether handlers are running or their results are being written. */
+  /** Whether handlers are running or their results are being stored. */
   private volatile boolean delivering;
 
   /**
    * Creates a dispatcher.
    *
-   * @param source takes at most the given number of events
-   * @param threads how many handlers run at once
+   * @param source claims at most the given number of events
+   * @param threads the maximum number of concurrent handler calls
    */
   EventDispatcher(
       Outbox outbox, IntFunction<Claim> source, int threads, Delivery delivery, Executor executor) {
@@ -56,12 +56,15 @@ final class EventDispatcher {
     this.executor = executor;
   }
 
-  /** Whether there may be more to do: events were found, or handlers are still running. */
+  /**
+   * Returns whether work may remain, because the last round found events or handlers are still
+   * running.
+   */
   boolean isBusy() {
     return found || !slow.isEmpty();
   }
 
-  /** Whether events are being delivered. For other threads. */
+  /** Returns whether events are being delivered. May be called from any thread. */
   boolean isDelivering() {
     return delivering;
   }
@@ -88,7 +91,10 @@ final class EventDispatcher {
     return delivered;
   }
 
-  /** Takes no more events, and writes the results of handlers that are still running. */
+  /**
+   * Stores the results of the handlers from earlier rounds, without claiming more events. Returns
+   * the number of delivered events.
+   */
   int finish() throws InterruptedException {
     found = false;
     return finish(Claim.NOTHING, 0);
@@ -151,7 +157,10 @@ final class EventDispatcher {
         inTime ? Math.min(2 * most, MAX_EVENTS) : Math.max(threads, batches.size() - queue.size());
   }
 
-  /** Batches that are still queued when the round ends are stopped before they start. */
+  /**
+   * Delivers batches from the queue until it is empty. Batches that are still queued when the round
+   * ends have been stopped, and deliver nothing.
+   */
   private void handOver(Queue<EventBatch> queue, CountDownLatch done) {
     try {
       for (EventBatch batch = queue.poll(); batch != null; batch = queue.poll()) {

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The events of subjects without a delay. Thread-safe.
+ * Reads the outbox events whose subject is not blocked by a delay row. Thread-safe.
  *
- * <p>A store that was written for the first version of the engine knows a {@linkplain EventSubject
- * subject} by its id alone. So it finds the delays of orders, but also returns the delayed events
- * of users, products, options and coupons, which are left out here.
+ * <p>A store that was written for the first version of the engine identifies a {@linkplain
+ * EventSubject subject} by its id alone. Such a store excludes the delayed events of orders, but
+ * still returns those of users, products, options and coupons. This class filters them out.
  */
 final class FreshEvents {
   private final OrderingStore store;
@@ -27,8 +27,8 @@ final class FreshEvents {
   }
 
   /**
-   * Reads about as many events as the limit says. If all of them are delayed, it reads more: fresh
-   * ones may follow.
+   * Returns roughly {@code limit} events that are not delayed. If every event read is delayed,
+   * doubles the limit and reads again, because other events may follow.
    */
   List<EventRow> read(int limit) {
     List<EventRow> events = events(limit);
@@ -49,7 +49,10 @@ final class FreshEvents {
         .toList();
   }
 
-  /** Whether the subject's number is not its id. */
+  /**
+   * Returns whether an older store could have missed this event's delay row, which is possible if
+   * the subject number differs from the subject id.
+   */
   private static boolean mayBeDelayed(EventRow event) {
     return EventSubject.of(event) != event.subjectId();
   }
@@ -59,8 +62,8 @@ final class FreshEvents {
   }
 
   /**
-   * Starts at a random bucket, so that processes rarely compete for the same one. Those that
-   * earlier versions have used are below zero.
+   * Reads events starting at a random bucket, so that processes rarely compete for the same bucket.
+   * Wraps around to the negative bucket numbers, which earlier versions used.
    */
   private List<EventRow> events(int limit) {
     long first = ThreadLocalRandom.current().nextLong(EventRow.BUCKETS);
@@ -71,7 +74,7 @@ final class FreshEvents {
     return events;
   }
 
-  /** Events from a bucket on and before another. */
+  /** Returns events from the buckets {@code from} (inclusive) to {@code end} (exclusive). */
   private List<EventRow> events(long from, long end, int limit) {
     return store.queries().events(from, limit).stream()
         .takeWhile(event -> event.bucket() < end)

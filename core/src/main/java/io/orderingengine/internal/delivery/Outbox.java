@@ -33,34 +33,44 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event outbox in the store. Several processes can deliver from it without taking the same
- * events. Thread-safe.
+ * The transactional outbox. Several processes can deliver from it without claiming the same events.
+ * Thread-safe.
  *
- * <p>A process leases buckets while it delivers their events, usually for some milliseconds, so an
- * event costs no write except its deletion. A subject whose handler is slow or has failed gets its
- * own delay, and no longer blocks its bucket. If the process dies, both expire.
+ * <p>Events are partitioned into buckets. A process leases buckets while it delivers their events,
+ * usually for a few milliseconds, so the only write per event is its deletion. If the handler is
+ * slow or fails for a subject, that subject gets a delay row with its own lease, and stops blocking
+ * its bucket. If the process dies, both kinds of lease expire.
  *
- * <p>Ids are unique, but not in commit order, so it never skips to "everything after the last id".
+ * <p>The outbox keeps no cursor at the last delivered id, because ids are not assigned in commit
+ * order.
  */
 public final class Outbox {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.events");
 
-  /** How long a process may hang or be dead before others deliver its events. */
+  /**
+   * How long a stalled or dead process keeps its events before other processes may deliver them.
+   */
   private static final Duration LEASE = Duration.ofSeconds(30);
 
-  /** A lease that ends later than this was written by a clock that is ahead, and is ignored. */
+  /**
+   * The longest plausible lease. A longer lease was written by a process whose clock is ahead, and
+   * is ignored.
+   */
   private static final Duration LONGEST_LEASE = LEASE.multipliedBy(10);
 
-  /** The part of a lease that must be left when its use begins. */
+  /** The minimum time that must remain on a lease for the lease to be used. */
   private static final Duration HALF_A_LEASE = LEASE.dividedBy(2);
 
   private static final ExponentialBackoff BACKOFF =
       new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofHours(1));
 
-  /** How many delayed events are looked through for those whose failure's cause is over. */
+  /**
+   * The maximum number of delay rows that are scanned for events that can be retried early, because
+   * the cause of their failure is resolved.
+   */
   private static final int MAX_EARLY = 5_000;
 
-  /** The lease end of a free bucket: in the past for every clock. */
+  /** The lease end of a free bucket, which is in the past for every clock. */
   private static final Instant FREE = Instant.EPOCH;
 
   private static final RowKeys BUCKETS = keysOfBuckets();
@@ -88,7 +98,7 @@ public final class Outbox {
     return keys.build();
   }
 
-  /** Whether a process is currently delivering the event of a delay. */
+  /** Returns whether a process currently holds the lease on a delay row to deliver its event. */
   static boolean isLeased(EventDelayRow delay, Instant now) {
     Instant end = delay.retryAt();
     return delay.isBeingTried() && end != null && isLease(end, now);
@@ -98,14 +108,15 @@ public final class Outbox {
     return end.isAfter(now) && !end.isAfter(now.plus(LONGEST_LEASE));
   }
 
-  /** The batches that a process has taken, and the buckets that it leases for them. */
+  /** The batches that a process has claimed, and the buckets that it has leased for them. */
   record Claim(List<EventBatch> batches, List<EventBucketRow> buckets) {
     static final Claim NOTHING = new Claim(List.of(), List.of());
   }
 
   /**
-   * Takes events of subjects without a delay. The leases are read before the events and guarded by
-   * the commit: if none has changed, nobody else has delivered these events.
+   * Claims events whose subject is not delayed. The bucket leases are read before the events and
+   * are guarded by the commit, so a successful commit proves that no other process has delivered
+   * these events.
    */
   Claim takeFresh(int limit) {
     Instant now = clock.instant();
@@ -152,7 +163,7 @@ public final class Outbox {
         .toList();
   }
 
-  /** Inserts the buckets before the very first delivery. */
+  /** Inserts the bucket rows. Needed only before the shop's first delivery. */
   private void addBuckets(Instant now) {
     long first = ids.take(EventRow.BUCKETS, store);
     var changes = Changes.builder();
@@ -162,7 +173,10 @@ public final class Outbox {
     take(changes, Claim.NOTHING);
   }
 
-  /** Takes events whose delay is over, or whose failure's cause is. */
+  /**
+   * Claims delayed events whose retry time has come, or whose cause of failure appears to be
+   * resolved.
+   */
   Claim takeDelayed(int limit) {
     Instant now = clock.instant();
     List<EventDelayRow> due = due(now, limit);
@@ -208,8 +222,8 @@ public final class Outbox {
   }
 
   /**
-   * Commits a claim. Returns an empty one if another process was faster or the commit took too
-   * long.
+   * Commits the leases of a claim, and returns the claim. Returns an empty claim if another process
+   * took a lease first, or if the commit used up half of the lease time.
    */
   private Claim take(Changes.Builder changes, Claim claim) {
     Changes all = changes.build();
@@ -226,8 +240,9 @@ public final class Outbox {
   }
 
   /**
-   * Writes the results of batches and releases the buckets. If this process has hung for so long
-   * that its leases ran out, it deletes the delivered events and leaves the rest to others.
+   * Stores the results of the batches and releases the buckets. If this process has stalled and
+   * lost its leases, only deletes the delivered events, and leaves the remaining events to other
+   * processes.
    *
    * @return the number of delivered events
    */
@@ -259,7 +274,7 @@ public final class Outbox {
     return delivered;
   }
 
-  /** Inserts, updates or deletes the delay of the batch's subject. */
+  /** Inserts, updates or deletes the delay row of the batch's subject. */
   private void delay(
       EventBatch batch,
       Progress progress,
@@ -321,7 +336,7 @@ public final class Outbox {
     return delay.failed(reason, null);
   }
 
-  /** Logs at most one line a minute, because many events tend to fail at once. */
+  /** Logs a failed delivery, at most once per minute because many events tend to fail together. */
   private void warn(EventDelayRow delay, String reason) {
     throttledLogger.warn(
         "event {0} could not be delivered and will be retried: {1}",

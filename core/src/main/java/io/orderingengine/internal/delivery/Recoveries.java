@@ -9,13 +9,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The causes of failures that seem to be over, so that all events that they delayed can go out at
- * once. A cause is over when an event that it had delayed was delivered, or when new events are
- * delivered again after several in a row had failed for it. If an event fails for it again, it is
- * no longer over. Thread-safe.
+ * Detects that a cause of delivery failures is resolved, so that all events delayed by that cause
+ * can be retried immediately. Thread-safe.
+ *
+ * <p>A cause counts as resolved when an event that it delayed is delivered, or when a new event is
+ * delivered after several consecutive new events failed with that cause. Another failure with the
+ * same cause marks it as unresolved again.
  */
 final class Recoveries {
-  /** One failure alone may be due to its event. */
+  /**
+   * The number of consecutive failures that indicates an outage. A single failure may be specific
+   * to its event.
+   */
   private static final int SEVERAL = 2;
 
   private static final int MAX_CAUSES = 100;
@@ -24,7 +29,11 @@ final class Recoveries {
   private @Nullable String failing;
   private int inARow;
 
-  /** Notes how a batch has ended. Its delay is null if its events were new. */
+  /**
+   * Records the result of a batch.
+   *
+   * @param delay the batch's delay row, or null if the batch contained new events
+   */
   synchronized void note(@Nullable EventDelayRow delay, Progress progress) {
     if (!progress.delivered().isEmpty()) {
       addIfOver(delay);

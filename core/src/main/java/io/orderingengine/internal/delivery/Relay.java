@@ -15,27 +15,37 @@ import org.jspecify.annotations.Nullable;
 public final class Relay {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.events");
 
-  /** Lets some events accumulate, because each round has a fixed cost. */
+  /**
+   * The pause after a round that delivered events. It lets new events accumulate, because each
+   * round has a fixed cost.
+   */
   private static final Duration AFTER_EVENTS = Duration.ofMillis(100);
 
   private static final Duration AFTER_NOTHING = Duration.ofMillis(250);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
-  /** For writing the results after the last handler was interrupted. */
+  /**
+   * The extra time that closing allows for storing the results after the last handler has timed
+   * out.
+   */
   private static final Duration AFTER_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * How long to wait if no handler is running: a dispatcher may hang on an unreachable database.
+   * How long closing waits if no handler is running. Short, because a dispatcher may be blocked on
+   * an unreachable database.
    */
   private static final Duration WITHOUT_HANDLERS = Duration.ofSeconds(1);
 
-  /** How long interrupted threads get to write their results and end, before the store closes. */
+  /**
+   * How long closing waits for interrupted threads to store their results and end, before the store
+   * is closed.
+   */
   private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(1);
 
   private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
   private static final int MAX_AT_ONCE = 10_000;
 
-  /** That of the caller, whose handler runs on these threads. */
+  /** The caller's context class loader, used on handler threads. */
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   private final ExecutorService executor = Executors.newCachedThreadPool(OwnThread::new);
@@ -67,7 +77,7 @@ public final class Relay {
     }
   }
 
-  /** Delivers all waiting events, and returns their number. */
+  /** Delivers the waiting events, up to about {@link #MAX_AT_ONCE}, and returns their number. */
   public int deliverOnce() {
     int sum = 0;
     try {
@@ -84,7 +94,7 @@ public final class Relay {
     return sum;
   }
 
-  /** Starts to deliver, until the relay is closed. */
+  /** Starts delivering events in the background until the relay is closed. */
   public Relay start() {
     dispatchers.forEach(dispatcher -> executor.execute(() -> run(dispatcher)));
     return this;
@@ -106,7 +116,7 @@ public final class Relay {
     } finally {
       running.countDown();
       if (isClosed()) {
-        executor.shutdown(); // close() does not get that far if a handler calls it
+        executor.shutdown(); // close() skips the shutdown if a handler calls it
       }
     }
   }
@@ -121,7 +131,10 @@ public final class Relay {
     close(delivery.timeout().plus(AFTER_TIMEOUT));
   }
 
-  /** Closes the relay and waits at most this long. Does not wait if a handler calls it. */
+  /**
+   * Closes the relay, and waits for running handlers up to the given timeout. Does not wait if
+   * called from a handler.
+   */
   public void close(Duration patience) {
     closing.countDown();
     if (Thread.currentThread() instanceof OwnThread own && own.isOf(this)) {
@@ -152,7 +165,10 @@ public final class Relay {
     }
   }
 
-  /** Runs one round, and survives any failure, even a lack of memory. */
+  /**
+   * Runs one round, and returns the pause before the next round. Catches every failure except an
+   * interrupt, including {@link OutOfMemoryError}.
+   */
   private Duration round(EventDispatcher dispatcher) throws InterruptedException {
     try {
       return dispatcher.round() > 0 ? AFTER_EVENTS : AFTER_NOTHING;

@@ -9,7 +9,10 @@ import io.orderingengine.spi.Table;
 import java.time.Instant;
 import java.util.List;
 
-/** Retries the events of many delays, and returns of how many: not of those being delivered. */
+/**
+ * Schedules an immediate retry for each of the given delay rows, and returns the number of rows
+ * rescheduled. Skips rows whose event is being delivered.
+ */
 public record RetryDelays(List<EventDelayRow> seen) implements Command<Integer> {
   @Override
   public String kind() {

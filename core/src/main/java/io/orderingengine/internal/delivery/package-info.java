@@ -1,4 +1,7 @@
-/** Event delivery: events are leased, passed to the handler, and deleted or delayed. */
+/**
+ * Delivers outbox events: leases them, passes them to the handler, and then deletes them or
+ * schedules a retry.
+ */
 @NullMarked
 package io.orderingengine.internal.delivery;
 

@@ -6,24 +6,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes an exception from a commit thread point at the caller who waited for it. The stack trace
- * has the frames of the commit thread, followed by the caller's frames. They are captured only
- * after a failure, on the caller's thread.
+ * Adds the waiting caller's stack frames to an exception that was thrown on a commit thread. The
+ * caller's frames follow the commit thread's frames. They are captured on the caller's thread, and
+ * only after a failure.
  */
 final class CallerTraces {
-  /** Bounds an exception that a store throws again and again. */
+  /** The limit on suppressed exceptions, because a store may throw the same instance repeatedly. */
   private static final int MAX_SUPPRESSED = 16;
 
   private CallerTraces() {}
 
-  /** Appends the caller's frames to an exception that no other caller receives. */
+  /** Appends the caller's frames to an exception that is thrown to only one caller. */
   static RuntimeException ofOwn(RuntimeException failure) {
     return withFrames(failure, failure.getStackTrace());
   }
 
   /**
-   * Returns the caller's copy of an exception that all members of a group receive. An exception
-   * that cannot be copied is returned itself, with the caller's frames in a suppressed exception.
+   * Returns a copy, with the caller's frames appended, of an exception that failed a whole group.
+   * If the exception cannot be copied, returns the original with the caller's frames in a
+   * suppressed exception.
    */
   static RuntimeException ofShared(RuntimeException failure) {
     RuntimeException copy = copy(failure);
@@ -46,8 +47,9 @@ final class CallerTraces {
   }
 
   /**
-   * Copies an exception of the engine or of {@code java.lang}, whose message and cause determine
-   * all of its state; returns null for others. Uses reflection because stores define subclasses.
+   * Returns a copy of an exception, or null if its class is unsupported. Only the engine's
+   * exceptions and those in {@code java.lang} are copied, because their state is just a message and
+   * a cause. Uses reflection because stores define subclasses.
    */
   private static @Nullable RuntimeException copy(RuntimeException failure) {
     Class<? extends RuntimeException> type = failure.getClass();

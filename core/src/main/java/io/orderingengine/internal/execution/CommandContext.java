@@ -13,12 +13,12 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command gets to run: rows, the time, new ids, and a commit, to which the engine adds its
- * own records. Thread-safe.
+ * The services that commands need to run: the store, the clock and the id allocator. Each commit
+ * goes through this class, which applies the settings for events and best sellers. Thread-safe.
  *
- * @param clock the application's clock, truncated to microseconds like the times in databases
- * @param events whether commits contain events
- * @param sold adds the units sold to commits, or null
+ * @param clock the application's clock, truncated to microseconds like database timestamps
+ * @param events whether commits include outbox events
+ * @param sold adds the sales counts to each commit; null if best sellers are disabled
  */
 public record CommandContext(
     OrderingStore store,
@@ -27,7 +27,7 @@ public record CommandContext(
     boolean events,
     @Nullable SalesRecorder sold)
     implements IdGenerator {
-  /** The same in a transaction of the application. */
+  /** Returns a copy that uses a store which has joined the application's transaction. */
   public CommandContext in(OrderingStore joined) {
     return new CommandContext(joined, clock, blocks, events, sold);
   }

@@ -13,16 +13,20 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
- * The command queue, and the threads that run groups from it, one per lane; a {@link
- * CommitThreadLimit} tells how many may work. A lane takes as many waiting commands as can share a
- * commit. Another lane is woken when at least half as many commands are waiting as running: two
- * callers run in parallel, but a crowd is not split into many small commits. For those who come
- * during a slow commit, a free lane looks again soon. Thread-safe; only lanes take the lock.
+ * The queue of waiting commands, and the commit threads that run them in groups. A {@link
+ * CommitThreadLimit} sets how many of the threads may work at once.
+ *
+ * <p>A commit thread takes as many commands as fit into one commit. Another thread is woken when at
+ * least half as many commands are waiting as are running. As a result, two callers run in parallel,
+ * but a heavy load is not split into many small commits. An idle thread also polls the queue, so
+ * that commands do not wait behind a slow commit.
+ *
+ * <p>Thread-safe. Only commit threads take the lock.
  */
 final class CommandQueue {
   private static final int MAX_WAITING = 100_000;
 
-  /** How long a busy lane may keep commands waiting while another one is free. */
+  /** How often an idle commit thread polls for commands that are waiting behind a busy thread. */
   private static final long LOOK_AGAIN = Duration.ofMillis(50).toNanos();
 
   private final Queue<QueuedCommand<?>> waiting = new ConcurrentLinkedQueue<>();
@@ -30,7 +34,7 @@ final class CommandQueue {
   private final AtomicInteger running = new AtomicInteger();
   private final ReentrantLock taking = new ReentrantLock();
 
-  /** Whether a lane was woken that has not taken its group yet. */
+  /** Whether a commit thread has been woken but has not yet taken its group. */
   private final AtomicBoolean coming = new AtomicBoolean();
 
   private volatile long lastTaken = System.nanoTime();
@@ -52,7 +56,8 @@ final class CommandQueue {
   /**
    * Adds a command to the queue.
    *
-   * @throws IllegalStateException if the engine is closed, or was called by its own store or clock
+   * @throws IllegalStateException if the engine is closed, or if the engine's store or clock has
+   *     called back into the engine
    * @throws StoreUnavailableException if too many commands are waiting
    */
   void enter(QueuedCommand<?> command) {
@@ -73,7 +78,7 @@ final class CommandQueue {
     }
   }
 
-  /** Fails all commands that wait for a lane, because there is none, and none can be started. */
+  /** Fails all queued commands. Called when no commit thread exists and none can be started. */
   private void failAll() {
     for (QueuedCommand<?> next : waiting) {
       if (remove(next)) {
@@ -98,7 +103,10 @@ final class CommandQueue {
     return removed;
   }
 
-  /** Wakes a lane if there is enough work for it; returns false if no lane can run. */
+  /**
+   * Wakes a commit thread if enough commands are waiting. Returns false if no commit thread exists
+   * and none can be started.
+   */
   private boolean wake() {
     boolean isWorthIt = 2 * size.get() >= running.get() || !lanes.oneLooksSoon();
     if (!isWorthIt || !coming.compareAndSet(false, true)) {
@@ -114,12 +122,15 @@ final class CommandQueue {
     return oneWorks;
   }
 
-  /** Removes a command that is queued or waits for a row. */
+  /**
+   * Removes a command that is queued or is waiting for a locked row, and returns whether it was
+   * found.
+   */
   boolean withdraw(QueuedCommand<?> command) {
     return remove(command) || locked.withdraw(command);
   }
 
-  /** Fails a withdrawn command that has timed out. */
+  /** Fails a command that was withdrawn because it timed out. */
   void failLate(QueuedCommand<?> command) {
     command.fail(groups.late(command));
   }
@@ -138,7 +149,7 @@ final class CommandQueue {
       limit.ended(group.size(), System.nanoTime());
     }
     if (closed && locked.size() == 0) {
-      return group.isEmpty() ? Workers.NOTHING_TO_DO : 0; // no command needs the locked rows
+      return group.isEmpty() ? Workers.NOTHING_TO_DO : 0; // no command is waiting for a locked row
     }
     List<QueuedCommand<?>> released = locked.release();
     released.forEach(this::add);
@@ -150,7 +161,7 @@ final class CommandQueue {
     return isBusy ? LOOK_AGAIN : Workers.NOTHING_TO_DO;
   }
 
-  /** Takes the oldest commands, as many as can share a commit. */
+  /** Moves the oldest queued commands into {@code group}, as many as fit into one commit. */
   private void take(List<QueuedCommand<?>> group) {
     taking.lock();
     try {
@@ -161,7 +172,7 @@ final class CommandQueue {
         if (sum > rows && !group.isEmpty()) {
           break;
         }
-        group.add(next); // before it is removed: this may fail for lack of memory
+        group.add(next); // add before removing, because adding can run out of memory
         running.incrementAndGet();
         if (!remove(next)) {
           group.remove(group.size() - 1);
@@ -179,7 +190,7 @@ final class CommandQueue {
     }
   }
 
-  /** Rejects new commands and queued ones, and ends each lane after its last group. */
+  /** Rejects new and queued commands, and ends each commit thread after its last group. */
   void close() {
     closed = true;
     Stream.concat(waiting.stream(), locked.waiting().stream())

@@ -4,48 +4,50 @@ import io.orderingengine.spi.Grouping;
 import java.time.Duration;
 
 /**
- * How many lanes work at once: as many as help. Each lane keeps another core of the database busy,
- * but a crowd that is split over more lanes forms smaller groups, which cost more for each command.
- * What is best depends on the server, on the rows that everybody wants, and on who else is there.
+ * An adaptive limit on the number of commit threads that work at once. Each thread keeps another
+ * database core busy, but more threads mean smaller groups and a higher cost per command. The best
+ * number depends on the server, on row contention and on the database's other clients.
  *
- * <p>So it is tried out. Other lanes take turns with the present ones, in the order A B B A, so
- * that a growing or falling load counts for neither. More lanes stay if they complete more
- * commands, and fewer if they complete about as many. As long as more lanes help, they double, so
- * that a large server is soon busy. After a trial that has changed nothing, the next waits longer.
- * Thread-safe; only lanes take the lock.
+ * <p>The limit is therefore found by experiment. A trial measures the throughput of the current
+ * limit (A) and of a candidate (B) in four phases, A B B A, so that a rising or falling load favors
+ * neither. A higher limit is adopted if it raises the throughput, and a lower limit if it keeps
+ * about the same throughput. The limit doubles for as long as that helps, so that a large server is
+ * saturated quickly. After a trial that changes nothing, the pause before the next trial grows.
+ *
+ * <p>Thread-safe. Only commit threads take the lock.
  */
 final class CommitThreadLimit {
   private static final long TURN = Duration.ofMillis(200).toNanos();
   private static final long SHORTEST_PAUSE = Duration.ofMillis(500).toNanos();
   private static final long LONGEST_PAUSE = Duration.ofSeconds(10).toNanos();
 
-  /** A turn is long enough for each lane to end several groups. */
+  /** The minimum number of groups that a trial phase measures, per commit thread. */
   private static final int GROUPS = 4;
 
   private static final int TURNS = 4;
   private static final double MORE = 1.1;
   private static final double ABOUT_AS_MANY = 0.95;
 
-  /** Unless the lanes double, a trial has a third more of them or a third fewer. */
+  /** A trial raises or lowers the limit by one third, unless the limit is doubling. */
   private static final int SMALL_STEP = 3;
 
   private final int least;
   private final int most;
   private volatile int present;
 
-  /** Whether all lanes were busy when another could have worked. */
+  /** Whether work has arrived while all permitted commit threads were busy. */
   private volatile boolean isWanted;
 
   private int settled;
   private int other;
   private boolean triesMore = true;
 
-  /** Whether more lanes have helped in the last trial. */
+  /** Whether the next increase doubles the limit. True at first and after a successful increase. */
   private boolean isDoubling = true;
 
   private long pause = SHORTEST_PAUSE;
 
-  /** The turns that have ended, or -1 between two trials. */
+  /** The index of the current trial phase, or -1 between trials. */
   private int turn = -1;
 
   private double speed;
@@ -66,14 +68,14 @@ final class CommitThreadLimit {
     return present;
   }
 
-  /** All lanes are busy, and there is work for another. */
+  /** Records that there is work for another commit thread while all permitted threads are busy. */
   void wantMore() {
     if (!isWanted && least < most) {
       isWanted = true;
     }
   }
 
-  /** A lane has completed a group. */
+  /** Records that a commit thread has completed a group of {@code size} commands. */
   synchronized void ended(int size, long now) {
     if (least == most) {
       return;

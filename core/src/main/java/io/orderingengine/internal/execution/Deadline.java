@@ -5,11 +5,14 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time by which a command must have run, with all that it reads first, on the JVM's monotonic
- * clock. Immutable.
+ * The time by which a command, including its preparatory reads, must have run. Measured with {@link
+ * System#nanoTime}. Immutable.
  */
 public record Deadline(Duration timeout, long nanoTime) {
-  /** How long a caller's query is retried: somebody is waiting for a page. */
+  /**
+   * How long a standalone query is retried. Short, because a user is typically waiting for the
+   * result.
+   */
   private static final Duration QUERY = Duration.ofSeconds(2);
 
   public static Deadline after(Duration timeout) {
@@ -17,10 +20,10 @@ public record Deadline(Duration timeout, long nanoTime) {
   }
 
   /**
-   * The deadline of a query that belongs to no command. It can be repeated at no risk, and so gives
-   * up earlier.
+   * Returns the deadline for a query that is not part of a command. Such a query gives up earlier
+   * than a command, because the caller can safely repeat it.
    *
-   * @param timeout that of commands
+   * @param timeout the command timeout, which is the upper limit
    */
   public static Deadline ofQuery(Duration timeout) {
     return after(timeout.compareTo(QUERY) < 0 ? timeout : QUERY);
@@ -30,7 +33,7 @@ public record Deadline(Duration timeout, long nanoTime) {
     return nanosLeft() <= 0;
   }
 
-  /** The exception for a command that did not run in time, with the cause if it is known. */
+  /** Returns the exception for a command that timed out before it ran. The cause may be null. */
   StoreTimeoutException exception(@Nullable StoreTimeoutException reason) {
     return new StoreTimeoutException(
         "the command did not run within its timeout of " + timeout.toMillis() / 1_000.0 + " s",

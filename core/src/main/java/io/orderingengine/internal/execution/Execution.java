@@ -6,7 +6,7 @@ import io.orderingengine.value.Outcome;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** Runs commands and reads. Thread-safe. */
+/** A strategy for running commands and queries. Thread-safe. */
 public interface Execution {
   /** Runs a command, and returns after its commit. */
   <T> Outcome<T> run(Command<T> command, Deadline deadline);
@@ -16,14 +16,17 @@ public interface Execution {
    */
   <T> CompletionStage<Outcome<T>> submit(Command<T> command, Deadline deadline);
 
-  /** Runs a read, and retries it until the deadline if the connection to the store is lost. */
+  /** Runs a query, and retries it until the deadline if the connection to the store is lost. */
   <R> R read(Function<StoreQueries, R> query, Deadline deadline);
 
-  /** Runs a read that must also see rows that are newer than the caller's snapshot. */
+  /**
+   * Runs a query that must also see rows committed after the snapshot of the application's
+   * transaction was taken.
+   */
   default <R> R readLatest(Function<StoreQueries, R> query, Deadline deadline) {
     return read(query, deadline);
   }
 
-  /** Rejects new commands and queued ones. */
+  /** Rejects new and queued commands. */
   void close();
 }

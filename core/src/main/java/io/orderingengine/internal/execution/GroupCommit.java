@@ -16,14 +16,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs groups: reads the rows of all members, decides them one by one on the same working rows, and
- * commits all their changes at once. Thread-safe.
+ * Runs a group of commands in one transaction. Reads the rows of all members, decides the members
+ * in order on shared {@link WorkingRows}, and commits all changes together. Thread-safe.
  *
- * <p>After a conflict, a lost connection or the first failed guard, the group runs again. If other
- * transactions have locked some of its rows, it continues without the members that need them. After
- * a second failed guard, a timeout that names no row, or any other error, it is split until the
- * failing command is alone. It is split into eight parts, because each part that fails may cost a
- * timeout.
+ * <p>The group is retried after a conflict, a lost connection or the first failed guard. If other
+ * transactions have locked some of its rows, the group continues without the members that need
+ * those rows. After a second failed guard, a timeout that cannot be traced to a locked row, or any
+ * other store error, the group is split until the failing command runs alone. Each split makes
+ * eight parts instead of two, because every failing part may cost a timeout.
  */
 final class GroupCommit {
   private static final int PARTS = 8;
@@ -33,7 +33,7 @@ final class GroupCommit {
   private final Listeners listeners;
   private final RowCache memory;
 
-  /** The reason why the store was unreachable at the last attempt, or null if it was not. */
+  /** The failure of the last attempt if the store was unreachable, otherwise null. */
   private volatile @Nullable StoreUnavailableException unreachable;
 
   GroupCommit(CommandContext context, RowCache memory, LockedRows locked, Listeners listeners) {
@@ -43,7 +43,7 @@ final class GroupCommit {
     this.locked = locked;
   }
 
-  /** Runs a group until each member has its result or waits for a row. */
+  /** Runs a group until each member is completed or has been deferred because of a row lock. */
   void run(List<QueuedCommand<?>> members) {
     if (members.isEmpty()) {
       return;
@@ -66,7 +66,10 @@ final class GroupCommit {
     }
   }
 
-  /** The exception for a command that timed out before it ran. */
+  /**
+   * Returns the exception for a command that timed out before it ran. If the store is unreachable,
+   * returns the connection failure instead of a timeout.
+   */
   StoreException late(QueuedCommand<?> member) {
     StoreException reason = unreachable;
     return reason == null ? member.late() : reason;
@@ -79,12 +82,12 @@ final class GroupCommit {
     }
   }
 
-  /** The attempts to commit one group. */
+  /** The state of one group across its commit attempts. */
   private final class Attempt {
-    /** The members that have no result yet and are not set aside. */
+    /** The members that are neither completed nor deferred. */
     private List<QueuedCommand<?>> members;
 
-    /** The locked rows that were known when the members were decided. */
+    /** The rows that were known to be locked when the members were last decided. */
     private RowKeys known = locked.rows();
 
     private int refusals;
@@ -93,7 +96,7 @@ final class GroupCommit {
       this.members = members;
     }
 
-    /** The latest deadline of all members. */
+    /** Returns the latest deadline of all members. */
     Deadline deadline() {
       return members.stream()
           .map(QueuedCommand::deadline)
@@ -102,8 +105,8 @@ final class GroupCommit {
     }
 
     /**
-     * Whether to run the same group again. Two failed guards are the limit, because one member
-     * could make the group fail forever.
+     * Returns whether to retry the group without splitting it. A group with several members is not
+     * retried after its second failed guard, because one member could make every attempt fail.
      */
     boolean mayRunAgain(StoreException failure) {
       if (failure instanceof StoreTimeoutException timeout) {
@@ -117,7 +120,9 @@ final class GroupCommit {
       return Retry.isPassing(failure) && (members.size() == 1 || refusals < 2);
     }
 
-    /** Whether a smaller group would fail as well. */
+    /**
+     * Returns whether a smaller group would fail in the same way, so that splitting is pointless.
+     */
     boolean isLost(StoreException failure) {
       return Retry.isPassing(failure) && !(failure instanceof StoreGuardException);
     }
@@ -170,7 +175,9 @@ final class GroupCommit {
       }
     }
 
-    /** Runs a command on remembered rows, and returns false if it needs fresh ones. */
+    /**
+     * Runs the only member on cached rows. Returns false if the rows must be read from the store.
+     */
     private boolean isDoneFromMemory() {
       RowKeys keys = keys();
       Rows rows = members.get(0).needsFreshRows() ? null : memory.find(keys);
@@ -190,13 +197,13 @@ final class GroupCommit {
           throw failure;
         }
       } catch (StoreException missing) {
-        // A row that does not exist, such as an unknown user's balance
+        // The commit needs a row that does not exist, such as an unknown user's balance.
       }
       memory.remove(keys);
       return false;
     }
 
-    /** The members to run; late ones fail. */
+    /** Fails the members that have timed out, and returns the members that still have to run. */
     private List<QueuedCommand<?>> inTime() {
       List<QueuedCommand<?>> inTime = new ArrayList<>(members.size());
       for (QueuedCommand<?> member : members) {
@@ -210,7 +217,8 @@ final class GroupCommit {
     }
 
     /**
-     * Decides all members and returns their changes. Members that need a locked row are set aside.
+     * Decides all members and returns their merged changes. Defers the members that need a locked
+     * row.
      */
     private Changes decide(Rows read, Instant now) {
       var rows = new WorkingRows(read);

@@ -13,12 +13,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 /**
- * Runs concurrent commands in groups, on the lanes of a {@link CommandQueue}: the higher the load,
- * the larger the groups.
+ * Runs concurrent commands in groups on the commit threads of a {@link CommandQueue}. Groups grow
+ * with the load.
  *
- * <p>A caller only waits for its result, which it gets after the group's commit. It does no work
- * for others, holds no connection, and takes no lock that a lane needs. So a thread that the
- * application blocks, pins or interrupts delays nobody else.
+ * <p>A caller only waits for its own result, which arrives after the group's commit. The caller
+ * does no work for other callers, holds no connection, and takes no lock that a commit thread
+ * needs. A caller's thread that is blocked, pinned or interrupted therefore delays no other caller.
  */
 public final class GroupedExecution implements Execution {
   private static final long ASK_AGAIN = Duration.ofMillis(100).toNanos();
@@ -58,7 +58,10 @@ public final class GroupedExecution implements Execution {
     return queued.decisionForCaller();
   }
 
-  /** Waits even if interrupted, and restores the interrupt flag. */
+  /**
+   * Waits until the command completes or times out. Keeps waiting if interrupted, and restores the
+   * interrupt flag.
+   */
   private void await(QueuedCommand<?> queued) {
     boolean interrupted = false;
     while (!queued.isAnswered()) {
@@ -103,7 +106,7 @@ public final class GroupedExecution implements Execution {
     return result;
   }
 
-  /** Reads what a command has written, as patiently as the command ran. */
+  /** Reads the result of a committed command, with a new timeout as long as the command's. */
   private <R> R readResult(Function<StoreQueries, R> query) {
     R result = retry.run(() -> query.apply(context.store().queries()));
     memory.addResult(result);

@@ -15,14 +15,17 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Runs one call in the application's transaction. Used by one thread.
+ * Runs one call in the application's transaction. Not thread-safe.
  *
- * <p>That transaction may read from a snapshot that was taken long before the call. A command is
- * decided on the snapshot first, because the commit checks everything that an accepted decision
- * depends on. If a guard fails, or if the decision has no changes to guard it, the command is
- * decided again on rows from {@link LockingReads}, where the store has them. Rows named by id are
- * locked first. Unique keys are locked last, and only if still necessary: two transactions that
- * lock the gap of a missing key and then insert into it would deadlock.
+ * <p>The transaction may read from a snapshot that was taken long before the call. A command is
+ * first decided on that snapshot, which is safe because the commit checks everything that an
+ * accepted decision depends on. If a guard fails, or if the decision has no changes and therefore
+ * no guards, the command is decided again on rows from {@link LockingReads}, if the store supports
+ * them.
+ *
+ * <p>Rows that are requested by id are locked first. Unique keys are locked last, and only if
+ * necessary, because two transactions would deadlock if both took the gap lock for a missing key
+ * and then inserted into that gap.
  */
 public final class JoinedExecution extends DirectExecution {
   private final TransactionSnapshot snapshot;
@@ -47,7 +50,10 @@ public final class JoinedExecution extends DirectExecution {
     return call(deadline, () -> super.read(query, deadline));
   }
 
-  /** Limits the call's lock waits, and aborts the transaction if the call loses it. */
+  /**
+   * Runs the work with lock waits limited by the deadline. Aborts the application's transaction if
+   * the work throws {@link HostTransactionLostException}.
+   */
   private <R> R call(Deadline deadline, Supplier<R> work) {
     try {
       return context.store().waitingAtMost(deadline.left(), work);
@@ -89,9 +95,9 @@ public final class JoinedExecution extends DirectExecution {
   }
 
   /**
-   * Returns whether a decision without changes also holds for the latest rows. If none of the known
-   * rows has changed, no earlier attempt of the command has committed since the snapshot, so its
-   * missing keys need no lock.
+   * Returns whether a decision without changes is also valid for the latest rows. Missing unique
+   * keys are locked only if the snapshot may be stale: an earlier attempt of the same command,
+   * committed after the snapshot, would also have changed one of the existing rows.
    */
   private boolean confirm(Decision<?> decision, RefreshedRows rows) {
     if (decision instanceof Decision.NeedsRows && !readsLatest) {
@@ -108,7 +114,10 @@ public final class JoinedExecution extends DirectExecution {
     return true;
   }
 
-  /** Commits a decision, or returns false if its rows were stale and have been refreshed. */
+  /**
+   * Commits a decision and returns true. If a guard fails because of stale rows, refreshes those
+   * rows and returns false.
+   */
   private boolean commit(Decision<?> decision, RefreshedRows rows) {
     Changes changes = decision.changes();
     if (snapshot.hasStaleOrder() && writesAnything(changes)) {
@@ -117,7 +126,7 @@ public final class JoinedExecution extends DirectExecution {
     }
     try {
       context.commit(changes);
-      readsLatest |= !writesAnything(changes); // a guard does not bring its row into the snapshot
+      readsLatest |= !writesAnything(changes); // a guarded row stays stale in the snapshot
       return true;
     } catch (StoreGuardException changed) {
       if (rows.refreshUpdated(changes) || rows.refreshUniqueKeys()) {
@@ -127,7 +136,9 @@ public final class JoinedExecution extends DirectExecution {
     }
   }
 
-  /** Returns false for changes that only guard rows. */
+  /**
+   * Returns whether the changes insert, delete or modify a row, as opposed to only guarding rows.
+   */
   private static boolean writesAnything(Changes changes) {
     return !changes.inserted().isEmpty()
         || !changes.deleted().isEmpty()

@@ -8,12 +8,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Tracks running calls, rejects new ones after {@link #close}, and waits for the running ones.
- * Thread-safe.
+ * Counts the running calls, so that closing the engine can reject new calls and wait for the
+ * running ones. Thread-safe.
  *
- * <p>A call increments its counter before it checks the flag, and a closer sets the flag before it
- * adds up the counters, so each sees the other. The sum may include calls that have just ended, but
- * never misses a running one.
+ * <p>A call increments its counter and then reads the {@code closed} flag. The closing thread sets
+ * the flag and then sums the counters. So either the call is rejected, or the sum includes it. The
+ * sum may also include calls that have just ended.
  */
 public final class Lifecycle {
   private static final int STRIPES = 64;
@@ -24,9 +24,9 @@ public final class Lifecycle {
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /**
-   * Makes a call.
+   * Runs a call, and counts it as running until it returns.
    *
-   * @throws IllegalStateException if it is closed
+   * @throws IllegalStateException if the engine is closed
    */
   public <R> R during(Supplier<R> call) {
     begin();
@@ -37,7 +37,7 @@ public final class Lifecycle {
     }
   }
 
-  /** Makes an async call, which is running until its stage completes. */
+  /** Starts an async call, and counts it as running until its stage completes. */
   public <R> CompletionStage<R> until(Supplier<CompletionStage<R>> call) {
     begin();
     try {
@@ -65,15 +65,17 @@ public final class Lifecycle {
   }
 
   /**
-   * Rejects new calls.
+   * Rejects all further calls.
    *
-   * @return false if it was already closed
+   * @return false if this method was called before
    */
   public boolean close() {
     return closed.compareAndSet(false, true);
   }
 
-  /** Waits for running calls, at most for the given time, even if interrupted. */
+  /**
+   * Waits until all running calls have ended or the timeout elapses. Keeps waiting if interrupted.
+   */
   public void await(Duration patience) {
     Deadline deadline = Deadline.after(patience);
     boolean interrupted = false;

@@ -17,7 +17,7 @@ public final class Listeners implements EngineListener {
     this.listeners = List.copyOf(listeners);
   }
 
-  /** Whether a listener or a Flight Recorder recording wants to know how commands end. */
+  /** Returns whether a listener is registered or Flight Recorder is recording command events. */
   public boolean areWatching() {
     return !listeners.isEmpty() || new CommandEvent().isEnabled();
   }

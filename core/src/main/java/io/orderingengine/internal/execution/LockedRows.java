@@ -15,9 +15,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows that other transactions have locked, and the commands that wait for them. Groups continue
- * without these commands. They run again when the store reports that the row is free, or fail when
- * they time out. Thread-safe; only lanes take the lock.
+ * Tracks the rows that other transactions have locked, and the commands that are deferred because
+ * they need those rows. Groups continue without the deferred commands. A deferred command runs
+ * again when the store reports that its rows are unlocked, or fails when it times out. Thread-safe;
+ * only commit threads take the lock.
  */
 final class LockedRows {
   private static final Duration PAUSE = Duration.ofMillis(50);
@@ -37,12 +38,15 @@ final class LockedRows {
     this.store = store;
   }
 
-  /** The known locked rows; a new object after each change. */
+  /**
+   * Returns the rows that are known to be locked. The instance changes only when the set of rows
+   * does, so callers can compare by identity.
+   */
   RowKeys rows() {
     return held;
   }
 
-  /** Whether a command needs one of the locked rows. */
+  /** Returns whether the command needs one of the locked rows. */
   boolean areWantedBy(QueuedCommand<?> command) {
     return held != NONE && overlap(held, command.keys());
   }
@@ -60,7 +64,10 @@ final class LockedRows {
     return false;
   }
 
-  /** Asks the store which of these rows are locked, after a commit has timed out. */
+  /**
+   * Queries which of the given rows are locked, and adds them to the tracked rows. Called after a
+   * commit has timed out.
+   */
   void findAmong(RowKeys keys, StoreTimeoutException met) {
     asking.lock();
     try {
@@ -76,24 +83,26 @@ final class LockedRows {
     }
   }
 
-  /** Sets aside a command that needs a locked row. */
+  /** Defers a command that needs a locked row. */
   void delay(QueuedCommand<?> command) {
     delay(command, reason);
   }
 
-  /** Sets aside a command that could not be committed for this reason. */
+  /**
+   * Defers a command. If the command times out, {@code reason} becomes the cause of its exception.
+   */
   void delay(QueuedCommand<?> command, @Nullable StoreTimeoutException reason) {
     command.delay(reason);
     size.incrementAndGet();
     waiting.add(command);
   }
 
-  /** The waiting commands. */
+  /** Returns a copy of the deferred commands. */
   List<QueuedCommand<?>> waiting() {
     return List.copyOf(waiting);
   }
 
-  /** Removes a waiting command, and returns whether it was waiting. */
+  /** Removes a deferred command, and returns whether it was found. */
   boolean withdraw(QueuedCommand<?> command) {
     boolean waited = waiting.remove(command);
     if (waited) {
@@ -102,7 +111,7 @@ final class LockedRows {
     return waited;
   }
 
-  /** The number of waiting commands. */
+  /** Returns the number of deferred commands. */
   int size() {
     return size.get();
   }
@@ -112,7 +121,8 @@ final class LockedRows {
   }
 
   /**
-   * Asks the store again if it is time to, and returns the commands that can continue or are late.
+   * Checks the locked rows again if the polling interval has elapsed. Removes and returns the
+   * deferred commands that can run again or have timed out.
    */
   List<QueuedCommand<?>> release() {
     boolean due = !isEmpty() && System.nanoTime() - lastAsked > PAUSE.toNanos();

@@ -15,8 +15,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command that waits for its group, or runs in it. The group's thread may decide it several
- * times, but completes it once; that publishes the result to the caller.
+ * A command that is waiting for a group commit or is part of one. A commit thread may decide the
+ * command several times, but completes it only once. Completion safely publishes the result to the
+ * caller.
  */
 final class QueuedCommand<T> {
   private static final ExponentialBackoff BACKOFF =
@@ -30,7 +31,10 @@ final class QueuedCommand<T> {
   private @Nullable Decision<T> decision;
   private @Nullable Throwable failure;
 
-  /** Whether its own decision has failed, not its group. */
+  /**
+   * Whether {@code failure} was thrown by this command's decision, as opposed to being shared by
+   * the whole group.
+   */
   private boolean isItsOwn;
 
   private @Nullable StoreTimeoutException delay;
@@ -41,7 +45,7 @@ final class QueuedCommand<T> {
   /**
    * Creates a queued command.
    *
-   * @param told called when the result is there; it must be fast and must not throw
+   * @param told called on completion; must be fast and must not throw
    */
   QueuedCommand(Command<T> command, Deadline deadline, Consumer<QueuedCommand<T>> told) {
     this.command = command;
@@ -60,16 +64,17 @@ final class QueuedCommand<T> {
   }
 
   /**
-   * The number of rows that it reads and may write, or more than fit into a group if it must run
-   * alone.
+   * Returns the number of rows that the command reads and may write. Returns {@code
+   * Integer.MAX_VALUE} if the command must run alone, so that it fits into no group.
    */
   int rows() {
     return triesAlone == 0 ? rows : Integer.MAX_VALUE;
   }
 
   /**
-   * Decides the command. An exception fails this command and no other, except when the store cannot
-   * reserve ids: that is up to the group, like any other failure of the store.
+   * Decides the command. An exception from the decision fails only this command. A {@link
+   * StoreException}, which means that ids could not be reserved, is rethrown for the group to
+   * handle like any other store failure.
    *
    * @return the changes to write
    */
@@ -88,24 +93,27 @@ final class QueuedCommand<T> {
     }
   }
 
-  /** Whether it must not be decided on remembered rows. */
+  /** Returns whether the command must bypass the row cache. */
   boolean needsFreshRows() {
     return command.needsFreshRows();
   }
 
-  /** Whether it needs other rows, and so has to run again as another command. */
+  /** Returns whether the decision asks for another lookup, after which a follow-up command runs. */
   boolean needsMore() {
     return decision instanceof Decision.NeedsRows;
   }
 
-  /** Remembers why it could not be committed yet. */
+  /**
+   * Records why the command was deferred. The reason becomes the cause if the command times out.
+   */
   void delay(@Nullable StoreTimeoutException reason) {
     delay = reason;
   }
 
   /**
-   * Makes it run alone from now on, after growing pauses, so that it delays few others. They are
-   * random, so that two commands that have timed out together do not meet again.
+   * Excludes the command from groups, so that it delays few other commands, and schedules its next
+   * attempt with exponential backoff. The delay has jitter, so that two commands that timed out
+   * together do not collide again.
    */
   void tryAlone() {
     long pause = BACKOFF.delay(++triesAlone).toNanos();
@@ -116,18 +124,18 @@ final class QueuedCommand<T> {
     return System.nanoTime() - nextTry >= 0;
   }
 
-  /** The exception if it times out before it runs. */
+  /** Returns the exception to throw if the command times out before it runs. */
   StoreTimeoutException late() {
     return deadline.exception(delay);
   }
 
-  /** Completes it with its decision, which is committed. */
+  /** Completes the command and notifies the caller. Any changes must already be committed. */
   void answer() {
     answered = true;
     told.accept(this);
   }
 
-  /** Completes it with a failure, unless it is already complete. */
+  /** Completes the command with a failure, unless it is already complete. */
   void fail(Throwable cause) {
     if (!answered) {
       decision = null;
@@ -141,7 +149,10 @@ final class QueuedCommand<T> {
     return answered;
   }
 
-  /** Returns the committed decision, or throws the failure with this thread in its stack trace. */
+  /**
+   * Returns the committed decision, or throws the failure with the calling thread's frames added to
+   * its stack trace.
+   */
   Decision<T> decisionForCaller() {
     if (decision == null && failure instanceof RuntimeException thrown) {
       throw isItsOwn ? CallerTraces.ofOwn(thrown) : CallerTraces.ofShared(thrown);

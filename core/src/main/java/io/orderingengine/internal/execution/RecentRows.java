@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last rows of one table that were added: at least 10,000, and at most twice as many. When the
- * newer half is full, the older one is forgotten. Thread-safe.
+ * A bounded map of the most recently added rows of one table. Keeps two generations of up to 10,000
+ * rows each, and discards the older generation when the newer one is full. Thread-safe.
  */
 final class RecentRows {
   static final int HALF = 10_000;
@@ -15,7 +15,10 @@ final class RecentRows {
   private volatile Map<Long, Row> newer = new ConcurrentHashMap<>();
   private volatile Map<Long, Row> older = new ConcurrentHashMap<>();
 
-  /** Returns null if the row is not known, and rarely while another one is added. */
+  /**
+   * Returns the row, or null if it is absent. In rare cases, also returns null while another thread
+   * is adding a row.
+   */
   @Nullable Row get(long id) {
     Row row = newer.get(id);
     return row == null ? older.get(id) : row;

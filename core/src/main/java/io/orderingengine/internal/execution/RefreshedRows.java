@@ -17,12 +17,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command's rows from a snapshot, which locking reads replace step by step. Each refresh returns
- * whether a row has changed, and skips rows that are locked already. Used by one thread.
+ * A command's rows, first read from a transaction's snapshot and then replaced by locking reads as
+ * needed. Each refresh method skips rows that are already locked, and returns whether any row has
+ * changed. Not thread-safe.
  *
- * <p>Commands only refer to users, settings and the coupon of an issued coupon, so these are locked
- * only if the snapshot is known to be wrong about them. Locking them after a product option would
- * reverse the order of other transactions.
+ * <p>Commands only read users, settings and the parent coupon of an issued coupon. These rows are
+ * locked only if the snapshot is known to be wrong about them, because locking them after a product
+ * option would reverse the lock order of other transactions.
  */
 final class RefreshedRows implements Rows {
   private static final Set<Table<?>> ONLY_READ = Set.of(Table.USERS, Table.SETTINGS);
@@ -31,7 +32,7 @@ final class RefreshedRows implements Rows {
   private final RowKeys keys;
   private final Rows first;
 
-  /** The later read of a row, by its {@link Id} or {@link UniqueKey}. */
+  /** The results that replace the snapshot's rows, keyed by {@link Id} or {@link UniqueKey}. */
   private final Map<Object, Rows> later = new HashMap<>(0);
 
   private record Id(Table<?> table, long id) {}
@@ -61,7 +62,10 @@ final class RefreshedRows implements Rows {
     return !later.isEmpty();
   }
 
-  /** Refreshes the rows that are named by id, and those that the snapshot has for a unique key. */
+  /**
+   * Refreshes the rows that are requested by id, and the rows that are requested by unique key and
+   * exist in the snapshot.
+   */
   boolean refreshKnown() {
     RowKeys.Builder wanted = RowKeys.builder();
     keys.uniqueKeys().stream().filter(key -> find(key) != null).forEach(key -> add(key, wanted));
@@ -75,14 +79,16 @@ final class RefreshedRows implements Rows {
     return refresh(wanted.build());
   }
 
-  /** Refreshes all rows that are named by a unique key. A missing one locks a gap. */
+  /**
+   * Refreshes all rows that are requested by unique key. Reading a missing key takes a gap lock.
+   */
   boolean refreshUniqueKeys() {
     RowKeys.Builder wanted = RowKeys.builder();
     keys.uniqueKeys().forEach(key -> add(key, wanted));
     return refresh(wanted.build());
   }
 
-  /** Refreshes the rows that the changes update. They exist, so no gap is locked. */
+  /** Refreshes the rows that {@code changes} updates. These rows exist, so no gap lock is taken. */
   boolean refreshUpdated(Changes changes) {
     RowKeys.Builder wanted = RowKeys.builder();
     changes.updated().forEach(table -> addUpdated(table, changes, wanted));
@@ -146,7 +152,11 @@ final class RefreshedRows implements Rows {
     return hasChanged;
   }
 
-  /** Reads the coupon of an issued coupon that has changed. It locks one that must be stale too. */
+  /**
+   * Reads the parent coupon of an issued coupon that has changed. Uses a locking read only if the
+   * snapshot's coupon is evidently stale: it is missing, or it ends before the issued coupon
+   * expires.
+   */
   private void readCoupon(IssuedCouponRow issued, LockingReads reads) {
     RowKeys key = RowKeys.builder().row(Table.COUPONS, issued.couponId()).build();
     later.computeIfAbsent(

@@ -10,23 +10,27 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps the application's executor so that no task is lost. The executor may block, or run a task
- * on the submitting thread, so the engine submits tasks on its own threads. Tasks that the executor
- * rejects, or does not start in time, run on other threads of the engine. Thread-safe.
+ * Wraps the application's executor so that no task is lost. Tasks are submitted from the engine's
+ * own threads, because the executor may block or may run a task on the submitting thread. If the
+ * executor rejects a task or does not start it in time, a fallback thread runs the task.
+ * Thread-safe.
  */
 public final class ReliableExecutor implements Executor {
   private static final int THREADS = 8;
 
-  /** How often to remove tasks that have started. */
+  /** How often started tasks are removed from the queue of tracked tasks. */
   private static final long CLEAN_UP = Duration.ofSeconds(1).toNanos();
 
   private final Queue<Task> fresh = new ConcurrentLinkedQueue<>();
   private final Queue<Task> refused = new ConcurrentLinkedQueue<>();
 
-  /** All tasks that have not started, and some that have, ordered by deadline. */
+  /**
+   * The tasks in deadline order. Contains every task that has not started; started tasks are
+   * removed lazily.
+   */
   private final Queue<Task> given = new ConcurrentLinkedQueue<>();
 
-  /** Whether a thread watches the deadlines. */
+  /** Whether a fallback thread is monitoring the tasks' deadlines. */
   private final AtomicBoolean watched = new AtomicBoolean();
 
   private final Workers givers = new Workers("ordering-engine-async", THREADS, this::give);
@@ -57,7 +61,9 @@ public final class ReliableExecutor implements Executor {
     }
   }
 
-  /** Ends the engine's threads once they have nothing to do. Later tasks still run. */
+  /**
+   * Ends the engine's threads as soon as they are idle. Tasks that are submitted later still run.
+   */
   public void close() {
     givers.close();
     rescuers.close();
@@ -79,7 +85,7 @@ public final class ReliableExecutor implements Executor {
     return 0;
   }
 
-  /** Makes one thread watch the deadlines. */
+  /** Ensures that one fallback thread monitors the tasks' deadlines. */
   private void watch() {
     if (!given.isEmpty() && watched.compareAndSet(false, true)) {
       rescuers.wake();
@@ -101,7 +107,7 @@ public final class ReliableExecutor implements Executor {
     return 0;
   }
 
-  /** The oldest task that has not started. */
+  /** Returns the oldest task that has not started, or null if there is none. */
   private @Nullable Task oldest() {
     Task oldest = given.peek();
     while (oldest != null && oldest.hasBegun()) {

@@ -16,13 +16,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Retries transactions and reads until a deadline, with exponential backoff and full jitter: after
- * conflicts up to a number of attempts, and as often as it takes while the store is away.
- * Thread-safe.
+ * Retries transactions and reads until a deadline, with exponential backoff and full jitter. The
+ * number of attempts is limited for conflicts, but not while the store is unavailable. Thread-safe.
  *
- * <p>The work does not see the caller's interrupts, because databases and pools would abort the
- * call or lose the interrupt. Work that fails when an interrupt arrives runs again, and the flag is
- * set on return.
+ * <p>The thread's interrupt flag is cleared before each attempt and restored on return, because
+ * databases and pools would abort the call or swallow the interrupt. An attempt that fails while
+ * the thread is interrupted is retried.
  */
 public final class Retry {
   private static final int ATTEMPTS = 100;
@@ -42,16 +41,17 @@ public final class Retry {
   }
 
   /**
-   * For work in a caller's transaction. It is not retried after an interrupt, which may have ended
-   * the transaction, or after a lock timeout, because the store has already waited until the
-   * deadline.
+   * Returns a policy for work in the application's transaction. This policy does not retry after an
+   * interrupt, which may have ended the transaction. Nor does it retry after a lock timeout,
+   * because the store has already waited until the deadline.
    */
   public static Retry inTransactions(Duration timeout) {
     return new Retry(timeout, true);
   }
 
   /**
-   * Runs the work until it succeeds. The last failure carries the earlier conflicts as suppressed.
+   * Runs the work, and retries transient failures. If the last attempt fails, the earlier conflicts
+   * are added to its exception as suppressed exceptions.
    */
   public <R extends @Nullable Object> R run(Supplier<R> work) {
     return run(Deadline.after(timeout), work);
@@ -61,7 +61,10 @@ public final class Retry {
     return run(deadline, Retry::isPassing, !inTransactions, work);
   }
 
-  /** Runs a command. Outside callers' transactions, it also retries after lock timeouts. */
+  /**
+   * Runs a command with retries. Lock timeouts are also retried, except in the application's
+   * transaction.
+   */
   <R> R runCommand(Deadline deadline, Supplier<R> command) {
     return run(
         deadline,
@@ -72,7 +75,8 @@ public final class Retry {
   }
 
   /**
-   * Runs a commit that is not decided again, so a failed guard is not retried: it would fail again.
+   * Commits fixed changes with retries. A failed guard is not retried, because the same changes
+   * would fail again.
    */
   public void commit(Runnable commit) {
     run(
@@ -90,7 +94,7 @@ public final class Retry {
         || failure instanceof StoreUnavailableException;
   }
 
-  /** Runs the work until the deadline, and retries the failures that {@code conflict} accepts. */
+  /** Runs the work, and until the deadline retries the failures that match {@code isRetryable}. */
   static <R extends @Nullable Object> R run(
       Deadline deadline, Predicate<StoreException> conflict, Supplier<R> work) {
     return run(deadline, conflict, true, work);
@@ -133,7 +137,10 @@ public final class Retry {
     }
   }
 
-  /** Returns how long it should take. In tests with faulty stores, it takes no time. */
+  /**
+   * Sleeps for a random backoff, and returns the intended duration in nanoseconds. The actual sleep
+   * is skipped in tests with injected store faults.
+   */
   private static long pause(int attempt) {
     long most = BACKOFF.delay(attempt).toNanos();
     long nanos = ThreadLocalRandom.current().nextLong(most);

@@ -20,25 +20,29 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows that this process has read or written before, on which a command can be accepted without
- * another read. Thread-safe.
+ * A cache of rows that this process has read or written, so that a command can be accepted without
+ * reading from the store. Thread-safe.
  *
- * <p>They may be outdated. But a commit checks everything that an accepted decision stands on: a
- * price that another process has changed fails its guard. So does a balance that is too low, which
- * therefore need not be known, and an idempotency key that was used. The command is then decided
- * again on fresh rows, as is one that was rejected.
+ * <p>Cached rows may be stale. That is safe because a commit checks everything that an accepted
+ * decision depends on. For example, the commit fails if another process has changed a price, if the
+ * balance is too low, or if the idempotency key was already used. Balances and keys therefore need
+ * no caching. If the commit fails or the command is rejected, the command is decided again on fresh
+ * rows.
  */
 final class RowCache {
   private static final List<Table<? extends Row>> KEPT =
       List.of(Table.USERS, Table.COUPONS, Table.ISSUED_COUPONS, Table.PRODUCT_OPTIONS);
 
-  /** A balance that covers every payment, and to which money can be added without overflow. */
+  /**
+   * The balance that is assumed for every user: large enough for any payment, and small enough that
+   * credits cannot overflow.
+   */
   private static final long ENOUGH = Long.MAX_VALUE / 4;
 
   private final Map<Table<?>, RecentRows> tables =
       KEPT.stream().collect(Collectors.toMap(Function.identity(), table -> new RecentRows()));
 
-  /** The rows for these keys, or null if one is not known. */
+  /** Returns the cached rows for {@code keys}, or null if any row is missing. */
   @Nullable Rows find(RowKeys keys) {
     var found = new FoundRows(keys);
     return keys.tables().stream().anyMatch(tables::containsKey)
@@ -79,8 +83,8 @@ final class RowCache {
   }
 
   /**
-   * Remembers the rows of a query's result. Customers look at what they buy, and at their coupons,
-   * before they order.
+   * Caches the rows in a query's result, because customers usually view products and coupons before
+   * they order.
    */
   void addResult(@Nullable Object result) {
     if (result instanceof Optional<?> found) {
@@ -96,7 +100,7 @@ final class RowCache {
     }
   }
 
-  /** Remembers rows that a command has read. */
+  /** Caches the rows that a command has read. */
   void add(RowKeys keys, Rows read) {
     for (Table<? extends Row> table : keys.tables()) {
       if (tables.containsKey(table)) {
@@ -111,7 +115,7 @@ final class RowCache {
     }
   }
 
-  /** Remembers rows that were written. */
+  /** Caches the rows that a commit has inserted or updated. */
   void add(Changes committed) {
     for (Table<? extends Row> table : KEPT) {
       committed.inserts(table).forEach(row -> keep(table, row));
@@ -127,14 +131,14 @@ final class RowCache {
   }
 
   /**
-   * Forgets all rows, because the store is in trouble. The next commands read first: a read that
-   * fails is certain to have changed nothing, while the result of a commit may remain unknown.
+   * Evicts all rows after a store failure, so that the next commands begin with a read. A failed
+   * read has certainly changed nothing, whereas the outcome of a failed commit may remain unknown.
    */
   void clear() {
     tables.values().forEach(RecentRows::clear);
   }
 
-  /** Forgets rows that are outdated. */
+  /** Evicts the given rows. */
   void remove(RowKeys keys) {
     for (Table<?> table : keys.tables()) {
       RecentRows rows = tables.get(table);

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshot of the application's transaction, and what one call has found to be stale in it.
- * Used by one thread.
+ * Reads from the snapshot of the application's transaction, and tracks whether the current call has
+ * found that snapshot to be stale. Not thread-safe.
  */
 final class TransactionSnapshot {
   private static final Set<Table<?>> PARTS_OF_ORDERS =
@@ -37,7 +37,10 @@ final class TransactionSnapshot {
     return joined.read(keys);
   }
 
-  /** Returns the store's locking reads. It asks only once, because that may take a round trip. */
+  /**
+   * Returns the store's locking reads, or null if it has none. The result is cached, because
+   * obtaining it may take a round trip.
+   */
   @Nullable LockingReads lockingReads() {
     if (!hasAsked) {
       lockingReads = joined.lockingReads();
@@ -56,15 +59,18 @@ final class TransactionSnapshot {
     return isStale;
   }
 
-  /** Returns whether a row has changed, or the transaction's own writes could hide that. */
+  /**
+   * Returns whether a stale row was found, or whether the transaction's own writes could be hiding
+   * that the snapshot is stale.
+   */
   boolean mayBeStale() {
     return isStale || (lockingReads != null && lockingReads.mayHaveWritten());
   }
 
   /**
    * Returns whether an order has changed since the snapshot was taken. The transaction must not
-   * write to it: its next command would see the order's latest version with the payments and
-   * refunds of the snapshot, and no guard would fail.
+   * write to such an order, because its next command would see the latest order row together with
+   * stale payments and refunds, and no guard would fail.
    */
   boolean hasStaleOrder() {
     return hasStaleOrder;

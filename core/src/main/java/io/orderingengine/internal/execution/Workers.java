@@ -12,15 +12,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small pool of daemon threads, which start when there is work and end when there has been none
- * for a while, or at once after {@link #close}. Thread-safe.
+ * A small pool of daemon threads that all run the same work function. Threads start on demand, and
+ * end after an idle timeout, or as soon as they are idle after {@link #close}. Thread-safe.
  *
- * <p>Waking a worker takes no lock. On Java 21 to 23 a lock could cause a deadlock: a virtual
- * thread that is next in line for it cannot run while all carriers are pinned by callers that wait
- * for the worker.
+ * <p>Waking a worker takes no lock, because a lock could deadlock on Java 21 to 23: a virtual
+ * thread that is next in line for the lock cannot run while all carrier threads are pinned by
+ * callers that wait for the worker.
  */
 final class Workers {
-  /** Returned by the work if there is nothing to do. */
+  /** The value that the work function returns when there is nothing to do. */
   static final long NOTHING_TO_DO = Long.MAX_VALUE;
 
   private static final long AFTER_FAILURE = Duration.ofMillis(100).toNanos();
@@ -30,11 +30,11 @@ final class Workers {
   private static final long CLOSE_TIMEOUT = Duration.ofMillis(250).toNanos();
 
   private enum State {
-    /** It has no thread. */
+    /** The worker has no thread. */
     ABSENT,
-    /** It works again when it is woken. */
+    /** The worker is parked until it is woken or its idle timeout elapses. */
     RESTING,
-    /** It works again soon, even if nobody wakes it. */
+    /** The worker is parked briefly, and will run again even if it is not woken. */
     PAUSING,
     WORKING
   }
@@ -53,7 +53,7 @@ final class Workers {
 
   private volatile boolean closed;
 
-  /** The application's class loader, because its code may run on these threads. */
+  /** The application's context class loader, because application code may run on these threads. */
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   /** Creates a pool in which all workers may work at the same time. */
@@ -65,9 +65,9 @@ final class Workers {
    * Creates a pool.
    *
    * @param most the maximum number of threads
-   * @param limit how many may work at the same time, from 1; it can change at any time
-   * @param work does a piece of work, and returns after how many nanoseconds to run it again if no
-   *     worker is woken before
+   * @param limit how many threads may work at the same time; at least 1, and may change at any time
+   * @param work performs one unit of work, and returns the delay in nanoseconds until it should run
+   *     again
    */
   Workers(String name, int most, IntSupplier limit, LongSupplier work) {
     this.name = name;
@@ -78,15 +78,15 @@ final class Workers {
     workers = IntStream.range(0, most).mapToObj(Worker::new).toArray(Worker[]::new);
   }
 
-  /** Whether the calling thread belongs to this pool. */
+  /** Returns whether the calling thread belongs to this pool. */
   boolean isCalling() {
     return Thread.currentThread() instanceof WorkerThread thread && thread.workers == this;
   }
 
   /**
-   * Wakes a worker, if one is free.
+   * Wakes or starts a worker, unless all workers are busy.
    *
-   * @return false if there is none, and no thread can be started
+   * @return false if no worker has a thread and no thread can be started
    */
   boolean wake() {
     calls.incrementAndGet();
@@ -96,13 +96,13 @@ final class Workers {
       if (workers[i].wake()) {
         return true;
       }
-      // if it has just come to rest, it looks again
+      // A worker that has just become idle rechecks for work, so it counts too.
       isThere |= workers[i].state.get() != State.ABSENT;
     }
     return isThere;
   }
 
-  /** Whether another worker may work. */
+  /** Returns whether any worker within the current limit is not working. */
   boolean isOneFree() {
     int most = limit.getAsInt();
     for (int i = 0; i < most; i++) {
@@ -113,7 +113,7 @@ final class Workers {
     return false;
   }
 
-  /** Whether a worker that is free will soon look for work by itself. */
+  /** Returns whether an idle worker will soon poll for work without being woken. */
   boolean oneLooksSoon() {
     for (Worker worker : workers) {
       if (worker.state.get() == State.PAUSING) {
@@ -124,8 +124,8 @@ final class Workers {
   }
 
   /**
-   * Ends each thread as soon as it has nothing to do, and waits briefly for that. No work is lost:
-   * {@link #wake} still starts a thread for it.
+   * Ends each thread as soon as it is idle, and waits briefly for the threads to end. Later work is
+   * not lost, because {@link #wake} still starts a thread.
    */
   void close() {
     closed = true;
@@ -169,7 +169,7 @@ final class Workers {
       return resume() || (state.compareAndSet(State.ABSENT, State.WORKING) && start());
     }
 
-    /** Wakes the worker if it has a thread that is waiting. */
+    /** Unparks the worker's thread, and returns whether it was parked. */
     boolean resume() {
       if (state.compareAndSet(State.RESTING, State.WORKING)
           || state.compareAndSet(State.PAUSING, State.WORKING)) {
@@ -202,7 +202,10 @@ final class Workers {
       }
     }
 
-    /** Runs the work, and logs and survives any failure, even a lack of memory. */
+    /**
+     * Runs the work function once, and returns the delay until the next run. Catches and logs every
+     * failure, including {@link OutOfMemoryError}.
+     */
     private long work() {
       try {
         return work.getAsLong();
@@ -213,10 +216,11 @@ final class Workers {
     }
 
     /**
-     * Rests until there is work. A call made before the worker rested has not woken it, so {@code
-     * calls} is checked first. A worker above the limit lets another one check.
+     * Parks the worker until there is work. Checks the wake-up count first, because a wake-up that
+     * arrived while the worker was busy would otherwise be lost. A worker above the limit wakes
+     * another worker instead.
      *
-     * @return false if the worker has ended instead
+     * @return false if the worker's thread must end
      */
     private boolean rest(long seen, long pause) {
       boolean isAbove = index >= limit.getAsInt();

@@ -10,8 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a group, in which each command sees the changes of those before it. New rows are
- * found by their unique keys only, because nobody knows their ids yet. Used by one thread.
+ * The rows of a group commit, overlaid with the uncommitted changes of the commands decided so far.
+ * Inserted rows are visible only by unique key, because no other command can have their ids yet.
+ * Not thread-safe.
  */
 final class WorkingRows implements Rows {
   private final Rows read;
@@ -22,7 +23,7 @@ final class WorkingRows implements Rows {
     this.read = read;
   }
 
-  /** All applied changes, merged. */
+  /** Returns all applied changes, merged. */
   Changes changes() {
     return sum.build();
   }
@@ -55,6 +56,6 @@ final class WorkingRows implements Rows {
     if (updated == null) {
       return row;
     }
-    return key.equals(key.table().keyOf(updated)) ? updated : null; // null if it was erased
+    return key.equals(key.table().keyOf(updated)) ? updated : null; // null if the key was erased
   }
 }

@@ -1,4 +1,4 @@
-/** Running commands: read, decide, commit, and bounded retries. */
+/** Runs commands: reads their rows, decides, commits, and retries within limits. */
 @NullMarked
 package io.orderingengine.internal.execution;
 

@@ -12,10 +12,10 @@ import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
 
 /**
- * The maintenance work of an application's own {@code OrderingEngine}, such as a decorator, that
- * does not override {@code maintenance()}.
+ * The maintenance operations for a custom {@code OrderingEngine}, such as a decorator, that does
+ * not override {@code maintenance()}. Uses only the engine's public methods.
  */
-@SuppressWarnings("deprecation") // such an engine has only the deprecated calls
+@SuppressWarnings("deprecation") // a custom engine offers only the deprecated maintenance methods
 public record LegacyMaintenanceWork(
     Supplier<Orders> orders,
     Supplier<Payments> payments,
@@ -23,7 +23,10 @@ public record LegacyMaintenanceWork(
     Supplier<Catalog> catalog,
     ToIntBiFunction<Duration, Integer> forgetKeys)
     implements MaintenanceWork {
-  /** Small, because a stop takes effect only between batches. */
+  /**
+   * The number of refunds per batch. Small, because a stop request takes effect only between
+   * batches.
+   */
   private static final int FEW_REFUNDS = 5;
 
   @Override
@@ -31,7 +34,7 @@ public record LegacyMaintenanceWork(
     return run.count(orders.get().expireUnpaid(ORDERS)) == ORDERS;
   }
 
-  /** Closes nothing: {@code expireUnpaid} does not wait for open payments either. */
+  /** Does nothing, because the deprecated {@code expireUnpaid} does not wait for open payments. */
   @Override
   public boolean closePayments(PaymentCloser closer, TaskRun run) {
     return false;
@@ -57,7 +60,7 @@ public record LegacyMaintenanceWork(
     try {
       var unused = catalog.get().bestSellers(Duration.ofHours(1), 1);
     } catch (IllegalStateException off) {
-      // The interface has no other way to find out whether best sellers are on.
+      // Best sellers are disabled. The public API has no other way to detect that.
     }
     return false;
   }

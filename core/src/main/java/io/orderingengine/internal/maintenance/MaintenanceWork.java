@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * The calls that maintenance makes on an engine. Each method with a {@link TaskRun} handles one
- * batch, counts it there, and returns whether more may be waiting.
+ * The engine operations that maintenance tasks call. Each method that takes a {@link TaskRun}
+ * processes one batch, adds its size to the run's count, and returns whether more work may remain.
  */
 public interface MaintenanceWork {
   int ORDERS = 1_000;
@@ -18,7 +18,7 @@ public interface MaintenanceWork {
 
   boolean expireOrders(TaskRun run);
 
-  /** Expires only orders without open payments, even if the grace period is over. */
+  /** Expires overdue orders, but skips orders with open payments even after their grace period. */
   default boolean expireOrdersWithoutOpenPayments(TaskRun run) {
     return expireOrders(run);
   }
@@ -41,6 +41,8 @@ public interface MaintenanceWork {
   /** Starts an event relay, and returns the action that closes it. */
   Runnable startRelay(Delivery delivery);
 
-  /** Makes a call, unless the engine is closed or the calling thread has a transaction open. */
+  /**
+   * Runs a call, or throws if the engine is closed or the calling thread has a transaction open.
+   */
   <R> R outsideTransaction(Supplier<R> call);
 }

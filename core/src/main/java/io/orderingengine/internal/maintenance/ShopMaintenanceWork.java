@@ -22,10 +22,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The maintenance work of a {@code ShopEngine}.
+ * The maintenance operations of the standard engine, {@code ShopEngine}.
  *
- * @param checkUnsentRefunds runs with the expiry, the only task that every engine has
- * @param events throws if events are off
+ * @param checkUnsentRefunds runs as part of order expiry, because that is the only task that every
+ *     engine has
+ * @param events returns the engine's events, or throws if events are disabled
  */
 public record ShopMaintenanceWork(
     CommandGateway gateway,

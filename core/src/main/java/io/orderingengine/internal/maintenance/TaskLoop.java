@@ -29,7 +29,7 @@ final class TaskLoop {
           wakeUps.drainPermits();
         }
       } catch (InterruptedException | OutOfMemoryError survived) {
-        // Only stop() ends the task: a handler may have left the interrupt flag set.
+        // Keep running until stop() is called. A handler may have left the interrupt flag set.
       }
     }
   }
@@ -39,15 +39,15 @@ final class TaskLoop {
     wakeUps.release();
   }
 
-  /** Lets the task end after its current batch or refund. */
+  /** Asks the task to end after its current batch or refund. */
   void stop() {
     stopped = true;
     wake();
   }
 
   /**
-   * Waits for the thread to end, and interrupts it at the deadline. Does nothing if the task's own
-   * handler is the caller.
+   * Waits for the thread to end, and interrupts it at the deadline. Does nothing if called on the
+   * task's own thread.
    *
    * @param deadline a value of {@link System#nanoTime}
    */

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** One run of a maintenance task, with its count and its failures. Thread-safe. */
+/**
+ * One run of a maintenance task. Counts the processed items and collects the failures. Thread-safe.
+ */
 public final class TaskRun {
   public static final Logger LOGGER = System.getLogger("io.orderingengine.maintenance");
   private static final int MAX_BATCHES = 10;
@@ -17,9 +19,9 @@ public final class TaskRun {
   private final List<Throwable> failures = new ArrayList<>();
   private int count;
 
-  /** A task's work. */
+  /** The work of a maintenance task, performed one batch at a time. */
   public interface Batch {
-    /** Handles one batch, and returns whether more may be waiting. */
+    /** Processes one batch, and returns whether more work may remain. */
     boolean handle(TaskRun run);
   }
 
@@ -28,7 +30,9 @@ public final class TaskRun {
     this.isStopped = isStopped;
   }
 
-  /** Handles a limited number of batches, and returns whether more may be waiting. Never throws. */
+  /**
+   * Processes a limited number of batches, and returns whether more work may remain. Never throws.
+   */
   public boolean execute(Batch batch) {
     try {
       boolean hasMore = true;
@@ -56,7 +60,7 @@ public final class TaskRun {
     return isStopped.getAsBoolean();
   }
 
-  /** Adds to the count, and returns its argument. */
+  /** Adds {@code handled} to the number of processed items, and returns {@code handled}. */
   synchronized int count(int handled) {
     count += handled;
     return handled;
@@ -66,7 +70,7 @@ public final class TaskRun {
     return count;
   }
 
-  /** Records a failure for the report. The caller logs it. */
+  /** Records a failure for the maintenance report, without logging it. */
   synchronized void failed(Throwable failure) {
     if (failures.size() < MAX_FAILURES) {
       failures.add(failure);

@@ -1,6 +1,6 @@
 /**
- * The background tasks and their threads. The root package depends on this package, so this package
- * does not use the public maintenance types; {@code EngineMaintenance} adapts it to them.
+ * The background tasks and their threads. To avoid a package cycle, this package does not use the
+ * public maintenance types of the root package; {@code EngineMaintenance} maps between the two.
  */
 @NullMarked
 package io.orderingengine.internal.maintenance;
