@@ -21,16 +21,16 @@ import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAdapter;
 
 /**
- * Limits the size of request bodies that contain a {@link CheckoutItem}, with or without a {@code
- * Content-Length}. Spring MVC has no limit for JSON, and would parse all items before the engine
- * can count them. The application's other request bodies are not affected. Thread-safe.
+ * Limits the size of request bodies that contain a {@link CheckoutItem}, with or without a {@code Content-Length}. Spring MVC has no size limit for JSON, and would parse all items before the engine can count them. The application's other request bodies are not affected. Thread-safe.
  */
 @ControllerAdvice
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class CartSizeLimit extends RequestBodyAdviceAdapter {
   private final int maxBytes;
 
-  /** Has at most one entry for each type of request body. */
+  /**
+   * Caches, for each request body type, whether the type contains a {@link CheckoutItem}.
+   */
   private final Map<Type, Boolean> isCart = new ConcurrentReferenceHashMap<>();
 
   CartSizeLimit(DataSize max) {
@@ -41,7 +41,9 @@ class CartSizeLimit extends RequestBodyAdviceAdapter {
     maxBytes = (int) max.toBytes();
   }
 
-  /** A response with status 413. */
+  /**
+   * Thrown if a cart exceeds the size limit. Results in status 413.
+   */
   static final class TooLargeException extends ErrorResponseException {
     private static final long serialVersionUID = 1;
 

@@ -17,7 +17,9 @@ import java.util.concurrent.CompletionException;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The undelivered events, for metrics and health. Thread-safe. */
+/**
+ * Reads the number and age of undelivered events, for metrics and the health check. Thread-safe.
+ */
 final class EventBacklog {
   /** The age of an undelivered event at which delivery counts as stuck. */
   private static final Duration TOO_LONG = Duration.ofMinutes(10);
@@ -47,7 +49,9 @@ final class EventBacklog {
     }
   }
 
-  /** Returns whether the engine writes events at all. */
+  /**
+   * Returns whether the engine's events are enabled.
+   */
   boolean isKept() {
     return events != null;
   }
@@ -74,13 +78,15 @@ final class EventBacklog {
     return since == null ? Duration.ZERO : Duration.between(since, clock.instant());
   }
 
-  /** The state of delivery, with details for operators. */
+  /**
+   * The health of event delivery, with the details for the health endpoint.
+   */
   record State(boolean isStuck, Map<String, Object> details) {}
 
   /**
-   * Returns the state.
-   *
-   * @throws CompletionException if it cannot be read in time
+   * Returns the health of event delivery.
+   * 
+   * @throws CompletionException if the read fails or times out
    */
   State state() {
     return state.get(PATIENCE);

@@ -5,11 +5,15 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** An H2 file, whose transactions the engine cannot join. */
+/**
+ * Detects a file-based H2 database, on which the engine cannot join the application's transactions.
+ */
 final class H2File {
   private H2File() {}
 
-  /** Logs what does not work if the database is an H2 file. */
+  /**
+   * Logs that {@code @Transactional} methods cannot call the engine, if the database is an H2 file.
+   */
   static void mention(DataSource dataSource) {
     var database = new JdbcTemplate(dataSource);
     ConnectionCallback<String> name =

@@ -10,8 +10,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Warns at startup if the store does not join the application's transactions. It finds out with an
- * empty transaction, because an application can build its store and its data sources in any way.
+ * Logs a warning at startup if the store does not join the application's transactions. The check runs an empty transaction instead of inspecting beans, because an application can wire its store and data sources in any way.
  */
 record JoinCheck(
     ObjectProvider<OrderingStore> stores, ObjectProvider<PlatformTransactionManager> managers)
@@ -44,7 +43,7 @@ record JoinCheck(
                     return store.joined() == null;
                   }));
     } catch (RuntimeException e) {
-      // A router between tenants, for example, needs a request to begin a transaction.
+      // For example, a multi-tenant data source cannot begin a transaction outside a request.
       LOG.log(Level.DEBUG, "cannot check whether the ordering engine joins transactions", e);
       return false;
     }

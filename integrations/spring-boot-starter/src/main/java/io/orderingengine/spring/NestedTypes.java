@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.springframework.core.ResolvableType;
 
-/** Searches a type, its type arguments and, outside the JDK, its fields and supertypes. */
+/**
+ * Searches recursively for a class within a type. Follows type arguments and array elements, and also the fields and superclasses of non-JDK classes.
+ */
 final class NestedTypes {
   private final Predicate<Class<?>> wanted;
   private final Set<Type> seen = new HashSet<>();

@@ -10,8 +10,7 @@ import org.springdoc.core.customizers.ParameterCustomizer;
 import org.springframework.core.MethodParameter;
 
 /**
- * Corrects the default value of a parameter. Springdoc converts the value to the parameter's type,
- * and then publishes that object or its {@code toString()}. Thread-safe.
+ * Corrects the default values of id, money and page parameters in the OpenAPI document. Springdoc converts a default value to the parameter's Java type, and would publish that object or its {@code toString()} instead of the number or page token. Thread-safe.
  */
 final class OpenApiDefaults implements ParameterCustomizer {
   private static final Pattern FIRST_PAGE =

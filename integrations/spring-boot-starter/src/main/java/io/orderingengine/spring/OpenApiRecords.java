@@ -14,9 +14,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds to the schema of an engine's record which properties are required, nullable or derived. The
- * resolver may pass the same schema several times.
- *
+ * Marks the properties in the OpenAPI schema of an engine record as required, nullable or read-only. Must be idempotent, because Swagger's resolver may pass the same schema several times.
+ * 
  * @param is31 whether the document is OpenAPI 3.1, rather than 3.0
  */
 record OpenApiRecords(boolean is31) {
@@ -42,7 +41,9 @@ record OpenApiRecords(boolean is31) {
     return corrected;
   }
 
-  /** Also finds the component if a naming strategy has changed its case. */
+  /**
+   * Returns the record component for a JSON property. Ignores case and separators, because a Jackson naming strategy may have changed them.
+   */
   private static Optional<RecordComponent> component(Class<?> type, String property) {
     return Arrays.stream(type.getRecordComponents())
         .filter(component -> component.getName().equalsIgnoreCase(property.replaceAll("[-_.]", "")))
@@ -59,7 +60,9 @@ record OpenApiRecords(boolean is31) {
         && component.getName().equals("kept");
   }
 
-  /** Replaces the schemas that the resolver derives from the getters of JDK classes. */
+  /**
+   * Corrects the schemas of {@code java.time} types and {@code Throwable}, which Swagger's resolver derives from their getters.
+   */
   private static Schema<?> corrected(Class<?> type, Schema<?> property) {
     if (property.getProperties() != null && type.getPackageName().equals("java.time")) {
       return new StringSchema().format(type == Duration.class ? "duration" : null);
@@ -82,7 +85,9 @@ record OpenApiRecords(boolean is31) {
     return property;
   }
 
-  /** OpenAPI 3.0 has no null type, and ignores {@code nullable} next to a reference. */
+  /**
+   * Returns a schema that matches only null. Uses an enum for OpenAPI 3.0, which has no null type and ignores {@code nullable} next to a {@code $ref}.
+   */
   private Schema<?> onlyNull() {
     if (is31) {
       return new JsonSchema().types(Set.of("null"));

@@ -30,14 +30,15 @@ import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.method.HandlerMethod;
 
 /**
- * Adds the {@link Problems} to each controller method that takes or returns a type of the engine,
- * and describes a returned outcome as its value. Thread-safe.
+ * Adds the engine's error responses to the OpenAPI operation of each controller method that takes or returns an engine type. Also documents a returned {@code Outcome<T>} as {@code T}. Thread-safe.
  */
 final class OpenApiResponses implements GlobalOperationCustomizer, GlobalOpenApiCustomizer {
   private static final String PROBLEM = "OrderingProblem";
   private static final String PROBLEM_REF = "#/components/schemas/" + PROBLEM;
 
-  /** Only Spring MVC unwraps outcomes and has the starter's limit for carts. */
+  /**
+   * Whether the application uses Spring MVC. On WebFlux, the starter neither unwraps outcomes nor limits the cart size.
+   */
   private final boolean isMvc;
 
   OpenApiResponses(boolean isMvc) {
@@ -94,7 +95,9 @@ final class OpenApiResponses implements GlobalOperationCustomizer, GlobalOpenApi
         && Arrays.equals(mapping.method(), new RequestMethod[] {RequestMethod.GET});
   }
 
-  /** Keeps whatever the application has documented for the status. */
+  /**
+   * Adds a problem detail response for a status. Keeps any description and content that the application has documented for that status.
+   */
   private static ApiResponse add(ApiResponses responses, String status, String description) {
     ApiResponse response =
         responses.computeIfAbsent(status, any -> new ApiResponse().description(description));

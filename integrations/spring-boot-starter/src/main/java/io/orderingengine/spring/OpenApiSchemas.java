@@ -23,9 +23,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes the engine's types as {@link OrderingJson} writes them. Swagger's resolver has its own
- * mapper, without the mix-ins. This converter moves itself directly ahead of that resolver, so that
- * the application's converters come first however they were registered. Thread-safe.
+ * Generates OpenAPI schemas that match the JSON format of {@link OrderingJson}. This is necessary because Swagger's resolver uses its own mapper, which lacks the mix-ins. The conversion runs directly before that resolver in the chain, so that the application's converters take precedence regardless of registration order. Thread-safe.
  */
 final class OpenApiSchemas implements ModelConverter {
   private static final Map<Class<?>, String> DESCRIPTIONS =
@@ -42,7 +40,9 @@ final class OpenApiSchemas implements ModelConverter {
     return OrderingJson.scalar(type) != null;
   }
 
-  /** Returns the schema of an outcome's value, or null if the schema is not an outcome's. */
+  /**
+   * Returns the schema of {@code T} if the given schema describes an {@code Outcome<T>}, otherwise null.
+   */
   static @Nullable Schema<?> outcomeValue(@Nullable Schema<?> schema) {
     return schema != null
             && schema.getProperties() != null
@@ -51,7 +51,9 @@ final class OpenApiSchemas implements ModelConverter {
         : null;
   }
 
-  /** Returns the schema of any rejection. It is open, because a new version may add rejections. */
+  /**
+   * Returns the schema shared by all rejections. The schema allows any properties, because a later engine version may add rejections.
+   */
   static Schema<?> rejection() {
     return new ObjectSchema()
         .additionalProperties(true)
@@ -84,7 +86,9 @@ final class OpenApiSchemas implements ModelConverter {
     return TypeFactory.defaultInstance().constructType(type.getType());
   }
 
-  /** Describes a type that no other converter has described. */
+  /**
+   * The converter that is inserted directly before Swagger's resolver. Handles the engine types that the application's converters have not handled.
+   */
   private record Last(boolean is31) implements ModelConverter {
     @Override
     public @Nullable Schema<?> resolve(
@@ -110,7 +114,9 @@ final class OpenApiSchemas implements ModelConverter {
       return schema;
     }
 
-    /** Lets the resolver describe a number or a string, with the application's annotations. */
+    /**
+     * Resolves an id, amount or page request as a number or string. Delegates to Swagger's resolver, so that the application's annotations still apply.
+     */
     private static @Nullable Schema<?> scalar(
         AnnotatedType type,
         Class<?> scalar,
@@ -129,7 +135,9 @@ final class OpenApiSchemas implements ModelConverter {
       }
     }
 
-    /** Returns whether the application's {@code @Schema} names another type. */
+    /**
+     * Returns whether a {@code @Schema} annotation of the application overrides the type.
+     */
     private static boolean isReplaced(AnnotatedType type) {
       return !type.isSkipOverride()
           && type.getCtxAnnotations() != null
@@ -142,7 +150,7 @@ final class OpenApiSchemas implements ModelConverter {
     }
 
     /**
-     * Describes an outcome as Jackson writes it, if {@link ProblemResponses} does not unwrap it.
+     * Returns the schema of a serialized {@code Outcome}, for outcomes that {@link ProblemResponses} does not unwrap.
      */
     private static Schema<?> outcome(JavaType value, ModelConverterContext context) {
       Schema<?> schema = new ObjectSchema().addRequiredItem("accepted");

@@ -10,9 +10,13 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.function.ToIntFunction;
 
-/** The engine's open work, for metrics and health details. Thread-safe. */
+/**
+ * Reads the engine's {@link OpenWork} counts, for metrics and health details. Thread-safe.
+ */
 final class OpenWorkCounts {
-  /** The counts by name, in the order of {@link OpenWork}. */
+  /**
+   * The name and accessor of each count, in the order of the {@link OpenWork} components.
+   */
   static final List<Map.Entry<String, ToIntFunction<OpenWork>>> KINDS =
       List.of(
           Map.entry("stuckRefunds", OpenWork::stuckRefunds),
@@ -29,7 +33,9 @@ final class OpenWorkCounts {
     query = new BackgroundRead<>("ordering-engine-health", () -> engine.reports().openWork());
   }
 
-  /** Returns the counts, or none if they cannot be read in time or the engine has no reports. */
+  /**
+   * Returns the counts by name, or an empty map if the read fails, times out or is not supported by the engine.
+   */
   Map<String, Integer> read() {
     Map<String, Integer> counts = new LinkedHashMap<>();
     try {

@@ -42,7 +42,9 @@ class OrderingEngineAutoConfiguration {
     return new SpringTransactions(managers);
   }
 
-  /** Only created for an application that gives it to a store of its own. */
+  /**
+   * Provides the current transaction's connection to a store that the application builds itself. The bean is lazy, because no other application needs it.
+   */
   @Bean
   @Lazy
   HostConnection orderingEngineTransactions(
@@ -50,7 +52,9 @@ class OrderingEngineAutoConfiguration {
     return transactions.on(dataSource);
   }
 
-  /** Creates the tables after Flyway, Liquibase and the application's own scripts have run. */
+  /**
+   * Returns a preconfigured store builder. Runs the schema action first, after Flyway, Liquibase and the application's own SQL scripts have run.
+   */
   @Bean
   @Scope(ConfigurableBeanFactory.SCOPE_PROTOTYPE)
   @DependsOnDatabaseInitialization
@@ -77,7 +81,9 @@ class OrderingEngineAutoConfiguration {
     return new JoinCheck(stores, managers);
   }
 
-  /** Has no destroy method, because the engine closes its store. */
+  /**
+   * Builds the default store. The bean has no destroy method, because the engine closes its store.
+   */
   @Bean(destroyMethod = "")
   @ConditionalOnMissingBean
   OrderingStore orderingStore(JdbiStoreBuilder builder) {
@@ -89,7 +95,9 @@ class OrderingEngineAutoConfiguration {
     return new ReserveLifecycle(stores);
   }
 
-  /** Looks only for the names of handlers, because a handler may itself depend on the engine. */
+  /**
+   * Returns a preconfigured engine builder. Detects handler beans without instantiating them, because a handler may depend on the engine.
+   */
   @Bean
   @Scope(ConfigurableBeanFactory.SCOPE_PROTOTYPE)
   OrderingEngineBuilder orderingEngineBuilder(
@@ -120,7 +128,9 @@ class OrderingEngineAutoConfiguration {
     return builder;
   }
 
-  /** Returns the setting, or whether there is a handler. */
+  /**
+   * Returns the property's value if it is set, and otherwise whether a bean of the handler type exists.
+   */
   private static boolean isOn(
       @Nullable Boolean setting, Class<?> handler, ListableBeanFactory beans) {
     return setting == null ? has(handler, beans) : setting;
@@ -147,7 +157,7 @@ class OrderingEngineAutoConfiguration {
   }
 
   @Bean
-  @SuppressWarnings("deprecation") // RepaymentHandler keeps working
+  @SuppressWarnings("deprecation") // the deprecated RepaymentHandler is still supported
   ShopJobs orderingEngineJobs(
       OrderingEngine engine,
       OrderingEngineProperties properties,

@@ -9,9 +9,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Reports whether event delivery is stuck. The shop can still sell, so this has its own status,
- * {@value #STUCK}, which does not change the application's status. Without a database it cannot,
- * and is DOWN. The details also count the open work, which never changes the status.
+ * Registers the engine's health indicator. The indicator is DOWN if the database cannot be read. If event delivery is stuck, the indicator has the custom status {@value #STUCK}, which does not affect the application's overall status, because the shop can still sell. The details include the {@code OpenWork} counts, which never affect the status.
  */
 @AutoConfiguration
 @ConditionalOnExpression(

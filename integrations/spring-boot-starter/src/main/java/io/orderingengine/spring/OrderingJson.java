@@ -29,12 +29,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mix-ins that define the JSON format of the engine's types: ids and money are numbers, and the
- * request for the next page is a token. Jackson 2 and Jackson 3 read the same annotations. Only the
- * names and parameters of methods and constructors matter, not their bodies.
- *
- * <p>The constructors read what a mapper without these mix-ins writes, such as {@code {"value":
- * 7}}.
+ * Jackson mix-ins that define the JSON format of the engine's types: ids and money are numbers, and a page request is a string token. Jackson 2 and Jackson 3 read the same annotations. Jackson uses only the signatures of the mix-ins' methods and constructors, never their bodies.
+ * 
+ * <p>The constructors also accept the JSON that a mapper without these mix-ins writes, such as {@code {"value": 7}}.
  */
 @SuppressWarnings("unused")
 final class OrderingJson {
@@ -56,7 +53,9 @@ final class OrderingJson {
 
   private OrderingJson() {}
 
-  /** Returns the class of the single JSON value that represents a type, or null if it has none. */
+  /**
+   * Returns {@code Long} or {@code String} if the type is serialized as a JSON scalar, otherwise null.
+   */
   static @Nullable Class<?> scalar(Class<?> type) {
     Class<?> mixIn = ANNOTATIONS.get(type);
     if (mixIn == Id.class || mixIn == Amount.class) {
@@ -102,13 +101,17 @@ final class OrderingJson {
     }
   }
 
-  /** Properties that follow from others are written, and ignored when read. */
+  /**
+   * A mix-in for derived properties, which are serialized but ignored on deserialization.
+   */
   @JsonIgnoreProperties(
       value = {"clean", "setAside"},
       allowGetters = true)
   private abstract static class Derived {}
 
-  /** Earlier versions wrote no {@code isManual}, and Jackson 3 rejects a missing primitive. */
+  /**
+   * Defaults {@code isManual} to false. JSON from earlier engine versions lacks this property, and Jackson 3 rejects a missing primitive.
+   */
   private abstract static class Recorded {
     Recorded(
         PaymentEvent event,
@@ -116,7 +119,9 @@ final class OrderingJson {
         @JsonSetter(nulls = Nulls.AS_EMPTY) boolean isManual) {}
   }
 
-  /** Earlier versions wrote neither {@code shipped} nor {@code toShip}. Both are read as zero. */
+  /**
+   * Defaults {@code shipped} and {@code toShip} to zero, because JSON from earlier engine versions lacks both properties.
+   */
   private abstract static class Item {
     Item(
         long id,

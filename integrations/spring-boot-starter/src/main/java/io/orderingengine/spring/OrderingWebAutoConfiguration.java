@@ -11,11 +11,13 @@ import org.springframework.context.annotation.Import;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
 
 /**
- * Returns the engine's rejections and exceptions as problem details, and limits the size of carts.
+ * Configures problem detail responses for the engine's rejections and exceptions, and the size limit for carts.
  */
 @AutoConfiguration
 class OrderingWebAutoConfiguration {
-  /** The name of a bean that exists only on Spring MVC. */
+  /**
+   * The name of the {@link CartSizeLimit} bean, which exists only on Spring MVC.
+   */
   static final String CART_LIMIT = "orderingCartSizeLimit";
 
   @Configuration(proxyBeanMethods = false)
@@ -31,7 +33,9 @@ class OrderingWebAutoConfiguration {
   @Import(ReactiveProblemResponses.class)
   static class WebFlux {}
 
-  /** WebFlux needs no counterpart: its codecs have a limit. */
+  /**
+   * Limits the size of carts on Spring MVC. WebFlux needs no equivalent, because its codecs already limit the body size.
+   */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
   @ConditionalOnClass(ResponseBodyAdvice.class)

@@ -7,7 +7,9 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
-/** Finds the primary behind a data source that routes between a primary and its replicas. */
+/**
+ * Finds the primary database behind a data source that routes between a primary and its replicas.
+ */
 final class PrimaryDataSource {
   private static final String SETTING = "ordering-engine.primary-data-source";
 

@@ -26,9 +26,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
 
 /**
- * Responds with {@link Problems} in applications with Spring MVC. It has precedence over Spring's
- * own exception handler and over a catch-all handler in the application. Endpoints that are no
- * controllers, such as those of the actuator, have their own ways to fail.
+ * Converts the engine's rejections and exceptions to problem details on Spring MVC. This advice takes precedence over Spring's own exception handler and over an application's catch-all handler. It applies only to controllers, because other endpoints, such as the actuator's, have their own error handling.
  */
 @RestControllerAdvice(annotations = Controller.class)
 @Order(-1)
@@ -40,7 +38,7 @@ class ProblemResponses implements ResponseBodyAdvice<Object> {
   }
 
   /**
-   * Lets controllers return an outcome: the body is its value, or a problem detail with the reason.
+   * Unwraps an {@link Outcome} that a controller returns. An accepted outcome is replaced by its value, and a rejected outcome results in a problem detail.
    */
   @Override
   public @Nullable Object beforeBodyWrite(
@@ -58,7 +56,9 @@ class ProblemResponses implements ResponseBodyAdvice<Object> {
     return Problems.rejected(rejected);
   }
 
-  /** Also handles invalid paths, parameters and bodies that are parsed as the engine's types. */
+  /**
+   * Responds with status 400. Also applies if a path variable, parameter or request body cannot be parsed as an engine type.
+   */
   @ExceptionHandler
   ProblemDetail invalid(InvalidArgumentException invalid) {
     return Problems.invalid(invalid);

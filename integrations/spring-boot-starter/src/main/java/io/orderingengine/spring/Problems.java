@@ -17,12 +17,18 @@ import org.springframework.http.HttpStatusCode;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 
-/** The engine's rejections and exceptions as problem details (RFC 9457). */
+/**
+ * Creates problem details (RFC 9457) from the engine's rejections and exceptions.
+ */
 final class Problems {
-  /** The begin of each problem's type, by which clients tell problems apart. */
+  /**
+   * The prefix of the {@code type} URI, which clients use to distinguish problems.
+   */
   private static final String TYPE = "urn:ordering-engine:problem:";
 
-  /** A number, because Spring 6 and 7 have different names for this status. */
+  /**
+   * Status 413, created from its number because Spring 6 and 7 name the constant differently.
+   */
   static final HttpStatusCode TOO_LARGE = HttpStatusCode.valueOf(413);
 
   private static final Set<HttpMethod> READS =
@@ -62,8 +68,7 @@ final class Problems {
   }
 
   /**
-   * The response if the database was busy or away. It invites the client to repeat the request,
-   * unless that could do the same thing twice.
+   * Returns the 503 response for a busy or unreachable database. The response asks the client to retry, unless a retry could apply the command twice.
    */
   static ResponseEntity<ProblemDetail> unavailable(
       RuntimeException failure, HttpMethod method, HttpHeaders headers) {

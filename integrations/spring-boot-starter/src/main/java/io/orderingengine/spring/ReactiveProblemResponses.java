@@ -16,7 +16,9 @@ import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** Responds with {@link Problems} in applications with Spring WebFlux. */
+/**
+ * Converts the engine's rejections and exceptions to problem details on Spring WebFlux.
+ */
 @RestControllerAdvice(annotations = Controller.class)
 @Order(-1)
 class ReactiveProblemResponses {
@@ -25,7 +27,9 @@ class ReactiveProblemResponses {
     return Problems.rejected(rejected);
   }
 
-  /** Also handles invalid paths, parameters and bodies that are parsed as the engine's types. */
+  /**
+   * Responds with status 400. Also applies if a path variable, parameter or request body cannot be parsed as an engine type.
+   */
   @ExceptionHandler
   ProblemDetail invalid(InvalidArgumentException invalid) {
     return Problems.invalid(invalid);

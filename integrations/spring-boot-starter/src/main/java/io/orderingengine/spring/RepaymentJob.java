@@ -22,8 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the application return the money that is due. One repayment that fails delays no other, and
- * is tried again after pauses that grow from a minute to a day.
+ * A background job that sends pending refunds through the deprecated {@link RepaymentHandler}. A failed refund is retried with exponential backoff, from one minute up to one day, and does not block the refunds of other payments.
  */
 @SuppressWarnings("deprecation") // runs the deprecated RepaymentHandler
 final class RepaymentJob {
@@ -34,8 +33,7 @@ final class RepaymentJob {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * How long a claim lasts. It outlasts a failure, because the provider may still be working on a
-   * request that has timed out.
+   * The duration of the lease on a refund that is being sent. A claim stays in place after a failure, because the provider may still be processing a request that timed out.
    */
   private static final Duration CLAIM = Duration.ofMinutes(10);
 
@@ -46,13 +44,19 @@ final class RepaymentJob {
   private final Semaphore wakeUps = new Semaphore(0);
   private volatile boolean stopped;
 
-  /** The repayments that this process could not send, by their ids. */
+  /**
+   * The failed attempts of this process, by refund id.
+   */
   private final Map<Long, Attempts> failed = new ConcurrentHashMap<>();
 
-  /** Those that an operator wants to be tried now. */
+  /**
+   * The ids of the refunds for which an operator has requested an immediate retry.
+   */
   private final Set<Long> wanted = ConcurrentHashMap.newKeySet();
 
-  /** Attempts that have failed, when the last one was, and why. */
+  /**
+   * The number of failed attempts to send a refund, with the time and error of the last attempt.
+   */
   private record Attempts(int count, Instant last, String reason) {
     boolean areOver(Instant now) {
       if (count == 0) {
@@ -85,12 +89,14 @@ final class RepaymentJob {
         var unused = wakeUps.tryAcquire(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         wakeUps.drainPermits();
       } catch (InterruptedException byHandler) {
-        // Only stop() ends the job.
+        // Ignore the interrupt, because only stop() may end the job.
       }
     }
   }
 
-  /** Waits for a running attempt, so that money which was just returned is recorded. */
+  /**
+   * Stops the job. Waits briefly for a running attempt, so that a refund that was just sent is also recorded.
+   */
   void stop() {
     stopped = true;
     wakeUps.release();
@@ -101,13 +107,17 @@ final class RepaymentJob {
     }
   }
 
-  /** Why the last attempt has failed, or null. */
+  /**
+   * Returns the error of the last attempt to send a refund, or null if there is no error.
+   */
   @Nullable String failure(long repayment) {
     Attempts attempts = failed.get(repayment);
     return attempts == null ? null : attempts.reason();
   }
 
-  /** Skips a repayment's pause and wakes the job. Returns false if the job has stopped. */
+  /**
+   * Requests an immediate retry of a refund, and wakes the job. Returns false if the job has stopped.
+   */
   boolean retry(long repayment) {
     wanted.add(repayment);
     wakeUps.release();
@@ -156,7 +166,9 @@ final class RepaymentJob {
     }
   }
 
-  /** Reads it again, because it may have been returned in the meantime. */
+  /**
+   * Returns whether the refund is still the next to send for its payment. Reads the store again, because the refund may have been completed since it was listed.
+   */
   private boolean isNext(Repayment due) {
     return repayments.next(due.reference()).equals(Optional.of(due));
   }
@@ -178,7 +190,9 @@ final class RepaymentJob {
     }
   }
 
-  /** Repayments that the provider accepted, and that failed later. */
+  /**
+   * Counts the payment's earlier refunds that the provider accepted and later reported as failed, so that backoff also applies to those failures.
+   */
   private Attempts refused(Repayment due) {
     long count =
         repayments.findByReference(due.reference()).stream()

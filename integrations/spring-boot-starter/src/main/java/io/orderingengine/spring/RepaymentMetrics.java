@@ -40,7 +40,7 @@ record RepaymentMetrics(OrderingEngine engine, Clock clock) implements MeterBind
   }
 
   /**
-   * Returns whether the engine has a refund handler or {@code repayments(true)}, without a query.
+   * Returns whether the engine was built with a refund handler or {@code repayments(true)}. Does not query the store.
    */
   @SuppressWarnings("deprecation")
   private boolean alwaysTracksRefunds() {
@@ -52,7 +52,9 @@ record RepaymentMetrics(OrderingEngine engine, Clock clock) implements MeterBind
     }
   }
 
-  /** Returns NaN if the store cannot be read in time. */
+  /**
+   * Returns a measurement of the pending refunds, or NaN if the read fails or times out.
+   */
   private static double measured(
       BackgroundRead<List<PendingRefund>> due, ToDoubleFunction<List<PendingRefund>> measure) {
     try {

@@ -11,16 +11,16 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Returns the stores' reserved connections when the application context stops, and reserves others
- * when it starts again. Thread-safe.
- *
- * <p>A store also notices by itself that its pool is suspended, but that is too late for a CRaC
- * checkpoint: Spring Boot evicts HikariCP's connections and does not wait for borrowed ones.
+ * Releases the stores' reserved connections when the application context stops, and reserves new connections when the context restarts. Thread-safe.
+ * 
+ * <p>A store also detects a suspended pool by itself, but too late for a CRaC checkpoint, because Spring Boot evicts HikariCP's connections without waiting for borrowed connections.
  */
 final class ReserveLifecycle implements SmartLifecycle {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.spring");
 
-  /** Stops after the web server and the jobs, and before the pool, whose phase is 0. */
+  /**
+   * The lifecycle phase. This bean stops after the web server and the jobs, and before the connection pool, whose phase is 0.
+   */
   private static final int PHASE = 1;
 
   private final List<OrderingStore> stores;
@@ -40,7 +40,7 @@ final class ReserveLifecycle implements SmartLifecycle {
   }
 
   /**
-   * Runs a query, because a closed {@link JdbiStore} reserves connections again when it is used.
+   * Runs a dummy query, which makes a closed {@link JdbiStore} reserve connections again.
    */
   private static void reopen(OrderingStore store) {
     try {

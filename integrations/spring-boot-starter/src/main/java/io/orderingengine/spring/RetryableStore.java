@@ -17,10 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.CannotAcquireLockException;
 
 /**
- * A store whose conflicts in the application's transactions are retried by Spring's own means.
- * {@code @Retryable} looks through the causes of an exception, so each conflict gets one that
- * Spring knows, a {@link org.springframework.dao.ConcurrencyFailureException}. The engine repeats
- * its own transactions itself.
+ * A store decorator that lets Spring's retry support recognize conflicts in the application's transactions. Adds a {@link org.springframework.dao.ConcurrencyFailureException} to the cause chain of each conflict, because {@code @Retryable} inspects the causes of an exception. Conflicts in the engine's own transactions are not translated, because the engine retries them itself.
  */
 final class RetryableStore extends ForwardingStore {
   RetryableStore(OrderingStore store) {
@@ -41,7 +38,9 @@ final class RetryableStore extends ForwardingStore {
     }
   }
 
-  /** Returns the store or its reads, whose every call may fail because of a conflict. */
+  /**
+   * Wraps a store or query interface in a proxy that translates conflicts, because any of its methods can throw one.
+   */
   private static <T> T translating(Class<T> type, T target) {
     Object proxy =
         Proxy.newProxyInstance(
@@ -64,7 +63,9 @@ final class RetryableStore extends ForwardingStore {
     return type.cast(proxy);
   }
 
-  /** Returns the same exception with one more cause, if running the transaction again may help. */
+  /**
+   * Returns a copy of the exception with a {@link CannotAcquireLockException} as its cause, if retrying the transaction may succeed. Returns other exceptions unchanged.
+   */
   static StoreException retryable(StoreException failure) {
     Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
     if (cause instanceof CannotAcquireLockException) {

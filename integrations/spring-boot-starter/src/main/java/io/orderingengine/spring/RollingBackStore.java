@@ -8,8 +8,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * A joined store that makes Spring roll back a lost transaction, even if the application catches
- * the exception. Otherwise Spring would report a commit, and run its after-commit callbacks.
+ * A decorator for a store that has joined the application's transaction. Forces Spring to roll back after a {@link HostTransactionLostException}, even if the application catches the exception. Otherwise Spring would report a successful commit and run its after-commit callbacks.
  */
 final class RollingBackStore extends ForwardingStore {
   RollingBackStore(OrderingStore joined) {

@@ -24,9 +24,7 @@ import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerRequest;
 
 /**
- * Applies the {@link CartSizeLimit} to {@code RouterFunction} endpoints. Spring runs no advice for
- * them, and the type of a body is unknown until the handler reads it. So each request gets one more
- * message converter, ahead of the others, that reads only carts. Thread-safe.
+ * Applies the {@link CartSizeLimit} to {@code RouterFunction} endpoints. Spring runs no request body advice for these endpoints, and the body's type is unknown until the handler reads the body. This interceptor therefore prepends a message converter to each request, which reads only carts. Thread-safe.
  */
 final class RouterCartSizeLimit implements WebMvcConfigurer, HandlerInterceptor {
   private final CartSizeLimit limit;

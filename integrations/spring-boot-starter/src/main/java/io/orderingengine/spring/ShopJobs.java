@@ -20,10 +20,9 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
 
 /**
- * Passes the handler beans to the engine's maintenance, and runs it while the application is
- * running. The handlers are looked up only then, because they may depend on the engine.
+ * Registers the handler beans with the engine's maintenance, and runs the maintenance while the application context is running. The handlers are not looked up until the context starts, because they may depend on the engine.
  */
-@SuppressWarnings("deprecation") // RepaymentHandler keeps working
+@SuppressWarnings("deprecation") // the deprecated RepaymentHandler is still supported
 final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
   private final OrderingEngine engine;
   private final OrderingEngineProperties properties;
@@ -70,7 +69,9 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
     }
   }
 
-  /** Also applies without jobs, so that the application can run the maintenance itself. */
+  /**
+   * Registers the handler beans and settings. Runs even with {@code ordering-engine.jobs=false}, so that the application can run the maintenance itself.
+   */
   private void configure(Maintenance maintenance) {
     OrderingEventHandler receiver = only(events, properties.events(), "events are delivered to");
     if (receiver != null) {
@@ -91,8 +92,7 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
   }
 
   /**
-   * Returns the only or primary closer. A closer may register itself when it is created, so lazy
-   * closers are created first.
+   * Returns the single or primary {@link PaymentCloser} bean, or null. Instantiates lazy closer beans first, because a closer may register itself on creation and would otherwise replace the chosen closer later.
    */
   private @Nullable PaymentCloser closer() {
     return closers.stream().toList().isEmpty()
@@ -100,7 +100,9 @@ final class ShopJobs implements SmartLifecycle, RepaymentAttempts {
         : only(closers, null, "open payments are closed by");
   }
 
-  /** Returns the handler, if there is one and its feature is not off. */
+  /**
+   * Returns the single or primary handler bean, or null if there is none or {@code setting} is false.
+   */
   private <T> @Nullable T only(ObjectProvider<T> handler, @Nullable Boolean setting, String what) {
     if (Boolean.FALSE.equals(setting)) {
       return null;

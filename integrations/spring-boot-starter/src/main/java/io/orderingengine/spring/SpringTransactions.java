@@ -21,18 +21,22 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The application's open {@code @Transactional} transactions. Thread-safe.
- *
- * <p>Spring binds two kinds of connection that nobody will commit, and neither is joined. The
- * connection of a transaction stays bound for the callbacks after its commit or rollback, where a
- * {@code @Transactional} method even seems to take part in it. And a connection is bound for the
- * duration of another manager's transaction, such as a message broker's.
+ * Tracks the application's open {@code @Transactional} transactions, so that the engine can join them. Thread-safe.
+ * 
+ * <p>In two cases, Spring binds a connection to the thread that will never be committed, and the engine must not use it:
+ * 
+ * <ul>
+ * <li>A transaction's connection stays bound during the callbacks after its commit or rollback. A {@code @Transactional} method called there even appears to join the finished transaction.
+ * <li>A connection that is used within another transaction manager's transaction, such as a message broker's, stays bound until that transaction ends.
+ * </ul>
  */
 final class SpringTransactions
     implements TransactionExecutionListener, BeanPostProcessor, SmartInitializingSingleton {
   private final ObjectProvider<ConfigurableTransactionManager> managers;
 
-  /** Whether the transaction of each known connection is still open. */
+  /**
+   * Maps each tracked connection to whether its transaction is still open.
+   */
   private final Map<ConnectionHolder, Boolean> open =
       Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -40,7 +44,9 @@ final class SpringTransactions
     this.managers = managers;
   }
 
-  /** Listens from the start, because beans may run transactions while they are initialized. */
+  /**
+   * Adds this listener to each transaction manager as it is created, because other beans may run transactions during their initialization.
+   */
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
     if (bean instanceof ConfigurableTransactionManager manager) {
@@ -49,7 +55,9 @@ final class SpringTransactions
     return bean;
   }
 
-  /** Adds the managers that are not post-processed, such as those of a parent context. */
+  /**
+   * Adds this listener to the transaction managers that were not post-processed, such as the managers of a parent context.
+   */
   @Override
   public void afterSingletonsInstantiated() {
     managers.forEach(this::listenTo);
@@ -80,8 +88,7 @@ final class SpringTransactions
   }
 
   /**
-   * Records the end of a transaction before any other callback runs. Until then the transaction is
-   * open, also for the entity listeners that JPA calls while it commits.
+   * Marks a transaction as ended before any other after-commit or after-completion callback runs. The transaction still counts as open during the commit itself, when JPA calls its entity listeners.
    */
   private record End(ConnectionHolder holder, Map<ConnectionHolder, Boolean> open)
       implements TransactionSynchronization {
@@ -101,7 +108,9 @@ final class SpringTransactions
     }
   }
 
-  /** Returns the connection of the current transaction, if a commit of it is still to come. */
+  /**
+   * Returns a supplier of the current transaction's connection. The supplier returns null unless a transaction on {@code dataSource} is open and can still be committed.
+   */
   HostConnection on(DataSource dataSource) {
     return () -> {
       var holder = (ConnectionHolder) TransactionSynchronizationManager.getResource(dataSource);
@@ -116,12 +125,14 @@ final class SpringTransactions
       return false;
     }
     if (!open.containsKey(holder)) {
-      watch(holder); // begun by a manager that is no bean
+      watch(holder); // the transaction's manager is not a bean
     }
     return Boolean.TRUE.equals(open.get(holder));
   }
 
-  /** A connection that was bound for the time of another manager's transaction. */
+  /**
+   * Detects a connection that has no transaction of its own, and is bound only for the duration of another transaction manager's transaction.
+   */
   private static final class BorrowedConnection {
     private static final @Nullable Method IS_ACTIVE = isActive();
 

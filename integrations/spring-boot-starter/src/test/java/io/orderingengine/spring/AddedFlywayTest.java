@@ -16,13 +16,15 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.flyway.FlywayAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** Flyway in a shop that has run without it, with the settings of docs/databases.md. */
+/**
+ * Tests adding Flyway to a database that already has the engine's tables, with the settings from docs/databases.md.
+ */
 final class AddedFlywayTest {
   private static final Pattern SETTINGS =
       Pattern.compile("(?m)^(spring.flyway.baseline.*)\n(spring.flyway.baseline.*)$");
 
   @Test
-  void theFirstMigrationOfTheShopRuns() throws IOException {
+  void firstApplicationMigrationRunsWhenEngineTablesExist() throws IOException {
     Matcher settings =
         SETTINGS.matcher(Files.readString(Path.of("..", "..", "docs", "databases.md")));
     assertThat(settings.find()).isTrue();

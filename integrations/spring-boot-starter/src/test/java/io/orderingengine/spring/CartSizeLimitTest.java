@@ -24,7 +24,9 @@ import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/** Which request bodies are limited, and to what size. */
+/**
+ * Tests which request bodies are limited, and to what size.
+ */
 final class CartSizeLimitTest {
   private static final int MEGABYTE = 1 << 20;
 
@@ -82,7 +84,7 @@ final class CartSizeLimitTest {
   }
 
   @Test
-  void onlyCartsAreLimited() {
+  void sizeLimitAppliesOnlyToBodiesWithCheckoutItems() {
     application.run(
         context -> {
           assertThat(post(context, "/cart", MEGABYTE).getContentAsString()).isEqualTo("0");
@@ -95,7 +97,7 @@ final class CartSizeLimitTest {
   }
 
   @Test
-  void routerFunctionsHaveTheSameLimit() {
+  void sizeLimitAlsoAppliesToRouterFunctions() {
     application.run(
         context -> {
           assertThat(post(context, "/fn/cart/7", MEGABYTE).getContentAsString()).isEqualTo("7[]");
@@ -108,7 +110,7 @@ final class CartSizeLimitTest {
   }
 
   @Test
-  void theLimitIsConfigurableAndNeedsNoProblemDetails() {
+  void customLimitAppliesWithProblemDetailsDisabled() {
     application
         .withPropertyValues(
             "ordering-engine.max-cart-size=10B", "ordering-engine.problem-details=false")

@@ -18,7 +18,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The dashboard asks for metrics that there are. */
+/**
+ * Tests that the Grafana dashboard in docs queries only metrics that the starter exports.
+ */
 class GrafanaDashboardTest {
   private static final Pattern METRIC = Pattern.compile("ordering_engine_\\w+");
 
@@ -41,7 +43,7 @@ class GrafanaDashboardTest {
   }
 
   @Test
-  void eachPanelShowsSomething() throws Exception {
+  void everyPanelQueriesOnlyExportedMetrics() throws Exception {
     JsonNode dashboard =
         new ObjectMapper().readTree(Path.of("..", "..", "docs", "grafana-dashboard.json").toFile());
     List<String> queries = dashboard.path("panels").findValuesAsText("expr");

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** An application learns at start that its transactions cannot be joined. */
+/**
+ * Tests the startup log message about file-based H2 databases, on which the engine cannot join transactions.
+ */
 final class H2FileTest {
   @TempDir private Path folder;
 
@@ -32,7 +34,7 @@ final class H2FileTest {
   }
 
   @Test
-  void onlyAFileIsMentioned() {
+  void messageIsLoggedOnlyForFileDatabase() {
     assertThat(isMentioned("jdbc:h2:async:" + folder.resolve("shop") + ";WRITE_DELAY=0")).isTrue();
     assertThat(isMentioned("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1")).isFalse();
   }

@@ -6,7 +6,9 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/** The messages that the starter logs until this is closed. */
+/**
+ * A log handler that captures the starter's messages until the handler is closed.
+ */
 final class LoggedMessages extends Handler implements AutoCloseable {
   private final Logger logger = Logger.getLogger("io.orderingengine.spring");
   private final List<String> messages = new CopyOnWriteArrayList<>();

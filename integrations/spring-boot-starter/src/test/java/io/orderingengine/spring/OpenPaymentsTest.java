@@ -34,7 +34,9 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Open payments with {@link PaymentCloser} beans, and in Spring's transactions. */
+/**
+ * Tests open payments with {@link PaymentCloser} beans, and within Spring transactions.
+ */
 final class OpenPaymentsTest {
   private final ApplicationContextRunner starter =
       new ApplicationContextRunner()
@@ -43,7 +45,9 @@ final class OpenPaymentsTest {
   private final ApplicationContextRunner application =
       starter.withBean(OrderingStore.class, InMemoryStore::create);
 
-  /** Needs the engine, and reports each payment as paid. */
+  /**
+   * An application's closer that depends on the engine, and reports every payment as paid.
+   */
   record OwnCloser(OrderingEngine engine) implements PaymentCloser {
     @Override
     public CloseResult close(CloseRequest request) {
@@ -52,7 +56,9 @@ final class OpenPaymentsTest {
     }
   }
 
-  /** Registers itself, as a provider's module does, and cancels each payment. */
+  /**
+   * A closer that registers itself with the engine, like a provider integration, and cancels every payment.
+   */
   static final class ModuleCloser implements PaymentCloser {
     ModuleCloser(OrderingEngine engine) {
       MaintenanceSettings.of(engine.maintenance()).paymentCloser(this);
@@ -69,7 +75,9 @@ final class OpenPaymentsTest {
     return engine.orders().place(Checkout.by(user.id()).item(mug.id(), 1)).orElseThrow();
   }
 
-  /** Asserts the state of an order with an open payment, an hour after its deadline. */
+  /**
+   * Runs the maintenance on an order that has an open payment and is one hour overdue, and asserts the order's resulting state.
+   */
   private static void assertOverdueOrderIs(OrderState state, ApplicationContextRunner runner) {
     runner.run(
         context -> {
@@ -85,17 +93,17 @@ final class OpenPaymentsTest {
   }
 
   @Test
-  void maintenanceUsesACloserBeanThatNeedsTheEngine() {
+  void closerBeanMayDependOnEngine() {
     assertOverdueOrderIs(OrderState.AWAITING_SHIPMENT, application.withBean(OwnCloser.class));
   }
 
   @Test
-  void aCloserBeanMayAlsoRegisterItself() {
+  void closerBeanMayRegisterItself() {
     assertOverdueOrderIs(OrderState.EXPIRED, application.withBean(ModuleCloser.class));
   }
 
   @Test
-  void thePrimaryCloserWinsOverALazyCloserThatRegistersItself() {
+  void primaryCloserOverridesLazySelfRegisteringCloser() {
     assertOverdueOrderIs(
         OrderState.AWAITING_SHIPMENT,
         application.withInitializer(
@@ -107,7 +115,7 @@ final class OpenPaymentsTest {
   }
 
   @Test
-  void severalClosersWithoutAPrimaryFailAtStartupOnlyWithJobs() {
+  void ambiguousCloserBeansFailStartupOnlyWhenJobsAreEnabled() {
     ApplicationContextRunner several =
         application.withBean("own", OwnCloser.class).withBean("module", ModuleCloser.class);
     several.run(context -> assertThat(context).hasNotFailed());
@@ -122,7 +130,7 @@ final class OpenPaymentsTest {
   }
 
   @Test
-  void withoutACloserTheOrderIsKeptForTheGracePeriod() {
+  void overdueOrderWithoutCloserExpiresOnlyAfterGracePeriod() {
     assertOverdueOrderIs(OrderState.AWAITING_PAYMENT, application);
     assertOverdueOrderIs(
         OrderState.EXPIRED,
@@ -158,7 +166,7 @@ final class OpenPaymentsTest {
   }
 
   @Test
-  void aRollbackUndoesTheCouponAndTheOpenPayment() {
+  void rollbackUndoesCouponAndOpenPayment() {
     starter
         .withUserConfiguration(Database.class, PaymentPage.class)
         .run(

@@ -30,7 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.Status;
 
-/** The open work in the health details and the metrics. */
+/**
+ * Tests the {@code OpenWork} counts in the health details and the metrics.
+ */
 final class OpenWorkTest {
   private final SettableClock clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
   private final OrderingEngine engine =
@@ -66,7 +68,9 @@ final class OpenWorkTest {
         .id();
   }
 
-  /** Leaves 2 stuck refunds, 3 reversed orders, 4 overdue orders and a shortage. */
+  /**
+   * Creates 2 stuck refunds, 3 reversed orders, 4 overdue orders and 1 stock shortage.
+   */
   private void neglectTheShop() {
     List.of("a", "b").forEach(id -> engine.orders().cancel(pay(id)).orElseThrow());
     for (String id : List.of("c", "d", "e")) {
@@ -94,7 +98,7 @@ final class OpenWorkTest {
   }
 
   @Test
-  void healthCountsTheOpenWorkAndStaysUp() {
+  void healthShowsOpenWorkCountsAndStaysUp() {
     neglectTheShop();
     Health health = health(engine);
     assertThat(health.getStatus()).isEqualTo(Status.UP);
@@ -115,7 +119,7 @@ final class OpenWorkTest {
   }
 
   @Test
-  void deadLettersKeepTheirStatusAndOlderName() {
+  void deadLettersSetStuckStatusAndBothHealthDetails() {
     Delivery failing =
         Delivery.to(
             event -> {
@@ -142,7 +146,7 @@ final class OpenWorkTest {
   }
 
   @Test
-  void wrappedEngineWithoutReportsStaysUp() {
+  void healthStaysUpWhenEngineDoesNotSupportReports() {
     var wrapped =
         (OrderingEngine)
             Proxy.newProxyInstance(

@@ -43,8 +43,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /**
- * The beans and their settings. What an application sees of them is tested in {@code src/it}, on
- * each Spring Boot.
+ * Tests the starter's beans and properties. The projects in {@code src/it} test complete applications on each supported Spring Boot version.
  */
 final class OrderingEngineAutoConfigurationTest {
   private final JdbcDataSource database = new JdbcDataSource();
@@ -69,7 +68,9 @@ final class OrderingEngineAutoConfigurationTest {
     return engine.orders().place(cart).orElseThrow().id();
   }
 
-  /** The status that the order has in the end, if it is this one. */
+  /**
+   * Waits up to 30 seconds for the order to reach the given status.
+   */
   private static void awaitStatus(OrderingEngine engine, OrderId order, OrderStatus wanted) {
     long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
     while (engine.orders().find(order).orElseThrow().status() != wanted) {
@@ -79,7 +80,7 @@ final class OrderingEngineAutoConfigurationTest {
   }
 
   @Test
-  void unpaidOrdersAreCancelledByTheApplicationThatRunsTheJobs() {
+  void instanceWithJobsEnabledExpiresUnpaidOrders() {
     application
         .withPropertyValues(
             "ordering-engine.unpaid-orders-expire-after=1ms", "ordering-engine.jobs=false")
@@ -94,7 +95,7 @@ final class OrderingEngineAutoConfigurationTest {
   }
 
   @Test
-  void theTablesAreCreatedOrOnlyChecked() {
+  void schemaPropertyControlsTableCreationAndValidation() {
     application
         .withPropertyValues("ordering-engine.schema=none")
         .run(
@@ -116,14 +117,14 @@ final class OrderingEngineAutoConfigurationTest {
   }
 
   @Test
-  void anotherStoreTakesThePlaceOfTheDatabase() {
+  void customStoreBeanNeedsNoDataSource() {
     withoutDatabase
         .withBean(OrderingStore.class, InMemoryStore::create)
         .run(context -> placed(context.getBean(OrderingEngine.class)));
   }
 
   @Test
-  void theEngineEndsWithTheApplication() {
+  void engineIsClosedWithApplicationContext() {
     OrderingEngine[] engine = new OrderingEngine[1];
     application.run(context -> engine[0] = context.getBean(OrderingEngine.class));
     assertThatThrownBy(() -> placed(engine[0]))
@@ -131,7 +132,9 @@ final class OrderingEngineAutoConfigurationTest {
         .hasMessage("the engine is closed");
   }
 
-  /** A handler that calls the engine: this one sends nothing, and cancels what was placed. */
+  /**
+   * An event handler that calls the engine: it cancels every placed order.
+   */
   private record Shipping(OrderingEngine engine) implements OrderingEventHandler {
     @Override
     public void handle(OrderingEvent event) {
@@ -142,7 +145,7 @@ final class OrderingEngineAutoConfigurationTest {
   }
 
   @Test
-  void aHandlerMayUseTheEngine() {
+  void eventHandlerBeanMayCallEngine() {
     application
         .withBean(Shipping.class)
         .run(
@@ -153,7 +156,7 @@ final class OrderingEngineAutoConfigurationTest {
   }
 
   @Test
-  void moneyIsReturnedOnceByTheHandlerThoughOneRepaymentFails() {
+  void failingRefundDoesNotBlockOthersAndIsSentAfterRestart() {
     application
         .withPropertyValues("ordering-engine.repayments=true", "ordering-engine.jobs=false")
         .run(
@@ -185,7 +188,9 @@ final class OrderingEngineAutoConfigurationTest {
             });
   }
 
-  /** A store whose database does not respond until the test ends. */
+  /**
+   * A store whose queries block until the test releases a latch.
+   */
   private static final class SilentStore extends ForwardingStore {
     private final CountDownLatch end;
 
@@ -207,7 +212,7 @@ final class OrderingEngineAutoConfigurationTest {
 
   @Test
   @Tag("everything")
-  void aSilentDatabaseDelaysNoMonitoring() {
+  void unresponsiveDatabaseDoesNotBlockHealthOrMetrics() {
     var end = new CountDownLatch(1);
     withoutDatabase
         .withPropertyValues("ordering-engine.events=true", "ordering-engine.jobs=false")
@@ -227,7 +232,7 @@ final class OrderingEngineAutoConfigurationTest {
   }
 
   @Test
-  void healthCanBeTurnedOffWithAllOthers() {
+  void healthIndicatorFollowsManagementEnabledProperties() {
     application
         .withPropertyValues("management.health.defaults.enabled=false")
         .run(context -> assertThat(context).doesNotHaveBean(HealthIndicator.class));
@@ -239,7 +244,7 @@ final class OrderingEngineAutoConfigurationTest {
   }
 
   @Test
-  void healthTellsThatEventsAreStuck() {
+  void healthReportsStuckEventsAfterTenMinutes() {
     var clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
     application
         .withPropertyValues("ordering-engine.events=true")

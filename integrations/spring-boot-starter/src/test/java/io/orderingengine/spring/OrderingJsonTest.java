@@ -33,7 +33,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The JSON of a mapper that Spring has not configured, such as that of a client or a queue. */
+/**
+ * Tests the JSON format with Jackson mappers that Spring has not configured, as in a client or a message consumer.
+ */
 final class OrderingJsonTest {
   private static final Map<Object, String> JSON =
       Map.of(
@@ -56,7 +58,9 @@ final class OrderingJsonTest {
           new CheckoutItem(ProductOptionId.of(7), 2),
           "{\"optionId\":7,\"quantity\":2}");
 
-  /** Writes and reads JSON, as each Jackson does. */
+  /**
+   * A common interface for Jackson 2 and Jackson 3 mappers.
+   */
   private interface Mapper {
     String write(Object value) throws Exception;
 
@@ -97,7 +101,7 @@ final class OrderingJsonTest {
           jackson3(JsonMapper.builder().findAndAddModules().build()));
 
   @Test
-  void aMapperThatLooksForModulesWritesAndReadsPlainValues() throws Exception {
+  void discoveredModuleSerializesIdsAndMoneyAsScalars() throws Exception {
     for (Mapper mapper : WITH_FOUND_MODULES) {
       for (Map.Entry<Object, String> each : JSON.entrySet()) {
         assertThat(mapper.write(each.getKey())).isEqualTo(each.getValue());
@@ -107,7 +111,7 @@ final class OrderingJsonTest {
   }
 
   @Test
-  void ordersAndTheirMoneyAreWrittenAndRead() throws Exception {
+  void ordersRefundsAndPaymentsSurviveRoundTrip() throws Exception {
     try (OrderingEngine engine =
         OrderingEngine.builder().store(InMemoryStore.create()).repayments(true).build()) {
       NewUser ada = NewUser.named("Ada").openingBalance(Money.of(500));
@@ -139,7 +143,7 @@ final class OrderingJsonTest {
   }
 
   @Test
-  void whatAPlainMapperWritesIsReadToo() throws Exception {
+  void jsonWrittenWithoutModuleIsReadable() throws Exception {
     List<Mapper> plain = List.of(jackson2(new ObjectMapper()), jackson3(new JsonMapper()));
     for (Mapper mapper : WITH_FOUND_MODULES) {
       for (Mapper writer : plain) {
@@ -151,7 +155,7 @@ final class OrderingJsonTest {
   }
 
   @Test
-  void aPlainJackson2MapperNeedsTheModuleToReadItsOwnMoney() throws Exception {
+  void jackson2CannotReadMoneyWithoutModule() throws Exception {
     String json = new ObjectMapper().writeValueAsString(Money.of(7));
     assertThatThrownBy(() -> new ObjectMapper().readValue(json, Money.class))
         .isInstanceOf(UnrecognizedPropertyException.class);
@@ -160,7 +164,7 @@ final class OrderingJsonTest {
   }
 
   @Test
-  void jsonWithoutTheNewestPropertiesIsRead() throws Exception {
+  void jsonFromEarlierVersionsIsReadable() throws Exception {
     try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
       NewProduct mugs = NewProduct.named("Mug", Money.of(3_000), 1);
       ProductOptionId mug = engine.catalog().add(mugs).orElseThrow().onlyOption().id();
@@ -185,7 +189,7 @@ final class OrderingJsonTest {
   }
 
   @Test
-  void anItemWithoutItsShippingPropertiesIsRead() throws Exception {
+  void missingShippingPropertiesOfOrderItemDefaultToZero() throws Exception {
     String older =
         """
         {"id":1,"optionId":7,"unitPrice":300,"quantity":2,"discountShare":0,"refunded":0,
@@ -199,7 +203,7 @@ final class OrderingJsonTest {
   }
 
   @Test
-  void aReturnedItemsOriginAndAShipmentsReferenceAreOptional() throws Exception {
+  void returnOriginAndShipmentReferenceAreOptional() throws Exception {
     ProductOptionId mug = ProductOptionId.of(7);
     Map<String, Object> values =
         Map.of(

@@ -22,7 +22,9 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What clients of Spring MVC and of WebFlux read when the engine throws an exception. */
+/**
+ * Tests the problem details that Spring MVC and WebFlux return when the engine throws an exception.
+ */
 final class ProblemsTest {
   @RestController
   static final class Shop {
@@ -63,7 +65,7 @@ final class ProblemsTest {
 
   @ParameterizedTest
   @MethodSource("clients")
-  void aReadKnowsNoIdempotencyKey(WebTestClient client) {
+  void failedGetSuggestsRetryWithoutMentioningIdempotencyKey(WebTestClient client) {
     ProblemDetail problem = problem(client.get().uri("/away"), 503);
     assertThat(problem.getProperties()).containsEntry("code", "TRY_AGAIN");
     assertThat(problem.getDetail()).contains("Try again").doesNotContain("Idempotency-Key");
@@ -71,7 +73,7 @@ final class ProblemsTest {
 
   @ParameterizedTest
   @MethodSource("clients")
-  void aWriteIsRepeatedWithItsKey(WebTestClient client) {
+  void failedPostWithKeySuggestsRetryWithSameKey(WebTestClient client) {
     for (String path : List.of("/away", "/unknown")) {
       var keyed = client.post().uri(path).header("Idempotency-Key", "cart-1");
       ProblemDetail problem = problem(keyed, 503);
@@ -82,7 +84,7 @@ final class ProblemsTest {
 
   @ParameterizedTest
   @MethodSource("clients")
-  void aWriteWithoutAKeyIsRepeatedOnlyIfNothingWasDone(WebTestClient client) {
+  void failedPostWithoutKeySuggestsRetryUnlessOutcomeIsUnknown(WebTestClient client) {
     assertThat(problem(client.post().uri("/away"), 503).getDetail())
         .contains("again")
         .doesNotContain("Idempotency-Key");
@@ -93,7 +95,7 @@ final class ProblemsTest {
   }
 
   @Test
-  void aHugeFailureIsShortenedInTheLog() {
+  void longExceptionMessageIsTruncatedInLog() {
     try (var log = new LoggedMessages()) {
       var failure = new StoreUnavailableException("x".repeat(100_000));
       var unused = Problems.unavailable(failure, HttpMethod.GET, new HttpHeaders());
@@ -103,7 +105,7 @@ final class ProblemsTest {
 
   @ParameterizedTest
   @MethodSource("clients")
-  void aRejectionHasItsCode(WebTestClient client) {
+  void problemDetailContainsRejectionCode(WebTestClient client) {
     assertThat(problem(client.post().uri("/cancel"), 404).getProperties())
         .containsEntry("code", "ORDER_NOT_FOUND");
   }

@@ -8,7 +8,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Each record that the API takes or returns is read from its own JSON. */
+/**
+ * Tests that every record of the public API survives a JSON round trip.
+ */
 class RecordsAsJsonTest {
   private static final ObjectMapper JACKSON_2 = new ObjectMapper().findAndRegisterModules();
   private static final JsonMapper JACKSON_3 =
@@ -19,7 +21,7 @@ class RecordsAsJsonTest {
 
   @ParameterizedTest
   @MethodSource("io.orderingengine.spring.SampleRecords#records")
-  void isReadFromItsOwnJson(Class<?> type) throws Exception {
+  void recordSurvivesJsonRoundTrip(Class<?> type) throws Exception {
     for (boolean whole : new boolean[] {true, false}) {
       Object value = SampleRecords.sample(type, whole);
       assertThat(JACKSON_2.readValue(JACKSON_2.writeValueAsString(value), type)).isEqualTo(value);

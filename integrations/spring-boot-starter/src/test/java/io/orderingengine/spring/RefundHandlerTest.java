@@ -34,7 +34,9 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 
-/** What the starter does with and without a {@link RefundHandler} bean. */
+/**
+ * Tests refund tracking and sending, with and without a {@link RefundHandler} bean.
+ */
 final class RefundHandlerTest {
   private static final Money PRICE = Money.of(1_000);
 
@@ -70,7 +72,9 @@ final class RefundHandlerTest {
     return engine.payments().pendingRefunds(PageRequest.oldestFirst(100)).items();
   }
 
-  /** Cancels an order that was paid with the call that does not turn tracking on. */
+  /**
+   * Places, pays and cancels an order. Pays with the deprecated {@code confirmPayment}, which does not enable refund tracking.
+   */
   private static OrderId cancelled(OrderingEngine engine) {
     OrderId order = placed(engine);
     engine.orders().confirmPayment(order, "card").orElseThrow();
@@ -78,7 +82,7 @@ final class RefundHandlerTest {
   }
 
   @Test
-  void theJobSendsAllRefundsAfterARestart() {
+  void jobSendsAllPendingRefundsAfterRestart() {
     withHandler.run(
         context -> {
           OrderingEngine engine = context.getBean(OrderingEngine.class);
@@ -96,7 +100,7 @@ final class RefundHandlerTest {
   }
 
   @Test
-  void withoutJobsTheApplicationRunsTheMaintenanceWithItsHandlerBean() {
+  void manualMaintenanceUsesHandlerBeanWhenJobsAreDisabled() {
     withHandler
         .withPropertyValues("ordering-engine.jobs=false")
         .run(
@@ -108,9 +112,11 @@ final class RefundHandlerTest {
             });
   }
 
-  /** The decorator was written before {@code maintenance()} existed. */
+  /**
+   * Simulates a decorator that was written before {@code maintenance()} existed, and therefore inherits the default method.
+   */
   @Test
-  void theHandlerBeanServesADecoratedEngineOfTheApplication() {
+  void handlerBeanSendsRefundsForDecoratedEngine() {
     OrderingEngine own =
         OrderingEngine.builder().store(InMemoryStore.create()).events(true).build();
     owe(own, 1);
@@ -130,7 +136,7 @@ final class RefundHandlerTest {
   }
 
   @Test
-  void anApplicationWithAMockedEngineStarts() {
+  void applicationStartsWithMockedEngine() {
     var identity = new Object();
     OrderingEngine mock =
         proxy(
@@ -149,7 +155,7 @@ final class RefundHandlerTest {
   }
 
   @Test
-  void anOperatorsRetrySkipsTheBackoff() {
+  void manualRetrySkipsBackoff() {
     withHandler.run(
         context -> {
           OrderingEngine engine = context.getBean(OrderingEngine.class);
@@ -176,7 +182,7 @@ final class RefundHandlerTest {
   }
 
   @Test
-  void aHandlerTurnsOnTrackingAndTheGauges() {
+  void handlerBeanEnablesRefundTrackingAndGauges() {
     withHandler
         .withPropertyValues("ordering-engine.jobs=false")
         .run(
@@ -190,7 +196,7 @@ final class RefundHandlerTest {
   }
 
   @Test
-  void thePropertyTurnsOffTrackingAndTheJob() {
+  void repaymentsPropertyCanDisableTrackingDespiteHandlerBean() {
     withHandler
         .withPropertyValues("ordering-engine.repayments=false")
         .run(
@@ -203,7 +209,7 @@ final class RefundHandlerTest {
   }
 
   @Test
-  void withoutHandlerAndPropertyTheEngineFollowsTheShop() {
+  void storedTrackingSettingAppliesWithoutHandlerOrProperty() {
     application.run(
         context -> {
           OrderingEngine engine = context.getBean(OrderingEngine.class);
@@ -215,7 +221,7 @@ final class RefundHandlerTest {
   }
 
   @Test
-  void bothKindsOfHandlerFailAtStartup() {
+  void startupFailsWithBothRefundHandlerAndRepaymentHandler() {
     withHandler
         .withBean(RepaymentHandler.class, () -> due -> {})
         .run(
@@ -225,7 +231,9 @@ final class RefundHandlerTest {
                     .hasMessageContaining("both a RefundHandler and a RepaymentHandler"));
   }
 
-  /** A handler that needs the engine, and a bean that cancels an order while the context starts. */
+  /**
+   * Declares a refund handler that depends on the engine, and a bean that cancels an order during startup.
+   */
   static final class EarlyCancellation {
     @Bean
     RefundHandler handler(OrderingEngine engine) {
@@ -241,7 +249,7 @@ final class RefundHandlerTest {
   }
 
   @Test
-  void refundsAreTrackedFromTheFirstCommandAndNothingIsLeftToReturn() {
+  void cancellationDuringStartupCreatesTrackedRefund() {
     application
         .withUserConfiguration(EarlyCancellation.class)
         .withPropertyValues("ordering-engine.jobs=false")
@@ -254,7 +262,7 @@ final class RefundHandlerTest {
   }
 
   @Test
-  void anEngineFromTheStartersBuilderUsesTheHandlerBean() {
+  void engineFromBuilderBeanUsesHandlerBean() {
     withHandler.run(
         context -> {
           var builder = context.getBean(OrderingEngineBuilder.class).store(InMemoryStore.create());
@@ -267,7 +275,7 @@ final class RefundHandlerTest {
   }
 
   @Test
-  void withoutJobsSeveralHandlersAreLeftToTheApplicationUnlessOneIsPrimary() {
+  void ambiguousHandlerBeansAreIgnoredWithoutJobsUnlessOneIsPrimary() {
     for (boolean isPrimary : new boolean[] {false, true}) {
       withHandler
           .withBean(

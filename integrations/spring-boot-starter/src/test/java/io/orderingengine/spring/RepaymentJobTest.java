@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each repayment is sent once, and after a failure again, more and more seldom. */
+/**
+ * Tests that each refund is sent once, and that failed refunds are retried with backoff.
+ */
 class RepaymentJobTest {
   private final TestShop shop = TestShop.open(engine -> engine.repayments(true));
   private final Repayments repayments = shop.engine().repayments();
@@ -40,7 +42,9 @@ class RepaymentJobTest {
           },
           shop.clock());
 
-  /** An order that was paid and cancelled. */
+  /**
+   * Pays and cancels an order, which creates one pending refund.
+   */
   @BeforeEach
   void cancel() {
     Checkout cart =
@@ -55,7 +59,9 @@ class RepaymentJobTest {
     shop.close();
   }
 
-  /** Runs the job every minute, and returns how often it has sent the money. */
+  /**
+   * Runs the job once per simulated minute, and returns the number of attempts to send a refund.
+   */
   private int sentWithin(Duration time) {
     int before = sent.size();
     for (long i = 0; i < time.toMinutes(); i++) {
@@ -66,7 +72,7 @@ class RepaymentJobTest {
   }
 
   @Test
-  void thePausesGrowUntilAttemptsAreADayApart() {
+  void backoffGrowsToOneDay() {
     refusals = 100;
     assertThat(sentWithin(Duration.ofMinutes(8))).isEqualTo(4);
     sentWithin(Duration.ofDays(2));
@@ -76,7 +82,7 @@ class RepaymentJobTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void manualRefundIsRejectedDuringTheProviderCallButNotAfterItsFailure(boolean hasKeys) {
+  void manualRefundIsRejectedDuringProviderCallAndAllowedAfterFailure(boolean hasKeys) {
     Payments payments = shop.engine().payments();
     List<Outcome<Order>> duringTheCall = new ArrayList<>();
     RepaymentHandler provider =
@@ -100,13 +106,13 @@ class RepaymentJobTest {
   }
 
   @Test
-  void whatHasBeenSentIsNotSentAgain() {
+  void successfulRefundIsNotSentAgain() {
     refusals = 1;
     assertThat(sentWithin(Duration.ofHours(1))).isEqualTo(2);
   }
 
   @Test
-  void aRefundThatFailsAtTheProviderIsSentAgainWithANewKeyAfterAPause() {
+  void refundFailingAtProviderIsResentWithNewKeyAfterBackoff() {
     job.run();
     for (int i = 1; i <= 5; i++) {
       repayments.failed("card", "refund-" + i, Money.of(1_000)).orElseThrow();
@@ -117,16 +123,20 @@ class RepaymentJobTest {
     assertThat(sent).doesNotHaveDuplicates();
   }
 
-  /** The provider may report a refund whose response was lost. */
+  /**
+   * Simulates a refund whose response is lost, and which the provider then confirms by webhook.
+   */
   @Test
-  void aRefundIsNotRepeatedAfterTheProviderHasReportedIt() {
+  void refundConfirmedByWebhookIsNotResent() {
     refusals = 1;
     job.run();
     repayments.returned("card", "refund-1", Money.of(1_000)).orElseThrow();
     assertThat(sentWithin(Duration.ofHours(1))).isZero();
   }
 
-  /** Pays whenever it is asked. The response to the first request is lost. */
+  /**
+   * A provider without idempotency keys, which pays out on every request. The response to the first request is lost.
+   */
   private final class ProviderWithoutKeys implements RepaymentHandler {
     private Runnable meanwhile = () -> {};
     private int requests;
@@ -158,9 +168,11 @@ class RepaymentJobTest {
     }
   }
 
-  /** The job of the new process runs before the provider has repeated its report. */
+  /**
+   * The restarted process runs its job before the provider has redelivered the refund's webhook.
+   */
   @Test
-  void aRefundUnderWayIsNotRepeatedAfterTwoHoursOfOutage() {
+  void refundWithLostResponseIsNotResentAfterTwoHourOutage() {
     var provider = new ProviderWithoutKeys();
     provider.newProcess().run();
     shop.clock().advance(Duration.ofHours(2));
@@ -170,7 +182,7 @@ class RepaymentJobTest {
   }
 
   @Test
-  void withoutKeysOneProcessAtATimeSends() {
+  void concurrentProcessesSendRefundOnceWithoutIdempotencyKeys() {
     var provider = new ProviderWithoutKeys();
     provider.meanwhile = provider.newProcess()::run;
     provider.newProcess().run();
@@ -178,7 +190,7 @@ class RepaymentJobTest {
   }
 
   @Test
-  void theReasonOfAFailureStaysUntilTheClaimIsOver() {
+  void lastErrorIsKeptUntilClaimExpires() {
     RepaymentJob only = new ProviderWithoutKeys().newProcess();
     long id = repayments.next("card").orElseThrow().id();
     only.run();

@@ -15,11 +15,13 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.HikariCheckpointRestoreLifecycle;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** Spring stops and starts the application context around a CRaC checkpoint. */
+/**
+ * Tests the connection reserve when Spring stops and restarts the application context, as it does around a CRaC checkpoint.
+ */
 final class ReserveLifecycleTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aStoppedContextHoldsNoConnection(boolean allowSuspension) {
+  void reservedConnectionsAreReleasedOnStopAndReacquiredOnStart(boolean allowSuspension) {
     var pool = new HikariDataSource();
     pool.setJdbcUrl("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
     pool.setAllowPoolSuspension(allowSuspension);

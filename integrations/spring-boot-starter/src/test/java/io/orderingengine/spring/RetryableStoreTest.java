@@ -28,9 +28,13 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A conflict has a cause that Spring retries, and is otherwise the exception that it was. */
+/**
+ * Tests that a conflict gains a cause that Spring retries, and keeps its type, message and stack trace.
+ */
 final class RetryableStoreTest {
-  /** In a transaction of the application in which everything fails. */
+  /**
+   * Returns a store that simulates a joined transaction, in which every commit and query throws {@code failure}.
+   */
   private static OrderingStore failing(RuntimeException failure) {
     return new RetryableStore(
         new ForwardingStore(InMemoryStore.create()) {
@@ -72,7 +76,7 @@ final class RetryableStoreTest {
 
   @ParameterizedTest
   @MethodSource("conflicts")
-  void aConflictHasACauseThatSpringRetries(StoreException conflict) {
+  void conflictGetsConcurrencyFailureExceptionAsCause(StoreException conflict) {
     conflict.addSuppressed(new IllegalStateException("an earlier one"));
     Throwable thrown = thrown(conflict);
     assertThat(thrown)
@@ -89,7 +93,7 @@ final class RetryableStoreTest {
   }
 
   @Test
-  void nothingElseIsRetried() {
+  void otherExceptionsAreRethrownUnchanged() {
     for (RuntimeException failure :
         new RuntimeException[] {
           new StoreUnavailableException("the database is down"),
@@ -102,7 +106,7 @@ final class RetryableStoreTest {
   }
 
   @Test
-  void springRollsBackAnAbortedTransaction() {
+  void springRollsBackAbortedTransaction() {
     var lost = new HostTransactionLostException(new StoreConflictException("a stale snapshot"));
     var database = new DriverManagerDataSource("jdbc:h2:mem:");
     var transactions = new TransactionTemplate(new DataSourceTransactionManager(database));
@@ -113,7 +117,7 @@ final class RetryableStoreTest {
   }
 
   @Test
-  void aQueryCanLoseTheTransactionToo() {
+  void deadlockInQueryIsAlsoTranslated() {
     var lost = new HostTransactionLostException(new SQLException("deadlock", "40001"));
     OrderingStore joined = failing(lost).joined();
     assertThat(catchThrowable(() -> joined.queries().find(Table.ORDERS, 1)))

@@ -25,20 +25,28 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.util.ClassUtils;
 
-/** An instance of each record that the API takes or returns. The projects in src/it use it too. */
+/**
+ * Creates a sample instance of every record of the public API. The projects in src/it also use this class.
+ */
 public final class SampleRecords {
   private static final Instant TIME = Instant.parse("2026-03-01T10:00:00.123456Z");
   private static final String ROOT = "io/orderingengine/";
 
-  /** Packages without such records. */
+  /**
+   * The packages that contain no API records to sample.
+   */
   private static final Set<String> OTHERS =
       Set.of("internal", "monitoring", "spi", "spring", "testing");
 
-  /** They hold a value or reason of any type. */
+  /**
+   * The records that are not sampled, because their value or rejection can have any type.
+   */
   private static final List<Class<?>> OPEN =
       List.of(Outcome.Accepted.class, Outcome.Rejected.class);
 
-  /** Has the kinds of components that a new record of the API may have. */
+  /**
+   * A record with additional component types that a future API record might use.
+   */
   public record Unusual(
       LocalDate day,
       ZoneId zone,
@@ -67,7 +75,9 @@ public final class SampleRecords {
     return records.stream();
   }
 
-  /** A record with a value in each component, or only where it must have one. */
+  /**
+   * Creates a sample record. Nullable and optional components are left empty unless {@code whole} is true.
+   */
   public static Object sample(Class<?> type, boolean whole) throws ReflectiveOperationException {
     RecordComponent[] components = type.getRecordComponents();
     Class<?>[] types = Stream.of(components).map(RecordComponent::getType).toArray(Class[]::new);

@@ -23,7 +23,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Applications that have two of what the engine needs one of, and prefer neither. */
+/**
+ * Tests applications that have two beans of a type that the engine needs, with neither marked as primary.
+ */
 final class SeveralBeansTest {
   private final ApplicationContextRunner application =
       new ApplicationContextRunner()
@@ -51,7 +53,7 @@ final class SeveralBeansTest {
               DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(shop));
 
   @Test
-  void theApplicationsTransactionsCommit() {
+  void applicationTransactionCommitsWithTwoDataSources() {
     withTwoDatabases.run(
         context -> {
           var rows = new JdbcTemplate(shop);
@@ -68,11 +70,13 @@ final class SeveralBeansTest {
         });
   }
 
-  /** A store of the application that joins the transactions of a database, nobody knows which. */
+  /**
+   * A stand-in for an application's own store, which injects the {@link HostConnection} bean. That bean is ambiguous with two data sources.
+   */
   private record OwnStore(HostConnection transactions) {}
 
   @Test
-  void aStoreThatJoinsTransactionsNeedsOneDatabase() {
+  void injectingHostConnectionFailsWithTwoDataSources() {
     withTwoDatabases
         .withBean(OwnStore.class)
         .run(
@@ -85,7 +89,7 @@ final class SeveralBeansTest {
   }
 
   @Test
-  void twoEventHandlersAreRefusedAtStart() {
+  void startupFailsWithTwoEventHandlers() {
     application
         .withBean("mail", OrderingEventHandler.class, SeveralBeansTest::handler)
         .withBean("warehouse", OrderingEventHandler.class, SeveralBeansTest::handler)
@@ -98,7 +102,7 @@ final class SeveralBeansTest {
   }
 
   @Test
-  void twoClocksOrRegistriesAreIgnored() {
+  void ambiguousClocksAndMeterRegistriesAreIgnored() {
     application
         .withBean("utc", Clock.class, Clock::systemUTC)
         .withBean("local", Clock.class, Clock::systemDefaultZone)

@@ -34,9 +34,13 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What the engine has accepted is committed, whatever transaction Spring has open. */
+/**
+ * Tests that the engine joins open Spring transactions, and otherwise commits by itself, even if Spring has bound a connection to the thread.
+ */
 final class SpringTransactionsTest {
-  /** With autoCommit off, as many pools have it: what nobody commits is gone. */
+  /**
+   * A data source with auto-commit disabled, as in many pools, so that uncommitted changes are lost.
+   */
   private static final class Pool extends DelegatingDataSource {
     Pool() {
       super(new JdbcDataSource());
@@ -74,7 +78,9 @@ final class SpringTransactionsTest {
     return new TransactionTemplate(manager).execute(status -> work.get());
   }
 
-  /** Runs work when the transaction has committed. */
+  /**
+   * Runs {@code work} in the after-commit callback of a new transaction, and returns the result.
+   */
   private static <R> R afterCommit(PlatformTransactionManager manager, Supplier<R> work) {
     var result = new AtomicReference<R>();
     in(
@@ -93,7 +99,7 @@ final class SpringTransactionsTest {
   }
 
   @Test
-  void afterACommitTheEngineCommits() {
+  void commandInAfterCommitCallbackIsCommitted() {
     application.run(
         context -> {
           var manager = context.getBean(DataSourceTransactionManager.class);
@@ -101,7 +107,9 @@ final class SpringTransactionsTest {
         });
   }
 
-  /** Runs work when a transaction that this code ends has completed. */
+  /**
+   * Begins a transaction, completes it with {@code end}, and runs {@code work} in its after-completion callback.
+   */
   private static <R> R afterCompletion(
       PlatformTransactionManager manager, Consumer<TransactionStatus> end, Supplier<R> work) {
     var result = new AtomicReference<R>();
@@ -128,7 +136,7 @@ final class SpringTransactionsTest {
   }
 
   @Test
-  void transactionalMethodAfterARollbackIsStored() {
+  void transactionalCallbackAfterRollbackIsCommitted() {
     application.run(
         context -> {
           var manager = context.getBean(DataSourceTransactionManager.class);
@@ -137,7 +145,7 @@ final class SpringTransactionsTest {
   }
 
   @Test
-  void transactionalMethodAfterAFailedCommitIsStored() {
+  void transactionalCallbackAfterFailedCommitIsCommitted() {
     application.run(
         context -> {
           var manager = context.getBean(DataSourceTransactionManager.class);
@@ -154,7 +162,9 @@ final class SpringTransactionsTest {
         });
   }
 
-  /** Registers a user while the context is starting. */
+  /**
+   * The id of a user that was registered during context startup.
+   */
   record EarlyUser(UserId id) {}
 
   @Configuration(proxyBeanMethods = false)
@@ -166,7 +176,7 @@ final class SpringTransactionsTest {
   }
 
   @Test
-  void callbackDuringStartupIsStored() {
+  void afterCommitCallbackDuringStartupIsCommitted() {
     application
         .withUserConfiguration(Startup.class)
         .run(
@@ -174,7 +184,7 @@ final class SpringTransactionsTest {
   }
 
   @Test
-  void callbackOfAManagerThatIsNoBeanIsStoredIfTheEngineHasJoined() {
+  void callbackAfterRollbackIsCommittedWithNonBeanTransactionManager() {
     application.run(
         context -> {
           var manager = new DataSourceTransactionManager(pool);
@@ -195,7 +205,7 @@ final class SpringTransactionsTest {
   }
 
   @Test
-  void transactionIsStillJoinedAfterANestedRollback() {
+  void transactionIsStillJoinedAfterNestedRollback() {
     application.run(
         context -> {
           var manager = context.getBean(DataSourceTransactionManager.class);
@@ -213,9 +223,11 @@ final class SpringTransactionsTest {
         });
   }
 
-  /** JPA flushes inside its commit, and calls entity listeners then. */
+  /**
+   * Simulates JPA, which flushes and calls entity listeners during the commit.
+   */
   @Test
-  void callDuringACommitThatFailsIsRolledBack() {
+  void commandDuringFailingCommitIsRolledBack() {
     var undone = new AtomicReference<UserId>();
     var flush = new AtomicReference<Runnable>();
     var manager =
@@ -239,7 +251,7 @@ final class SpringTransactionsTest {
   }
 
   @Test
-  void aNewTransactionAfterACommitIsJoined() {
+  void newTransactionInAfterCommitCallbackIsJoined() {
     application.run(
         context -> {
           var manager = context.getBean(DataSourceTransactionManager.class);
@@ -258,7 +270,9 @@ final class SpringTransactionsTest {
         });
   }
 
-  /** A manager of another system, such as a message broker. */
+  /**
+   * A transaction manager for a resource other than the database, such as a message broker.
+   */
   private static final class OtherSystem extends AbstractPlatformTransactionManager {
     private static final long serialVersionUID = 1;
 
@@ -278,7 +292,7 @@ final class SpringTransactionsTest {
   }
 
   @Test
-  void inTheTransactionOfAnotherSystemTheEngineCommits() {
+  void commandInNonDatabaseTransactionIsCommitted() {
     application.run(
         context -> {
           UserId ada =
@@ -293,7 +307,7 @@ final class SpringTransactionsTest {
   }
 
   @Test
-  void aTransactionOfTheDatabaseIsJoined() {
+  void commandRollsBackWithDatabaseTransaction() {
     application.run(
         context -> {
           var template =
@@ -309,7 +323,7 @@ final class SpringTransactionsTest {
   }
 
   @Test
-  void anotherSystemMayCommitWithinATransactionOfTheDatabase() {
+  void databaseTransactionIsStillJoinedAfterNestedBrokerCommit() {
     application
         .withBean(OtherSystem.class)
         .run(

@@ -29,7 +29,9 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The store's properties, and a data source that routes read-only transactions to a replica. */
+/**
+ * Tests the store's configuration properties, including with a data source that routes read-only transactions to a replica.
+ */
 final class StoreSettingsTest {
   private static final String SURVIVES = "an order survives the rollback";
 
@@ -83,7 +85,7 @@ final class StoreSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"WRITER", "default"})
-  void engineWritesToThePrimaryAndJoinsRoutedTransactions(String key) {
+  void engineWritesToPrimaryAndJoinsRoutedTransactions(String key) {
     Schema.in(replica).migrate();
     try (var logged = new LoggedMessages()) {
       routing
@@ -113,7 +115,7 @@ final class StoreSettingsTest {
   }
 
   @Test
-  void routerWithoutTheSettingNamesIt() {
+  void routingDataSourceWithoutPrimaryPropertyFailsStartup() {
     routing.run(
         context ->
             assertThat(context)
@@ -122,7 +124,7 @@ final class StoreSettingsTest {
   }
 
   @Test
-  void unknownKeyListsTheKnownOnes() {
+  void unknownLookupKeyFailsWithListOfValidKeys() {
     routing
         .withPropertyValues("ordering-engine.primary-data-source=master")
         .run(
@@ -133,7 +135,7 @@ final class StoreSettingsTest {
   }
 
   @Test
-  void settingWithoutARouterIsRejected() {
+  void primaryPropertyWithoutRoutingDataSourceFailsStartup() {
     application(primary)
         .withPropertyValues("ordering-engine.primary-data-source=WRITER")
         .run(
@@ -144,7 +146,7 @@ final class StoreSettingsTest {
   }
 
   @Test
-  void storeThatDoesNotJoinIsWarnedAbout() {
+  void warningIsLoggedWhenStoreDoesNotJoinTransactions() {
     Schema.in(primary).migrate();
     try (var logged = new LoggedMessages()) {
       routing
@@ -155,7 +157,7 @@ final class StoreSettingsTest {
   }
 
   @Test
-  void lockTimeoutLimitsTheWaitInATransaction() {
+  void lockTimeoutAppliesInsideTransaction() {
     application(primary)
         .withPropertyValues(
             "ordering-engine.command-timeout=1h", "ordering-engine.lock-timeout=50ms")
@@ -179,7 +181,7 @@ final class StoreSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"lock", "answer", "outcome"})
-  void timeoutOutOfRangeIsNamed(String kind) {
+  void zeroTimeoutFailsStartupWithNameOfSetting(String kind) {
     application(primary)
         .withPropertyValues("ordering-engine." + kind + "-timeout=0")
         .run(context -> assertThat(context).getFailure().hasMessageContaining(kind + "Timeout"));

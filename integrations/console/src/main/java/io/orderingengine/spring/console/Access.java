@@ -13,33 +13,40 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.servlet.function.ServerRequest;
 
 /**
- * Decides who may view the console and who may act in it. Users need a role, checked by the host
- * application's security. A request without a user is allowed only from the server's own machine.
- *
+ * Decides who may view the console and who may perform actions. An authenticated user needs a role, which the application's security setup checks. An anonymous request is allowed only from localhost.
+ * 
  * @param role the name of the role needed to view the console
- * @param hasRole whether the user of a request has that role
- * @param mayAct whether the user of a request may act
+ * @param hasRole tests whether a request's user has {@code role}
+ * @param mayAct tests whether a request's user may perform actions
  */
 record Access(
     String role, Predicate<HttpServletRequest> hasRole, Predicate<HttpServletRequest> mayAct) {
   private static final Set<String> THIS_MACHINE =
       Set.of("localhost", "127.0.0.1", "::1", "[::1]", "0:0:0:0:0:0:0:1");
 
-  /** Headers that only proxies send, in lower case. */
+  /**
+   * The headers, besides {@code X-Forwarded-*}, that only proxies send. In lower case.
+   */
   private static final Set<String> OF_PROXIES = Set.of("forwarded", "via", "x-real-ip");
 
-  /** Checks the roles with the servlet API's {@code isUserInRole}. */
+  /**
+   * Creates a policy that checks roles with the servlet API's {@code isUserInRole}.
+   */
   Access(String role, String operatorRole) {
     this(
         role, request -> request.isUserInRole(role), request -> request.isUserInRole(operatorRole));
   }
 
-  /** Whether the user may view the console. Operators always may. */
+  /**
+   * Returns whether the user may view the console. An operator can always view it.
+   */
   boolean isAllowed(ServerRequest request) {
     return hasRole.test(request.servletRequest()) || operator(request) != null;
   }
 
-  /** Returns the user's name if the user may act, otherwise null. */
+  /**
+   * Returns the user's name if the user may perform actions, otherwise null.
+   */
   @Nullable String operator(ServerRequest request) {
     boolean isAlone = request.principal().isEmpty() && isLocal(request);
     return isAlone || mayAct.test(request.servletRequest())
@@ -48,11 +55,9 @@ record Access(
   }
 
   /**
-   * Whether the request comes from this machine: not through a proxy, and not from another site
-   * whose name resolves to this machine (DNS rebinding). HTTP 1.0 is refused because proxies use it
-   * and browsers do not. The local address is checked too: the client address may just be a proxy's
-   * claim, but the server knows where the connection arrived, and other machines cannot reach the
-   * loopback address.
+   * Returns whether the request comes directly from localhost.
+   * 
+   * <p>Proxied requests are not local, and neither are HTTP/1.0 requests, because proxies use that protocol and browsers do not. The server name is checked to prevent DNS rebinding. The address on which the connection arrived is checked as well as the client address, because a proxy header can fake the client address, but other machines cannot connect to the loopback address.
    */
   private static boolean isLocal(ServerRequest request) {
     HttpServletRequest received = received(request.servletRequest());
@@ -64,9 +69,7 @@ record Access(
   }
 
   /**
-   * Whether a proxy may have forwarded the request. Tomcat can be configured to trust forwarding
-   * headers, as Spring Boot does on Kubernetes. It then removes the headers and sets this
-   * attribute.
+   * Returns whether a proxy may have forwarded the request. If Tomcat trusts forwarding headers, as it does under Spring Boot on Kubernetes, it removes them and sets a request attribute instead.
    */
   private static boolean isForwarded(HttpServletRequest received) {
     return received.getAttribute("org.apache.tomcat.request.forwarded") != null
@@ -75,7 +78,9 @@ record Access(
             .anyMatch(name -> name.startsWith("x-forwarded-") || OF_PROXIES.contains(name));
   }
 
-  /** Returns the request as the server received it, because filters may have changed its values. */
+  /**
+   * Returns the request as the server received it, without the wrappers of servlet filters, which may override its values.
+   */
   private static HttpServletRequest received(HttpServletRequest request) {
     ServletRequest inner = request;
     while (inner instanceof ServletRequestWrapper wrapper) {
@@ -85,9 +90,7 @@ record Access(
   }
 
   /**
-   * Returns whether a form comes from a page of this application. Browsers send {@code
-   * Sec-Fetch-Site} only to HTTPS and to localhost; elsewhere the {@code Origin} must name this
-   * host. A request with neither header is not from a browser.
+   * Returns whether a form was submitted from this application's own origin, as a CSRF defense. Browsers send {@code Sec-Fetch-Site} only over HTTPS and to localhost. Without that header, {@code Origin} must match this host. A request with neither header is accepted, because it does not come from a browser.
    */
   static boolean isOwnForm(ServerRequest request) {
     String site = request.headers().firstHeader("Sec-Fetch-Site");
@@ -97,8 +100,8 @@ record Access(
     }
     HttpServletRequest servlet = request.servletRequest();
     String authority = origin.replaceFirst("^https?://", "");
-    // A proxy may replace the host. A foreign page cannot make a browser send the forwarding
-    // header.
+    // X-Forwarded-Host is accepted too, because a proxy may rewrite Host. This is safe because a
+    // cross-origin page cannot make a browser send that header.
     return Stream.of(
             servlet.getHeader("Host"),
             received(servlet).getHeader("X-Forwarded-Host"),

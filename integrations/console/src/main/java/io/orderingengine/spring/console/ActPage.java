@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Routes a request to the action that its parameter {@code do} names. */
+/**
+ * Dispatches a request to the action named by the request parameter {@code do}.
+ */
 final class ActPage implements FormPage {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 

@@ -12,18 +12,24 @@ record ActionForm(Message title, PageContext context) {
   static final String SEEN = "seen";
   private static final String REVIEWED = "reviewed";
 
-  /** Returns whether the form showed another state. A program may omit what follows an "@". */
+  /**
+   * Returns whether the entity has changed since the form was rendered, by comparing the field {@code seen} with the current state. If the state has several parts separated by "@", a scripted client may send only the leading parts.
+   */
   boolean isStale(Confirmation now) {
     String seen = context.parameter(SEEN);
     return !seen.isEmpty() && !(now.subject().seen() + "@").startsWith(seen + "@");
   }
 
-  /** Returns whether the form's button, which some actions require, was not pressed. */
+  /**
+   * Returns whether the action requires a click on its submit button, and the form was posted without that click.
+   */
   boolean lacksButton() {
     return !context.parameter(SEEN).isEmpty() && !LocalizedHtml.isConfirmed(title, context);
   }
 
-  /** Returns whether the form did not show the consequences of the typed values. */
+  /**
+   * Returns whether the operator has not yet seen the effect of the entered values, and must therefore confirm the form again.
+   */
   boolean lacksReview(Confirmation now) {
     return !context.parameter(SEEN).isEmpty()
         && !now.review().isEmpty()
@@ -58,7 +64,9 @@ record ActionForm(Message title, PageContext context) {
         subject.history());
   }
 
-  /** Renders the submitted form again with its key, without reading the database. */
+  /**
+   * Renders the submitted form for a retry, with the same values and idempotency key. Does not read the database.
+   */
   Html again() {
     var html = new LocalizedHtml(context);
     long id = context.number("id");

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Starts audits, and shows the last report and when the next one is due. */
+/**
+ * The page that starts audits, and shows the last audit report and the time of the next audit.
+ */
 final class AuditPage implements FormPage {
   /** The maximum number of drifts in an audit report. */
   private static final int MAX_DRIFTS = 1_000;
@@ -44,7 +46,8 @@ final class AuditPage implements FormPage {
 
   @Override
   public Html content(PageContext context) {
-    // Read this first, so that an audit that ends in between is shown with its report.
+    // Read the running flag before the report, so that an audit that finishes between the two reads
+    // is shown with its report.
     boolean isRunning = audits.isRunning();
     Ended last = audits.report();
     Failed failure = audits.failure();
@@ -66,7 +69,9 @@ final class AuditPage implements FormPage {
         : null;
   }
 
-  /** Reads one row to check that the database responds. An audit would reveal that much later. */
+  /**
+   * Reads one row to check that the database responds, because an audit would take much longer to detect an outage.
+   */
   private Html touch() {
     var unused = engine.users().find(UserId.of(1));
     return Html.NOTHING;

@@ -17,10 +17,14 @@ final class Audits {
   private volatile @Nullable Failed failure;
   private volatile double done;
 
-  /** A report, and when it was finished. */
+  /**
+   * An audit report and its completion time.
+   */
   record Ended(AuditReport report, Instant at) {}
 
-  /** Why and when an audit failed. */
+  /**
+   * The exception that ended an audit, and the time of the failure.
+   */
   record Failed(RuntimeException reason, Instant at) {}
 
   Audits(OrderingEngine engine, Clock clock) {
@@ -52,17 +56,23 @@ final class Audits {
     return last != null && !last.isDone();
   }
 
-  /** How much of the running audit is done, from 0 to 1. */
+  /**
+   * Returns the progress of the running audit, from 0 to 1.
+   */
   double done() {
     return done;
   }
 
-  /** The last report, also while the next audit is running or after it has failed. */
+  /**
+   * Returns the last completed audit, even if a later audit is running or has failed.
+   */
   @Nullable Ended report() {
     return report;
   }
 
-  /** Why the last audit failed, or null if it did not. */
+  /**
+   * Returns the failure of the last audit, or null if that audit did not fail.
+   */
   @Nullable Failed failure() {
     return failure;
   }

@@ -11,11 +11,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a read on its own thread, so that an unresponsive database does not block callers for long.
- * Only one read runs at a time: callers that arrive meanwhile wait for the same result.
- * Thread-safe.
- *
- * <p>Public because the starter reads its health and metrics this way too.
+ * Runs a read on a background thread, so that callers can time out if the database does not respond. Only one read runs at a time, and concurrent callers share its result. Thread-safe.
+ * 
+ * <p>This class is public only because the starter uses it for health checks and metrics.
  */
 public final class BackgroundRead<T> {
   private final String thread;
@@ -23,7 +21,7 @@ public final class BackgroundRead<T> {
   private @Nullable CompletableFuture<T> last;
 
   /**
-   * @param thread the name of the thread
+   * Creates a reader that runs {@code read} on a daemon thread named {@code thread}.
    */
   public BackgroundRead(String thread, Supplier<T> read) {
     this.thread = thread;
@@ -31,10 +29,9 @@ public final class BackgroundRead<T> {
   }
 
   /**
-   * Returns the value.
-   *
-   * @throws CompletionException if the read fails; the cause is a {@link TimeoutException} if it
-   *     takes too long
+   * Starts a read or joins the running read, and waits for its result.
+   * 
+   * @throws CompletionException if the read fails, or with a {@link TimeoutException} as its cause if the timeout elapses
    */
   public T get(Duration patience) {
     try {
@@ -50,7 +47,9 @@ public final class BackgroundRead<T> {
     }
   }
 
-  /** Begins to read, unless the last attempt is still running, and returns the attempt. */
+  /**
+   * Starts a read unless one is already running, and returns the running read's future.
+   */
   synchronized CompletableFuture<T> start() {
     if (last == null || last.isDone()) {
       last = CompletableFuture.supplyAsync(read, this::run);

@@ -8,17 +8,29 @@ import io.orderingengine.payment.PendingRefund;
 import java.util.Locale;
 import java.util.Map;
 
-/** A status, shown as a colored label. The text alone is enough to tell statuses apart. */
+/**
+ * The color of a status label. Color is only an aid, because every status also has its own text.
+ */
 enum Badge {
-  /** Nothing is left to do. */
+  /**
+   * No action is needed.
+   */
   GOOD,
-  /** The next step is the shop's. */
+  /**
+   * The shop has to take the next step, such as shipping.
+   */
   OPEN,
-  /** The next step is somebody else's. */
+  /**
+   * The shop is waiting for another party, such as the customer.
+   */
   NOTICE,
-  /** An operator should look. */
+  /**
+   * An operator should investigate.
+   */
   PROBLEM,
-  /** It has ended. */
+  /**
+   * The order or coupon is no longer active.
+   */
   CLOSED;
 
   private static final Map<Enum<?>, Badge> OF_STATUS =
@@ -38,7 +50,9 @@ enum Badge {
           Map.entry(IssuedCouponStatus.USED, GOOD),
           Map.entry(IssuedCouponStatus.EXPIRED, CLOSED));
 
-  /** Returns the badge of one of the engine's statuses, or the plain label of another constant. */
+  /**
+   * Returns a colored badge if the constant is one of the engine's statuses, and otherwise the constant's plain label.
+   */
   static Object orLabel(Enum<?> constant, PageContext context) {
     Badge badge = OF_STATUS.get(constant);
     return badge == null ? context.label(constant) : badge.of(constant, context);

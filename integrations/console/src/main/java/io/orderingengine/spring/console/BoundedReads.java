@@ -12,11 +12,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how many page reads run at once and how long a request waits for one. If a read fails,
- * shows the reason.
+ * Limits the number of concurrent database reads for pages, and the time that a request waits for its read. Renders an error message in place of the content if a read fails.
  */
 final class BoundedReads {
-  /** The usual timeout: a page responds within 2 seconds, with its content or an error. */
+  /**
+   * The default read timeout, chosen so that a page responds within 2 seconds.
+   */
   static final Duration LONGEST = Duration.ofMillis(1_700);
 
   /** The timeout of a page that scans a table. */
@@ -37,7 +38,9 @@ final class BoundedReads {
     this.nanoTime = nanoTime;
   }
 
-  /** Returns the content, or a message that says why it could not be read. */
+  /**
+   * Returns the content, or an error message if the read fails or times out.
+   */
   Html read(Supplier<Html> read, PageContext context) {
     return read(read, LONGEST, context);
   }
@@ -47,8 +50,8 @@ final class BoundedReads {
   }
 
   /**
-   * Returns the content, or a fallback if it could not be read.
-   *
+   * Returns the content, or a fallback if the read fails or times out.
+   * 
    * @param unread builds the fallback from the error message
    */
   Html read(
@@ -82,7 +85,9 @@ final class BoundedReads {
     return now;
   }
 
-  /** A read counts against the limit until it ends, even after its caller has timed out. */
+  /**
+   * Runs the read and then frees its slot. A read therefore counts against the limit until it ends, even if its caller has timed out.
+   */
   private Html readAndEnd(Supplier<Html> read, Long begun) {
     try {
       return read.get();
@@ -95,7 +100,9 @@ final class BoundedReads {
     running.remove(begun);
   }
 
-  /** For how long the oldest read has been running. */
+  /**
+   * Returns how long the oldest read has been running.
+   */
   private synchronized Duration age() {
     return running.isEmpty()
         ? Duration.ZERO

@@ -21,16 +21,15 @@ import org.springframework.http.HttpStatus;
 
 /**
  * Cancels, refunds or ships exactly the orders that the confirmation page showed.
- *
- * <p>The filter only selects orders for that page. Its form carries their ids, versions and
- * amounts, and an order that has changed since is skipped. Each request runs one batch and responds
- * with the form for the rest, so any process can continue. Each order's idempotency key is derived
- * from the form's, so a repeated batch changes nothing and reports the first result.
+ * 
+ * <p>The order filter is used only to build the confirmation page. The page's form carries each order's id, version and refund amount, and an order that has changed since then is skipped. Each request processes one batch and responds with a form for the remaining orders, so any process can continue the action. Each order's idempotency key is derived from the form's key, so a resubmitted batch changes nothing and reports the original result.
  */
 record BulkAction(
     BulkCommand command, OrderingEngine engine, BoundedReads reads, Journal journal, Clock clock)
     implements FormPage {
-  /** Keeps a form below 1 MB, which is the default limit of nginx. */
+  /**
+   * The maximum number of orders per action. Keeps the form below 1 MB, nginx's default limit for a request body.
+   */
   static final int MAX_ORDERS = 25_000;
 
   private static final int LISTED = 50;
@@ -38,8 +37,7 @@ record BulkAction(
   private static final Duration SEARCH = Duration.ofSeconds(20);
 
   /**
-   * The script asks for brief batches to show progress. Other clients wait, but not until a proxy
-   * times out.
+   * The duration of a batch requested by console.js, short so that the page can show progress. Other clients get {@link #BATCH}, which is still below a typical proxy timeout.
    */
   private static final Duration BRIEF_BATCH = Duration.ofSeconds(1);
 
@@ -217,8 +215,7 @@ record BulkAction(
   }
 
   /**
-   * Lists all skipped orders. Once the action has finished, the first ones also show their current
-   * state.
+   * Renders the list of skipped orders. After the last batch, also shows the current state of the first {@link #MAX_LOOKUPS} orders.
    */
   private Html skipped(LocalizedHtml html, BulkRun run) {
     List<List<Object>> rows = new ArrayList<>();

@@ -29,7 +29,7 @@ enum BulkCommand {
   }
 
   /**
-   * Returns the states that an eligible order can be in, so that the query skips the finished ones.
+   * Returns the order states to which this command can apply, so that the query can exclude all other orders.
    */
   Set<OrderState> states() {
     return switch (this) {
@@ -54,7 +54,9 @@ enum BulkCommand {
         };
   }
 
-  /** Returns the state that the command leads to. */
+  /**
+   * Returns the state of an order after this command.
+   */
   OrderState target() {
     return switch (this) {
       case CANCEL -> OrderState.CANCELLED;
@@ -63,7 +65,9 @@ enum BulkCommand {
     };
   }
 
-  /** Returns the order with the amount that the command refunds. */
+  /**
+   * Returns the order's id and version, with the amount that this command would refund.
+   */
   ShownOrder show(Order order) {
     Money refund =
         switch (this) {
@@ -74,7 +78,9 @@ enum BulkCommand {
     return new ShownOrder(order.id(), order.version(), refund);
   }
 
-  /** Returns whether an order needs the command no more, because another form was first. */
+  /**
+   * Returns whether the order is already in the state that this command produces, for example because another operator submitted the same action first.
+   */
   boolean isDone(Order order) {
     boolean isCancelled = order.status() == OrderStatus.CANCELLED;
     return switch (this) {
@@ -84,7 +90,9 @@ enum BulkCommand {
     };
   }
 
-  /** Runs the command if the order is as shown, or replays it if the key was used. */
+  /**
+   * Runs this command if the order still has the displayed version. If the idempotency key was already used, returns the original result.
+   */
   Outcome<Done> run(Orders view, ShownOrder shown, String key, boolean tracksRefunds) {
     Orders orders = view.ifVersion(shown.version());
     return switch (this) {

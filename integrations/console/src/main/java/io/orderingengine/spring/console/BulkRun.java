@@ -17,29 +17,36 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of a bulk action. Each request reads it from the form, runs a batch, and writes it
- * into the next form. Used by one request.
+ * The progress of a bulk action. Each request restores the progress from the submitted form, runs one batch, and writes the new progress into the next form. An instance serves one request.
  */
 final class BulkRun {
   private static final int THREADS = 8;
 
-  /** The number of orders between two checks of the time. */
+  /**
+   * The number of orders that are processed between checks of the batch's time limit.
+   */
   private static final int CHUNK = 64;
 
   final Deque<ShownOrder> remaining;
   final List<ShownOrder> skipped;
 
-  /** The orders whose refund the operator must send, each with that amount. */
+  /**
+   * The orders that the operator must refund manually because the shop does not track refunds, each with the amount to send.
+   */
   final List<ShownOrder> untracked;
 
   long done;
   long doneBefore;
   Money refunded;
 
-  /** The part of {@link #refunded} that is not sent, because the customers already have it. */
+  /**
+   * The part of {@link #refunded} that is not sent, because the customers have already received it.
+   */
   Money alreadyReturned;
 
-  /** Why the batch stopped early, or null. The orders that failed stay in {@link #remaining}. */
+  /**
+   * The exception that stopped the batch early, or null. Failed orders stay in {@link #remaining}.
+   */
   @Nullable RuntimeException failure;
 
   private final BulkCommand command;
@@ -63,7 +70,9 @@ final class BulkRun {
     alreadyReturned = Money.of(context.number("alreadyReturned"));
   }
 
-  /** Returns the fields from which the next request continues. */
+  /**
+   * Returns the hidden form fields that carry the progress to the next request.
+   */
   Map<String, Object> fields() {
     return Map.of(
         PageContext.KEY,
@@ -91,7 +100,7 @@ final class BulkRun {
   }
 
   /**
-   * Processes orders until the time is over or one fails. Concurrent commands share their commits.
+   * Processes orders until the time limit is reached or a command throws. Uses several threads, so that the commands benefit from group commit.
    */
   void runBatch(Duration time) {
     long start = System.nanoTime();

@@ -13,7 +13,9 @@ import io.orderingengine.spring.console.Confirmation.Subject;
 import io.orderingengine.value.Outcome;
 import java.util.List;
 
-/** Prepares the changes of an option or a coupon. */
+/**
+ * Prepares the operator actions on product options and coupons.
+ */
 record CatalogActions(OrderingEngine engine) {
 
   private static final Outcome<Done> UNCHANGED = Outcome.accepted(Done.of(Result.UNCHANGED));
@@ -22,7 +24,9 @@ record CatalogActions(OrderingEngine engine) {
     return context.parameter("on").equals("true");
   }
 
-  /** Runs the command even for a stopped coupon, because an earlier call may have been partial. */
+  /**
+   * Prepares the action that stops a coupon. The command runs even if the coupon is already stopped, because an earlier attempt may have failed halfway.
+   */
   Confirmation stopCoupon(PageContext context) {
     Coupon coupon = context.found(engine.coupons().find(CouponId.of(context.id("id"))));
     var html = new LocalizedHtml(context);
@@ -58,8 +62,7 @@ record CatalogActions(OrderingEngine engine) {
   }
 
   /**
-   * Shows the old and the new price before it saves, because customers can buy at a mistyped price
-   * at once.
+   * Prepares a price change. The operator must confirm the old and the new price in a second step, because customers could immediately buy at a mistyped price.
    */
   Confirmation changePrice(PageContext context) {
     ProductOption option = option(context);
@@ -89,12 +92,15 @@ record CatalogActions(OrderingEngine engine) {
         .withReview(change);
   }
 
-  /** Sets the units on hand. The field {@code stock}, which programs send, sets those available. */
+  /**
+   * Prepares a stock correction. The form sets the units on hand. A scripted client can send the field {@code stock} instead, which sets the available units.
+   */
   Confirmation changeStock(PageContext context) {
     ProductOption option = option(context);
     StockLevel level = context.found(engine.catalog().stockLevel(option.id()));
     var html = new LocalizedHtml(context);
-    // Sales may restore an earlier stock, and shipments change only the units on hand.
+    // The available stock alone cannot detect a stale form: sales can bring it back to an earlier
+    // value, and shipments change only the units on hand.
     String seen = option.stock() + "@" + option.modifiedAt() + "@" + level.onHand();
     Subject subject = subject(context, option, seen, Details.stock(html, level));
     return context.parameters().containsKey("stock")

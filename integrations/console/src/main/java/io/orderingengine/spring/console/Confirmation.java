@@ -11,13 +11,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an action would do to one entity in its current state.
- *
- * @param inputs the consequences and the input fields, or null if the action is not available
- * @param review the typed values if the inputs show consequences of them, otherwise empty. The
- *     operator must have seen those too
- * @param command makes the change, on the condition that the entity is still as seen
- * @param replay looks up the result of an earlier submission of a stale form, and changes nothing
+ * An operator action on one entity, prepared from the entity's current state. Holds the content of the confirmation page, and the command to run on submit.
+ * 
+ * @param inputs the input fields and the description of the action's effect, or null if the action is not available
+ * @param review the effect of the entered values, which the operator must see before the command runs; empty if the action has no review step
+ * @param command makes the change, provided that the entity has not changed since it was displayed
+ * @param replay looks up the result of an earlier submission of a stale form, without changing data
  */
 record Confirmation(
     Subject subject,
@@ -28,12 +27,11 @@ record Confirmation(
 
   /**
    * The entity that an action changes.
-   *
-   * @param address the page that shows the result
-   * @param seen the state that is shown, such as an order's version. The form is stale once it
-   *     differs
-   * @param facts shown above the inputs
-   * @param history shown below the form
+   * 
+   * @param address the URL of the page that shows the result
+   * @param seen the displayed state, such as an order's version; the form is stale once this value changes
+   * @param facts the details shown above the inputs
+   * @param history the history shown below the form
    */
   record Subject(String address, String name, Object seen, Html facts, Html history) {
 
@@ -55,14 +53,15 @@ record Confirmation(
   }
 
   /**
-   * Returns a copy for a command that passes the form's key and version to the engine. Under a
-   * stale version, the engine either replays the command or rejects it.
+   * Returns a copy that looks up an earlier result by running the command again. The command must pass the form's idempotency key and version to the engine, so that a stale form is either replayed or rejected.
    */
   Confirmation keyed() {
     return withReplay(() -> command.get().fold(Optional::of, rejection -> Optional.empty()));
   }
 
-  /** Runs a call that commits more than once, so that a failure may leave a part stored. */
+  /**
+   * Runs an engine call that uses several commits. Converts a store failure to an {@link OutcomeUnknownException}, because some of the commits may have succeeded.
+   */
   static <T> T inSteps(Supplier<T> call) {
     try {
       return call.get();

@@ -26,7 +26,9 @@ import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/** The routes of the console. */
+/**
+ * Maps the console's URLs to its pages, and checks access to them.
+ */
 final class Console {
   static final String PATH = "/ordering-engine";
 
@@ -43,7 +45,9 @@ final class Console {
   private final Map<String, Function<PageContext, CsvFile>> exports = new HashMap<>();
 
   /**
-   * @param attempts the repayment job's attempts, or null if this application has no such job
+   * Creates the console's pages.
+   * 
+   * @param attempts the attempts of the repayment job, or null if the application has no such job
    * @param zone the time zone of reports and exports
    */
   Console(
@@ -123,7 +127,9 @@ final class Console {
     };
   }
 
-  /** Responds with a file, or with a page if the request fails before the first row. */
+  /**
+   * Returns a handler that responds with a CSV file, or with an error page if the export fails before its first row.
+   */
   private HandlerFunction<ServerResponse> download(Function<PageContext, CsvFile> export) {
     return request -> {
       PageContext context = context(request);
@@ -166,7 +172,9 @@ final class Console {
     };
   }
 
-  /** A page that does not handle a failure itself may have made its change before the failure. */
+  /**
+   * Submits a form. Reports an uncaught store failure as an unknown outcome, because the page may have committed its change before the failure.
+   */
   private static Reply submit(FormPage page, PageContext context) {
     try {
       return page.submit(context);
@@ -209,7 +217,9 @@ final class Console {
     return new PageContext(language(request), parameters, token, money, access.operator(request));
   }
 
-  /** The first language that the browser accepts, or English. */
+  /**
+   * Returns the best supported language for the {@code Accept-Language} header, by default English.
+   */
   private static Locale language(ServerRequest request) {
     try {
       Locale wanted = Locale.lookup(request.headers().acceptLanguage(), Message.LANGUAGES);
@@ -219,7 +229,9 @@ final class Console {
     }
   }
 
-  /** Renders Spring Security's CSRF token, by reflection because that library is optional. */
+  /**
+   * Renders Spring Security's CSRF token as a hidden field. Reads the token by reflection, because Spring Security is an optional dependency.
+   */
   private static Html hidden(Object token) {
     return Html.hidden(Map.of(property(token, "parameterName"), property(token, "token"))).get(0);
   }

@@ -31,7 +31,9 @@ record ConsoleProperties(
     @Nullable ZoneId consoleTimeZone) {
   private static final int LAST_HOUR = 23;
 
-  /** YAML reads {@code off} as false. */
+  /**
+   * The values that disable the nightly audit. Includes "false", because YAML parses {@code off} as a boolean.
+   */
   private static final Set<String> OFF = Set.of("off", "false");
 
   ConsoleProperties {
@@ -42,7 +44,9 @@ record ConsoleProperties(
     }
   }
 
-  /** The role needed to make changes. */
+  /**
+   * Returns the role needed to make changes.
+   */
   String operatorRole() {
     return consoleOperatorRole == null ? consoleRole : consoleOperatorRole;
   }
@@ -55,7 +59,9 @@ record ConsoleProperties(
     return text.matches("[0-9]{1,2}") && Integer.parseInt(text) <= LAST_HOUR;
   }
 
-  /** The hour of the nightly audit, or null if there is none. */
+  /**
+   * Returns the hour of the nightly audit, or null if the audit is disabled.
+   */
   @Nullable Integer auditHour() {
     return OFF.contains(consoleAuditHour) ? null : Integer.valueOf(consoleAuditHour);
   }

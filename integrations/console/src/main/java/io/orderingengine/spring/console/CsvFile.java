@@ -16,26 +16,22 @@ import org.springframework.web.servlet.View;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /**
- * A download for spreadsheets, in the format of RFC 4180. A byte order mark makes Excel read it as
- * UTF-8. Rows are written as they are read, so the file is never held in memory.
- *
+ * A CSV download (RFC 4180). The file starts with a byte order mark, so that Excel reads it as UTF-8. Rows are streamed, so the file is never held in memory.
+ * 
  * @param name the file name, in ASCII
- * @param rows cells of text, numbers, amounts, dates or constants; null for an empty cell
+ * @param rows the cells of each row: text, numbers, amounts, dates, enum constants, or null for an empty cell
  */
 record CsvFile(String name, List<String> columns, Stream<List<@Nullable Object>> rows) {
   private static final char BYTE_ORDER_MARK = 0xFEFF;
 
   /**
-   * The places where a formula could begin. In many locales, Excel also starts a new cell after a
-   * semicolon, even within quotes.
+   * Matches the positions where a spreadsheet formula could begin: at the start of a cell, and after a semicolon. In many locales, Excel starts a new cell after a semicolon, even within quotes.
    */
   private static final Pattern FORMULA =
       Pattern.compile("(?<=^|;)(?=[\\p{Z}\\p{Cf}\"]*[-=+@－＝＋＠])");
 
   /**
-   * Returns the response. The rows are written by a view, because the application's exception
-   * handlers do not apply there: they would end a failed download normally, while the servlet
-   * container aborts the connection.
+   * Returns the streaming response. The rows are written from a {@link View}, where the application's exception handlers do not apply. A handler would complete a failed download normally, whereas the servlet container aborts the connection.
    */
   ServerResponse response(PageContext context) {
     View view =
@@ -51,7 +47,9 @@ record CsvFile(String name, List<String> columns, Stream<List<@Nullable Object>>
         .build((request, response) -> new ModelAndView(view));
   }
 
-  /** After a failure, also marks the file as incomplete, because a proxy may hide the abort. */
+  /**
+   * Writes the file. If reading a row fails, appends a line that marks the file as incomplete, because a proxy may hide the aborted connection from the client.
+   */
   private void write(Writer out, PageContext context) throws IOException {
     out.write(BYTE_ORDER_MARK);
     out.write(line(columns, context));
@@ -84,7 +82,9 @@ record CsvFile(String name, List<String> columns, Stream<List<@Nullable Object>>
     return text(value instanceof Enum<?> constant ? context.label(constant) : value.toString());
   }
 
-  /** Quotes a text, and puts an apostrophe before anything that could be run as a formula. */
+  /**
+   * Quotes a text cell, and inserts an apostrophe before any text that a spreadsheet could run as a formula.
+   */
   private static String text(String text) {
     String oneLine = text.replaceAll("\\p{Cc}", " ");
     return '"' + FORMULA.matcher(oneLine).replaceAll("'").replace("\"", "\"\"") + '"';

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A customer with orders, balance and coupons. */
+/**
+ * Renders a customer with their orders, balance history and coupons.
+ */
 record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
   /** A small page size, so that the balance history below is easy to reach on a phone. */
   private static final PageRequest NEWEST = PageRequest.newestFirst(8);

@@ -11,11 +11,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delayed events with the same cause: their reasons differ only in numbers, such as "timeout after
- * 5003 ms" and "timeout after 5001 ms". Events that were set aside form a separate group, because
- * they are not retried automatically.
- *
- * @param events at least one, the oldest first
+ * A group of failed event deliveries with the same cause. Two error messages have the same cause if they differ only in numbers, such as "timeout after 5003 ms" and "timeout after 5001 ms". Dead letters are grouped separately, because they are not retried automatically.
+ * 
+ * @param events the failed deliveries, oldest first; never empty
  */
 record DelayCause(List<DelayedEvents> events) {
   private record Key(String cause, boolean isSetAside) {
@@ -25,7 +23,9 @@ record DelayCause(List<DelayedEvents> events) {
     }
   }
 
-  /** Groups events, given oldest first, by cause. Returns the most frequent cause first. */
+  /**
+   * Groups failed deliveries by cause, largest group first. The input must be sorted oldest first.
+   */
   static List<DelayCause> of(List<DelayedEvents> delayed) {
     return delayed.stream().collect(Collectors.groupingBy(Key::of)).values().stream()
         .map(DelayCause::new)
@@ -39,12 +39,16 @@ record DelayCause(List<DelayedEvents> events) {
     return events.get(0).createdAt();
   }
 
-  /** The newest event's reason, because its numbers are the most current. */
+  /**
+   * Returns the error message of the newest event, because the numbers in that message are the most recent.
+   */
   @Nullable String reason() {
     return events.get(events.size() - 1).reason();
   }
 
-  /** The types of the events that failed. */
+  /**
+   * Returns the labels of the failed events' types, separated by commas.
+   */
   String types(PageContext context) {
     return events.stream()
         .map(DelayedEvents::type)
@@ -56,8 +60,7 @@ record DelayCause(List<DelayedEvents> events) {
   }
 
   /**
-   * Returns a few examples. Order events come first: they tell an operator more than user or stock
-   * events.
+   * Returns a few of the failed deliveries as examples. Order events come first, because they are more useful to an operator than user or stock events.
    */
   List<DelayedEvents> examples(int most) {
     return events.stream()
@@ -71,7 +74,9 @@ record DelayCause(List<DelayedEvents> events) {
     return type != null && type.toString().startsWith("ORDER_");
   }
 
-  /** The time of the next retry, or null if the events were set aside. */
+  /**
+   * Returns the time of the next retry, or null if the events are dead letters.
+   */
   @Nullable Instant retryAt() {
     return events.stream()
         .map(DelayedEvents::retryAt)

@@ -15,12 +15,16 @@ final class DeprecatedPayments {
 
   private DeprecatedPayments() {}
 
-  /** Returns what a shop that does not track refunds must send after a cancellation. */
+  /**
+   * Returns the amount that the operator must refund manually for a cancelled order, if the shop does not track refunds.
+   */
   static Money toReturn(Order cancelled) {
     return cancelled.toReturn();
   }
 
-  /** Returns what a shop that does not track refunds must send after a refund. */
+  /**
+   * Returns the part of a refund that the operator must send manually, if the shop does not track refunds.
+   */
   static Money toReturn(Refund refund) {
     return refund.toReturn();
   }

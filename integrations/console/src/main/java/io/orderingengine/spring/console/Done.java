@@ -12,12 +12,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * An action that the engine accepted.
- *
- * @param value the amount or the number of units that the result names
- * @param detail further values for the log
- * @param notices the amounts that the operator must be told besides the result
- * @param isRepeat whether an earlier submission made the change
+ * The result of an operator action that the engine accepted.
+ * 
+ * @param value the amount or the number of units to show in the result message
+ * @param detail additional text for the action log
+ * @param notices additional messages for the operator, each with its amount
+ * @param isRepeat whether an earlier submission of the same form made the change
  */
 record Done(
     Result result, long value, String detail, Map<Message, Money> notices, boolean isRepeat) {
@@ -30,12 +30,16 @@ record Done(
     return new Done(result, value, "", Map.of(), false);
   }
 
-  /** Converts the outcome of a keyed command. */
+  /**
+   * Converts the outcome of a command with an idempotency key, and marks the result as a repeat if the command was replayed.
+   */
   static <T> Outcome<Done> from(Outcome<T> outcome, Function<T, Done> conversion) {
     return outcome.map(conversion).map(done -> outcome.wasReplayed() ? done.repeated() : done);
   }
 
-  /** Returns the result of an idempotent command that was conditional on the order's version. */
+  /**
+   * Returns {@code SAVED} if a command changed the order's version, and {@code UNCHANGED} otherwise.
+   */
   static Done comparing(Order before, Order after) {
     return of(after.version() == before.version() ? Result.UNCHANGED : Result.SAVED);
   }
@@ -80,14 +84,18 @@ record Done(
     return notices.getOrDefault(notice, Money.ZERO);
   }
 
-  /** Describes the result with its notices. */
+  /**
+   * Returns the result message, followed by the notices.
+   */
   String text(PageContext context) {
     var text = new StringJoiner(" ").add(result.text(context, value, isRepeat));
     notices.forEach((notice, amount) -> text.add(context.say(notice, context.text(amount))));
     return text.toString();
   }
 
-  /** Describes the result for the log. A plain success needs only its values. */
+  /**
+   * Returns the text for the action log. Omits the generic "saved" message.
+   */
   String logged(PageContext context) {
     return result == Result.SAVED ? detail : (text(context) + " " + detail).strip();
   }

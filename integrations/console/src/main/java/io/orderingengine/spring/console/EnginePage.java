@@ -7,12 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/** Shows this process's activity in the last few minutes. Needs no database. */
+/**
+ * Shows the engine's activity in this process during the last few minutes. Does not read the database.
+ */
 record EnginePage(RecentActivity recent) implements ConsolePage {
   private static final int MAX_REASONS = 10;
   private static final int MAX_ENTITIES = 3;
 
-  /** The charts change with each interval. */
+  /**
+   * Refreshes the page whenever the charts have a new data point.
+   */
   @Override
   public int refreshSeconds() {
     return (int) RecentActivity.INTERVAL.toSeconds();

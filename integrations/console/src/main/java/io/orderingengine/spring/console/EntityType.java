@@ -15,7 +15,9 @@ enum EntityType {
     this.code = code;
   }
 
-  /** Returns the address of an entity's page. */
+  /**
+   * Returns the URL of an entity's details page.
+   */
   String address(long id) {
     return "find?of=" + code + "&q=" + id;
   }

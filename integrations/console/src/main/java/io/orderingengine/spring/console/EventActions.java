@@ -8,8 +8,7 @@ import java.time.Instant;
 import java.util.function.IntSupplier;
 
 /**
- * Prepares retries of failed event deliveries. A retry changes no data and can be repeated, so it
- * is never stale.
+ * Prepares retries of failed event deliveries. These forms are never stale, because a retry changes no shop data and is safe to repeat.
  */
 record EventActions(OrderingEngine engine) {
   Confirmation retry(PageContext context) {

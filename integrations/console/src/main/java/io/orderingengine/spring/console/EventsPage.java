@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the events that have not been delivered yet, and why. */
+/**
+ * Shows the number of undelivered events, and the failed deliveries grouped by cause.
+ */
 record EventsPage(OrderingEngine engine, BoundedReads reads, Journal journal) implements FormPage {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(PageRequest.MAX_SIZE);
   private static final int MOST = 2_000;
@@ -104,7 +106,9 @@ record EventsPage(OrderingEngine engine, BoundedReads reads, Journal journal) im
     return retryAt.isAfter(Instant.now()) ? retryAt : Message.NOW;
   }
 
-  /** Handles the retry form of older versions, which programs may still post. */
+  /**
+   * Handles the retry form of older console versions, which scripted clients may still post.
+   */
   @Override
   public Reply submit(PageContext context) {
     boolean isAll = !context.parameter("all").isEmpty();

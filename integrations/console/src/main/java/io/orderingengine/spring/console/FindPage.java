@@ -33,8 +33,7 @@ record FindPage(OrderingEngine engine, BoundedReads reads) implements ConsolePag
   static final int LONGEST = 255;
 
   /**
-   * The value of the {@code of} parameter, instead of an {@link EntityType}, that selects the
-   * search by name or email address.
+   * The value of the request parameter {@code of} that selects a search by name or email address. All other values are {@link EntityType} codes.
    */
   private static final String NAME = "name";
 
@@ -44,7 +43,9 @@ record FindPage(OrderingEngine engine, BoundedReads reads) implements ConsolePag
   /** The maximum number of products or coupons that a search by name scans. */
   static final int MAX_READ = 50_000;
 
-  /** An order number as people write it, such as #123. */
+  /**
+   * Matches an order number with a hash sign, such as #123.
+   */
   private static final String NUMBER = "#\\s*(\\d+)";
 
   @Override
@@ -79,7 +80,9 @@ record FindPage(OrderingEngine engine, BoundedReads reads) implements ConsolePag
         : tag("div", found, namesToo(wanted, context));
   }
 
-  /** A link to the search by name, which takes longer. */
+  /**
+   * Returns a link that repeats the search by name, which is slower than a search by id.
+   */
   private static Html namesToo(String wanted, PageContext context) {
     String address = "find?of=" + NAME + "&q=" + URLEncoder.encode(wanted, StandardCharsets.UTF_8);
     return new LocalizedHtml(context).link(address, Message.NAMES_TOO);
@@ -116,7 +119,9 @@ record FindPage(OrderingEngine engine, BoundedReads reads) implements ConsolePag
             title, tag("span", Map.of("class", "links"), found.stream().map(link).toList()));
   }
 
-  /** Returns the newest entities whose name contains the text. */
+  /**
+   * Returns the newest entities whose name contains the search text, ignoring case.
+   */
   private static <T> List<T> named(
       String wanted, Function<PageRequest, Page<T>> list, Function<T, String> name) {
     String text = wanted.toLowerCase(Locale.ROOT);
@@ -157,7 +162,9 @@ record FindPage(OrderingEngine engine, BoundedReads reads) implements ConsolePag
         Html.note("hint", context.say(Message.SEARCHABLE)));
   }
 
-  /** Finds by id and by external id. The same number may match both, and then both are shown. */
+  /**
+   * Finds entities of one type by id, and optionally by external id. Returns both entities if the search text is one entity's id and another's external id.
+   */
   private Stream<Html> found(EntityType type, String wanted, boolean byAnyId, Details details) {
     Optional<Html> own = id(wanted).flatMap(id -> byId(type, id, details));
     Optional<Html> other = byAnyId ? byOtherId(type, wanted, details) : Optional.empty();

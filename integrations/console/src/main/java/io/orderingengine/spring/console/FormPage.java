@@ -1,6 +1,8 @@
 package io.orderingengine.spring.console;
 
-/** A page with a form. */
+/**
+ * A console page that also handles form submissions.
+ */
 interface FormPage extends ConsolePage {
   /** Handles the submitted form. The caller has checked that the user is an operator. */
   Reply submit(PageContext context);

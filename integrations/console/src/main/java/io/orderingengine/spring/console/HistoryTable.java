@@ -20,7 +20,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Renders the engine's history of an order, followed by what is still open. */
+/**
+ * Renders an order's history as a table. The last rows show the current state: pending refunds, the amount due and event delivery.
+ */
 record HistoryTable(
     OrderingEngine engine, LocalizedHtml html, Order order, List<PendingRefund> pending) {
 
@@ -59,7 +61,9 @@ record HistoryTable(
     return Arrays.stream(parts).filter(Objects::nonNull).collect(Collectors.joining(", "));
   }
 
-  /** Returns the rows for what is still open, such as a payment or a refund. */
+  /**
+   * Returns the rows for the order's pending refunds, amount due and event delivery status.
+   */
   private List<List<@Nullable Object>> open() {
     List<List<@Nullable Object>> rows = new ArrayList<>();
     pending.forEach(refund -> rows.add(row(refund)));
@@ -70,7 +74,7 @@ record HistoryTable(
     try {
       rows.add(events(engine.events()));
     } catch (IllegalStateException writesNone) {
-      // Events are off, so there is no row for them.
+      // Events are disabled, so the table has no row for event delivery.
     }
     return rows;
   }
@@ -100,7 +104,9 @@ record HistoryTable(
         : tag("span", html.context().say(what), ": ", LocalizedHtml.time(time));
   }
 
-  /** Returns a row that says whether the events of the order's last change have been delivered. */
+  /**
+   * Returns the row that shows whether the events of the order's last change have been delivered.
+   */
   private List<@Nullable Object> events(Events events) {
     Optional<DelayedEvents> delayed = events.delayed(order.id());
     if (delayed.isPresent()) {

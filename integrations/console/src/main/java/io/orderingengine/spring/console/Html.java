@@ -13,10 +13,9 @@ record Html(String code) {
   static final Html NOTHING = new Html("");
 
   /**
-   * Writes an element.
-   *
-   * @param parts maps of attributes, elements, lists of parts, and anything else as text; null is
-   *     left out
+   * Renders an element.
+   * 
+   * @param parts the attributes and content. A map supplies attributes, an {@code Html} is inserted as is, a list is flattened, null is skipped, and any other value is escaped as text.
    */
   static Html tag(String name, @Nullable Object... parts) {
     var attributes = new StringBuilder();
@@ -35,20 +34,24 @@ record Html(String code) {
   }
 
   /**
-   * Writes a paragraph with a CSS class.
-   *
-   * @param kind {@code hint}, {@code review}, {@code notice}, {@code good} or {@code problem}
+   * Renders a paragraph with a CSS class.
+   * 
+   * @param kind the CSS class: {@code hint}, {@code review}, {@code notice}, {@code good} or {@code problem}
    */
   static Html note(String kind, Object content) {
     return tag("p", Map.of("class", kind), content);
   }
 
-  /** Writes a {@link #note} about the result of a request, which screen readers announce. */
+  /**
+   * Renders a banner with the result of a request. Screen readers announce the banner.
+   */
   static Html alert(String kind, String text) {
     return tag("p", Map.of("class", "banner " + kind, "role", "alert"), text);
   }
 
-  /** Writes the hidden fields of a form. */
+  /**
+   * Renders hidden form fields.
+   */
   static List<Html> hidden(Map<String, ?> fields) {
     return fields.entrySet().stream()
         .map(

@@ -1,6 +1,8 @@
 package io.orderingengine.spring.console;
 
-/** A request that the console cannot carry out. The message is in the language of the request. */
+/**
+ * Thrown if a request parameter is missing or invalid. The message is localized, and is shown to the operator.
+ */
 final class InvalidInput extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -8,14 +8,15 @@ import java.util.Objects;
 import org.springframework.web.util.HtmlUtils;
 
 /**
- * Logs each action with its operator, and lists the last thousand of this process. No action
- * depends on the list. Thread-safe.
+ * Logs each operator action, and shows this process's last 1,000 actions as a page. The in-memory list is for display only. Thread-safe.
  */
 final class Journal implements ConsolePage {
   private static final System.Logger LOGGER = System.getLogger("io.orderingengine.console");
   private static final int KEPT = 1_000;
 
-  /** The table rows, newest first. Guarded by itself. */
+  /**
+   * The table rows, newest first. Access is synchronized on this deque.
+   */
   private final Deque<List<Object>> rows = new ArrayDeque<>();
 
   private final Clock clock;
@@ -38,7 +39,9 @@ final class Journal implements ConsolePage {
         HtmlUtils.htmlUnescape(subject.code().replaceAll("<[^>]*>", "")) + " " + result);
   }
 
-  /** Logs a single line, even if names or messages contain line breaks. */
+  /**
+   * Logs an action as a single line, even if names or messages contain line breaks.
+   */
   static void log(PageContext context, Message action, String text) {
     String line = context.operator() + ", " + action + ": " + text;
     LOGGER.log(System.Logger.Level.INFO, line.replaceAll("\\p{Cntrl}", " ").strip());

@@ -17,20 +17,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads the newest orders to find how fast each option is selling right now, and whether orders for
- * one option or coupon are surging. Thread-safe.
+ * Analyzes the newest orders to find each option's current sales rate, and to detect a surge of orders for one option or coupon. Thread-safe.
  */
 final class LatestOrders {
   private static final int READ = 400;
   private static final Duration LONGEST = Duration.ofMinutes(10);
   private static final Duration SHORTEST = Duration.ofMinutes(1);
 
-  /** The minimum number of orders in a surge, and of earlier orders to compare them with. */
+  /**
+   * The minimum sample size for a surge. Applies both to the surging orders and to the earlier orders that form the baseline.
+   */
   private static final int CROWD = 20;
 
   private static final int TIMES = 5;
 
-  /** The minimum usual share: a rarer option or coupon is treated as being in 1 of 20 orders. */
+  /**
+   * The lower bound of the baseline share. A rarer option or coupon is treated as if it appeared in 1 of 20 earlier orders.
+   */
   private static final double RARE = 1.0 / 20;
 
   private static final int REMEMBERED = 10_000;
@@ -56,14 +59,16 @@ final class LatestOrders {
   record Surge(EntityType type, long id, long orders) {}
 
   /**
-   * The newest orders.
-   *
+   * The result of analyzing the newest orders.
+   * 
    * @param recent the orders of the last few minutes
-   * @param time the length of that period
+   * @param time the length of the period that these orders cover
    * @param surges the options and coupons that are surging in these orders
    */
   record State(List<Order> recent, Duration time, List<Surge> surges) {
-    /** How many units of an option are sold in an hour, at the pace of the last minutes. */
+    /**
+     * Returns an option's sales rate in units per hour, extrapolated from the recent orders.
+     */
     double unitsAnHour(ProductOptionId option) {
       long units =
           recent.stream()
@@ -80,7 +85,7 @@ final class LatestOrders {
     List<Order> all = engine.orders().page(OrderQuery.all(), PageRequest.newestFirst(READ)).items();
     Duration span =
         all.isEmpty() ? LONGEST : Duration.between(all.get(all.size() - 1).createdAt(), now);
-    // In a rush, all orders that were read may be younger than the shortest time.
+    // Under heavy load, a full sample may span less than a minute, so allow a shorter window.
     long least = all.size() < READ ? SHORTEST.toSeconds() : 1;
     long seconds = Math.min(LONGEST.toSeconds(), Math.max(least, span.toSeconds() / 4));
     Instant start = now.minusSeconds(seconds);
@@ -114,7 +119,7 @@ final class LatestOrders {
   }
 
   /**
-   * Converts a share to odds. A best seller's share cannot grow several times, but its odds can.
+   * Converts a share of the orders to odds. Surges are measured in odds, because a best seller's share is already too large to grow several times over.
    */
   private static double odds(double share) {
     return share / (1 - Math.min(1 - RARE, share));

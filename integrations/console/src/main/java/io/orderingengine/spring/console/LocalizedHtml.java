@@ -24,9 +24,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** Facts, tables and links, in the language of the request. */
+/**
+ * Renders tables, forms, links and other page components in the language of the request.
+ */
 record LocalizedHtml(PageContext context) {
-  /** The actions that take away money, orders or sales. */
+  /**
+   * The destructive actions, such as cancellations and refunds. Their buttons have a warning style.
+   */
   private static final Set<Message> DESTRUCTIVE =
       Set.of(
           Message.CANCEL_ORDER,
@@ -41,8 +45,7 @@ record LocalizedHtml(PageContext context) {
           Message.TAKE_OFF_SALE);
 
   /**
-   * The actions that require the field {@code confirmed}, which their button submits. A program
-   * that posts every form with its default inputs must not ship an order or void a shipment.
+   * The actions that require the field {@code confirmed}, which only a click on the submit button sends. This prevents a script that posts every form with its default values from shipping an order or voiding a shipment.
    */
   private static final Set<Message> CONFIRMED_BY_BUTTON =
       Set.of(Message.SHIP, Message.SHIP_ORDERS, Message.VOID_SHIPMENT);
@@ -53,7 +56,9 @@ record LocalizedHtml(PageContext context) {
     return !CONFIRMED_BY_BUTTON.contains(action) || context.parameter(CONFIRMED).equals("true");
   }
 
-  /** Formats a table cell or the value of a fact. Returns null if there is nothing to show. */
+  /**
+   * Formats a value for a table cell or a definition list. Returns null for a null value.
+   */
   private @Nullable Object shown(@Nullable Object value) {
     if (value instanceof Enum<?> constant) {
       return Badge.orLabel(constant, context);
@@ -69,17 +74,23 @@ record LocalizedHtml(PageContext context) {
     return value;
   }
 
-  /** Renders a time in UTC. The browser displays it in its own time zone. */
+  /**
+   * Renders a time in UTC, which console.js converts to the browser's time zone.
+   */
   static Html time(Instant time) {
     return tag("time", Map.of("datetime", time), time.truncatedTo(ChronoUnit.SECONDS));
   }
 
-  /** A section with a title and content. */
+  /**
+   * Renders a section with a heading.
+   */
   Html section(Message title, @Nullable Object... content) {
     return tag("section", tag("h2", context.say(title)), Arrays.asList(content));
   }
 
-  /** A definition list from alternating terms and values. Terms without a value are left out. */
+  /**
+   * Renders a definition list from alternating terms and values. Omits terms whose value is null.
+   */
   Html facts(@Nullable Object... termsAndValues) {
     List<Html> facts = new ArrayList<>();
     for (int i = 0; i < termsAndValues.length; i += 2) {
@@ -91,7 +102,9 @@ record LocalizedHtml(PageContext context) {
     return tag("dl", facts);
   }
 
-  /** A table. Each cell carries its column's name, so that a phone can stack the cells. */
+  /**
+   * Renders a table. Each cell carries its column's name, so that the stylesheet can stack the cells on a narrow screen.
+   */
   Html table(List<Message> columns, List<? extends List<? extends @Nullable Object>> rows) {
     if (rows.isEmpty()) {
       return tag("p", context.say(Message.EMPTY));
@@ -108,7 +121,9 @@ record LocalizedHtml(PageContext context) {
         tag("tbody", rows.stream().map(row -> tag("tr", cells(columns, styles, row))).toList()));
   }
 
-  /** Returns the CSS class of a column: a column with numbers is aligned to the right. */
+  /**
+   * Returns the CSS class of a column, which right-aligns the column if it contains numbers.
+   */
   private static String alignment(
       List<? extends List<? extends @Nullable Object>> rows, int column) {
     return rows.stream()
@@ -131,9 +146,9 @@ record LocalizedHtml(PageContext context) {
   }
 
   /**
-   * A field of a form.
-   *
-   * @param usual the default value, used unless the request has this parameter
+   * Renders a labelled text field.
+   * 
+   * @param usual the value to show if the request has no value for this field
    */
   Html field(String name, Message label, String usual) {
     String given = context.parameter(name);
@@ -144,7 +159,9 @@ record LocalizedHtml(PageContext context) {
         tag("input", Map.of("name", name, "value", value, "size", 12)));
   }
 
-  /** Renders the field for a number of units in a table's row. */
+  /**
+   * Renders a quantity input for a table row.
+   */
   Html units(String name, String label, long usual, long most) {
     Object value = context.parameters().containsKey(name) ? context.parameter(name) : usual;
     return tag(
@@ -164,7 +181,9 @@ record LocalizedHtml(PageContext context) {
             label));
   }
 
-  /** Renders the field for {@link PageContext#note}. */
+  /**
+   * Renders the input for the operator's note, which {@link PageContext#note} reads.
+   */
   Html note() {
     return tag(
         "label",
@@ -181,7 +200,9 @@ record LocalizedHtml(PageContext context) {
                 PageContext.MAX_NOTE)));
   }
 
-  /** Renders a menu from its values and their labels. */
+  /**
+   * Renders a drop-down list from a map of values to labels.
+   */
   Html choice(String name, Message label, Map<String, ?> options, String chosen) {
     return tag(
         "label",
@@ -206,7 +227,9 @@ record LocalizedHtml(PageContext context) {
     return Html.note("hint", context.say(text, values));
   }
 
-  /** Renders a link to an action's confirmation page, or returns null if the user may not act. */
+  /**
+   * Renders a link to an action's confirmation page, or returns null if the user is not an operator.
+   */
   @Nullable Html act(String code, Message text, Map<String, ?> parameters) {
     return context.mayAct()
         ? tag(
@@ -216,7 +239,9 @@ record LocalizedHtml(PageContext context) {
         : null;
   }
 
-  /** Like {@link #act}, but the confirmation expands within the current page. */
+  /**
+   * Renders an action whose confirmation form expands within the current page, or returns null if the user is not an operator.
+   */
   @Nullable Html ask(
       String code, Message action, Map<String, ?> parameters, @Nullable Html... question) {
     if (!context.mayAct()) {
@@ -238,7 +263,9 @@ record LocalizedHtml(PageContext context) {
     return DESTRUCTIVE.contains(action) ? "destructive" : "";
   }
 
-  /** Renders a form that posts hidden fields, with a new idempotency key unless they have one. */
+  /**
+   * Renders a POST form with hidden fields. Adds a new idempotency key unless the fields contain a key.
+   */
   Html form(String page, Map<String, ?> fields, Object... content) {
     Map<String, Object> hidden = new TreeMap<>(fields);
     hidden.putIfAbsent(PageContext.KEY, UUID.randomUUID());
@@ -248,7 +275,9 @@ record LocalizedHtml(PageContext context) {
     return tag("form", Stream.concat(Stream.of(parts), Stream.of(content)).toArray());
   }
 
-  /** Renders the button of an action, and the link that leaves without a change. */
+  /**
+   * Renders an action's submit button, followed by the back link.
+   */
   Html buttons(Message action, String text, Html back) {
     return tag(
         "p",
@@ -261,7 +290,9 @@ record LocalizedHtml(PageContext context) {
         back);
   }
 
-  /** Builds a URL from the given parameters plus one more. */
+  /**
+   * Builds a URL from the given query parameters, with the parameter {@code name} set to {@code value}.
+   */
   static String address(String page, Map<String, ?> parameters, String name, String value) {
     Map<String, Object> values = new LinkedHashMap<>(Map.of(name, value));
     parameters.forEach(values::putIfAbsent);
@@ -292,12 +323,16 @@ record LocalizedHtml(PageContext context) {
     return link(EntityType.COUPON, coupon.id().value(), Details.name(coupon));
   }
 
-  /** A link to the search for this id among all entity types. */
+  /**
+   * Renders a link that searches all entity types for an id.
+   */
   static Html link(long id) {
     return tag("a", Map.of("href", "find?q=" + id), id);
   }
 
-  /** A link to the details of an entity. */
+  /**
+   * Renders a link to an entity's details page.
+   */
   static Html link(EntityType type, long id) {
     return link(type, id, "" + id);
   }
@@ -306,7 +341,9 @@ record LocalizedHtml(PageContext context) {
     return tag("a", Map.of("href", type.address(id)), text);
   }
 
-  /** Returns the page request in a parameter, or {@code first} if it is missing or invalid. */
+  /**
+   * Parses the page token in a request parameter. Returns {@code first} if the token is missing or invalid.
+   */
   PageRequest request(String parameter, PageRequest first) {
     String token = context.parameter(parameter);
     try {
@@ -316,7 +353,9 @@ record LocalizedHtml(PageContext context) {
     }
   }
 
-  /** A link to the next page of a list, if there is one. */
+  /**
+   * Renders the link to the next page of a list, or nothing on the last page.
+   */
   List<Html> more(String address, Page<?> page) {
     return page.next().stream().map(next -> link(address + next.token(), Message.MORE)).toList();
   }

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.ResourceBundle;
 
-/** The texts of the console. Each language has its own resource file. */
+/**
+ * The keys of the console's localized texts. Each language has its own resource bundle.
+ */
 enum Message {
   CONSOLE,
   OVERVIEW,
@@ -340,7 +342,9 @@ enum Message {
     return values.length == 0 ? text : String.format(Locale.ENGLISH, text, values);
   }
 
-  /** Returns the label of one of the engine's constants, or its code if it has no label. */
+  /**
+   * Returns the localized label of an engine enum constant or rejection code, or the code itself if there is no label.
+   */
   static String label(String type, String code, Locale language) {
     ResourceBundle texts = ResourceBundle.getBundle(TEXTS, language);
     return texts.containsKey(type + "." + code) ? texts.getString(type + "." + code) : code;

@@ -16,21 +16,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formats and parses amounts, in the shop's currency or else in the smallest unit.
- *
- * @param currency null if the application has not configured one
+ * Formats and parses amounts in the shop's currency. Without a currency, amounts are whole numbers of the smallest unit.
+ * 
+ * @param currency the shop's currency, or null if the application has not configured one
  */
 record MoneyFormat(@Nullable Currency currency) {
   private static final int MAX_LENGTH = 50;
 
-  /** Digits, optionally in groups with one kind of separator, and a fraction after another. */
+  /**
+   * Matches a number with an optional thousands separator and an optional fraction. The thousands separator must differ from the decimal separator.
+   */
   private static final Pattern NUMBER =
       Pattern.compile(
           "(?<whole>\\d*|[1-9]\\d{0,2}(?<group>[,. '’])\\d{3}(?:\\k<group>\\d{3})*)(?:(?!\\k<group>)[.,](?<fraction>\\d+))?");
 
   /**
-   * A single separator before three digits groups thousands in some locales, and starts a fraction
-   * in others.
+   * Matches numbers such as 1.200 and 1,200, where the separator means thousands in some locales and a decimal point in others.
    */
   private static final Pattern AMBIGUOUS = Pattern.compile("\\d*[.,]\\d{3}");
 
@@ -58,9 +59,7 @@ record MoneyFormat(@Nullable Currency currency) {
   }
 
   /**
-   * Parses an amount such as {@code 38}, {@code $38.50}, {@code 38,50} or {@code 1.200,00}, also in
-   * full-width characters. Returns nothing if the text is ambiguous, too precise, or in another
-   * currency.
+   * Parses an amount such as {@code 38}, {@code $38.50}, {@code 38,50} or {@code 1.200,00}. Accepts full-width characters. Returns empty if the text is ambiguous, has too many decimals, or names another currency.
    */
   Optional<Money> read(String written) {
     if (written.length() > MAX_LENGTH
@@ -69,7 +68,8 @@ record MoneyFormat(@Nullable Currency currency) {
     }
     String text = withoutCurrency(Normalizer.normalize(written, Normalizer.Form.NFKC).strip());
     if (AMBIGUOUS.matcher(text).matches()) {
-      // Only the console's own notation is accepted: 1.200 dinars, or 1,200 of any other currency.
+      // Accept only the notation that the console itself displays: 1.200 for currencies with three
+      // or more decimals, such as dinars, and 1,200 for all other currencies.
       if (digits() >= 3 ? text.contains(",") : !text.matches("[1-9]\\d{0,2},\\d{3}")) {
         return Optional.empty();
       }
@@ -80,7 +80,7 @@ record MoneyFormat(@Nullable Currency currency) {
       return Optional.empty();
     }
     String fraction = Objects.requireNonNullElse(number.group("fraction"), "");
-    // Without a currency, 38.00 would be 38 cents.
+    // Without a currency, reject any fraction, because 38.00 would be read as 38 cents.
     return fraction.length() > (currency == null ? 0 : Math.max(2, digits()))
         ? Optional.empty()
         : exactly("0" + number.group("whole").replaceAll("\\D", "") + "." + fraction);

@@ -12,10 +12,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list that is sorted and filtered by name. The engine lists only by creation time, so each page
- * reads all entities, up to a limit.
- *
- * @param path the address of the list's page
+ * A paged list of entities, sorted and filtered by name. The engine can list entities only by creation time, so each request reads all entities, up to a limit, and sorts them in memory.
+ * 
+ * @param path the URL of the list's page
  */
 record NamedList<T>(String path, Function<PageRequest, Page<T>> source, Function<T, String> name) {
   private static final int SHOWN = 50;

@@ -22,7 +22,9 @@ final class NightlyAudit implements AutoCloseable {
   private final @Nullable CronTrigger nightly;
 
   /**
-   * @param hour the hour of the day in which the audit starts, or null for never
+   * Creates the schedule, which stays inactive until {@link #open} is called.
+   * 
+   * @param hour the hour of the day in which the audit starts, or null to disable the nightly audit
    */
   NightlyAudit(Audits audits, Clock clock, ZoneId zone, @Nullable Integer hour) {
     this.audits = audits;
@@ -39,12 +41,16 @@ final class NightlyAudit implements AutoCloseable {
     timer.setClock(clock);
   }
 
-  /** The audits, which can also be started by hand. */
+  /**
+   * Returns the audit runner, which also serves manually started audits.
+   */
   Audits audits() {
     return audits;
   }
 
-  /** When the next audit starts, or null if none is scheduled. */
+  /**
+   * Returns the start time of the next audit, or null if the nightly audit is disabled.
+   */
   @Nullable Instant next() {
     return nightly == null ? null : nightly.nextExecution(new SimpleTriggerContext(clock));
   }

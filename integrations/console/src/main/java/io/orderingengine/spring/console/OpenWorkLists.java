@@ -12,14 +12,16 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The pages that list open work, oldest first. Refunds and events have their own pages. */
+/**
+ * The pages that list reversed orders, overdue orders and stock shortages, oldest first. Stuck refunds and dead letters have their own page classes.
+ */
 record OpenWorkLists(OrderingEngine engine, BoundedReads reads) {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(50);
 
   /**
-   * One of the lists.
-   *
-   * @param path the address of its page
+   * The title, hint and query of one list page.
+   * 
+   * @param path the URL of the page
    */
   private record Listing<T>(
       String path, Message title, Message hint, BiFunction<Reports, PageRequest, Page<T>> source) {}

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the counts of the open work, each linked to its list, and the warnings. */
+/**
+ * Renders the overview's warnings, and the counts of items that need an operator, such as stuck refunds. Each count links to its list.
+ */
 record OpenWorkSection(OrderingEngine engine, PageContext context) {
   private static final int MAX_TO_SHIP = 1_000;
 
@@ -36,7 +38,9 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
             lastAudit);
   }
 
-  /** Returns null if the application has wrapped the engine without its reports. */
+  /**
+   * Returns the counts, or null if the engine is an application's wrapper that does not implement {@code reports()}.
+   */
   private @Nullable OpenWork read() {
     try {
       return engine.reports().openWork();

@@ -11,7 +11,9 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.function.Supplier;
 
-/** Prepares the cancellation of an order, and its acceptance before payment. */
+/**
+ * Prepares the actions that cancel an order, or allow an unpaid order to be shipped.
+ */
 record OrderActions(OrderingEngine engine) {
 
   static boolean canCancel(Order order) {
@@ -28,7 +30,9 @@ record OrderActions(OrderingEngine engine) {
     return order.state() == OrderState.SHIPPED_UNPAID;
   }
 
-  /** Returns what a cancellation refunds. A negative provider part is a debt, not a deduction. */
+  /**
+   * Returns the amount that cancelling the order would refund. A negative provider amount counts as zero, because the engine does not deduct that debt from the refund to the balance.
+   */
   static Money held(Order order) {
     Money providers = order.heldFromProviders();
     return order.heldFromBalance().plus(providers.isPositive() ? providers : Money.ZERO);

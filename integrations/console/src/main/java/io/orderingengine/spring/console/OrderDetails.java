@@ -56,7 +56,9 @@ record OrderDetails(
         Message.HELD_FROM_PROVIDERS, ifAny(order.heldFromProviders()));
   }
 
-  /** Links to the actions that the order's current state allows. */
+  /**
+   * Renders links to the actions that the order's current state allows.
+   */
   private Html actions() {
     Map<String, Object> id = Map.of("id", order.id());
     boolean expectsPayment = order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED;
@@ -87,7 +89,9 @@ record OrderDetails(
         Message.WITHOUT_UNITS, ifAny(order.otherRefunds()));
   }
 
-  /** Links to the customer. Shows the id if the name has been erased. */
+  /**
+   * Renders a link to the order's customer. The link text is the customer's name, or the id if the name has been erased.
+   */
   static Html customer(OrderingEngine engine, Order order) {
     String name = engine.users().find(order.userId()).map(User::name).orElse("");
     return LocalizedHtml.link(
@@ -129,7 +133,9 @@ record OrderDetails(
         item.refunded());
   }
 
-  /** Returns an item's name, or its option's id if an earlier version stored no name. */
+  /**
+   * Returns an item's name. Falls back to the option id for orders from engine versions that stored no item names.
+   */
   static String name(OrderItem item) {
     return Objects.requireNonNullElse(item.name(), "" + item.optionId());
   }

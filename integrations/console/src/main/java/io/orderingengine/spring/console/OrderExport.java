@@ -16,7 +16,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Exports the orders that match the filter of the order list, one per row. */
+/**
+ * Exports the orders that match the order list's filter as CSV, one order per row.
+ */
 record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
   /** A format that Excel reads as a time in every locale. */
   private static final DateTimeFormatter TIME =

@@ -30,15 +30,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the orders that an operator wants to view, cancel or refund. An invalid condition is an
- * error, because ignoring it would widen the selection.
+ * The filter of the order list, which selects the orders to view, export, cancel or refund. An invalid condition is an error, because ignoring it would select more orders than intended.
  */
 final class OrderFilter {
   static final String[] FIELDS = {
     "option", "product", "coupon", "state", "status", "hours", "least", "most"
   };
 
-  /** The states in the order of the menu. */
+  /**
+   * The order states, sorted as in the filter's drop-down list.
+   */
   private static final List<OrderState> STATES =
       Stream.concat(Stream.of(OrderState.AWAITING_SHIPMENT), Stream.of(OrderState.values()))
           .distinct()
@@ -54,9 +55,9 @@ final class OrderFilter {
   private final Clock clock;
 
   /**
-   * The orders that were found.
-   *
-   * @param next the request that continues the search, or null if it is complete
+   * The result of an order search.
+   * 
+   * @param next the request that continues the search, or null if the search is complete
    */
   record Found(List<Order> orders, @Nullable PageRequest next) {}
 
@@ -83,7 +84,9 @@ final class OrderFilter {
     return state().equals(OrderState.AWAITING_SHIPMENT.name());
   }
 
-  /** Older links name the orders to ship as a status. */
+  /**
+   * Returns the name of the selected order state. Also accepts {@code status=ship}, which links from older console versions use for orders awaiting shipment.
+   */
   private String state() {
     return context.parameter("status").equals("ship")
         ? OrderState.AWAITING_SHIPMENT.name()
@@ -94,12 +97,16 @@ final class OrderFilter {
     return has("hours") ? Math.min(context.id("hours"), FOREVER) : FOREVER;
   }
 
-  /** Returns how long a page waits for the orders. No index finds refunded orders. */
+  /**
+   * Returns the read timeout for this filter. A search for refunded orders gets a longer timeout, because no index supports it.
+   */
   Duration timeout() {
     return state().equals(OrderState.REFUNDED.name()) ? BoundedReads.SCAN : BoundedReads.LONGEST;
   }
 
-  /** Returns one query, or one for each option of a product. */
+  /**
+   * Returns the queries for this filter. A product filter needs one query per option of the product.
+   */
   private List<OrderQuery> queries(Set<OrderState> allowed) {
     Set<OrderState> states = EnumSet.copyOf(allowed);
     if (!state().isEmpty()) {
@@ -124,7 +131,9 @@ final class OrderFilter {
         has("option") ? query.withOption(ProductOptionId.of(context.id("option"))) : query);
   }
 
-  /** Returns the conditions that an {@link OrderQuery} lacks. */
+  /**
+   * Returns a predicate for the filter conditions that {@link OrderQuery} does not support.
+   */
   private Predicate<Order> otherConditions() {
     Money least = has("least") ? context.amount("least") : Money.ZERO;
     Money most = has("most") ? context.amount("most") : Money.of(Long.MAX_VALUE);
@@ -135,13 +144,17 @@ final class OrderFilter {
             && (status.isEmpty() || status.equals("ship") || status.equals(order.status().name()));
   }
 
-  /** Searches from the newest order backward, until it has enough orders or the time is over. */
+  /**
+   * Searches for matching orders, newest first, until {@code limit} orders are found or the time limit is reached.
+   */
   Found find(Set<OrderState> states, Predicate<Order> isEligible, int limit, Duration time) {
     PageRequest from = new LocalizedHtml(context).request("from", PageRequest.newestFirst(1));
     return find(states, isEligible, limit, time, from.after());
   }
 
-  /** Returns all matching orders, newest first. Reads the first batch now, and others on demand. */
+  /**
+   * Returns all matching orders in batches, newest first. Reads the first batch immediately, and the other batches lazily.
+   */
   Stream<List<Order>> batches() {
     return Stream.iterate(
             Optional.of(batch(null)),
@@ -192,7 +205,9 @@ final class OrderFilter {
         .after(new Position(order.createdAt(), order.id().value()));
   }
 
-  /** Returns the menu of periods, which includes any other period that a link has asked for. */
+  /**
+   * Returns the choices for the period drop-down list. Adds the request's period if it is not a standard choice.
+   */
   private Map<String, Object> periods() {
     Map<String, Object> periods = new LinkedHashMap<>(Map.of("", Message.ANY_TIME));
     periods.put("1", Message.LAST_HOUR);
@@ -205,7 +220,9 @@ final class OrderFilter {
     return periods;
   }
 
-  /** Renders a menu for the status that an older link has asked for, or returns null. */
+  /**
+   * Renders a drop-down list for the {@code status} parameter, which only links from older console versions use. Returns null if the request does not filter by status.
+   */
   private @Nullable Html status(LocalizedHtml html) {
     String status = context.parameter("status");
     return status.isEmpty() || status.equals("ship")
@@ -217,7 +234,9 @@ final class OrderFilter {
             status);
   }
 
-  /** Renders the filter form, which shows every condition that applies. */
+  /**
+   * Renders the filter form, with every active condition filled in.
+   */
   Html form(LocalizedHtml html) {
     Map<String, Enum<?>> states = new LinkedHashMap<>(Map.of("", Message.ALL));
     STATES.forEach(state -> states.put(state.name(), state));

@@ -9,7 +9,9 @@ import io.orderingengine.order.Orders;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.spring.console.Confirmation.Subject;
 
-/** The order that a form names, in its current state, and the engine's commands for the form. */
+/**
+ * The order that an action form refers to, in its current state. Provides engine views that apply the form's version check and record the operator.
+ */
 record OrderForm(OrderingEngine engine, PageContext context, Order order) {
 
   static OrderForm read(OrderingEngine engine, PageContext context) {
@@ -21,7 +23,9 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
     return new LocalizedHtml(context);
   }
 
-  /** Returns the version that the form showed, or the current one for a program. */
+  /**
+   * Returns the order version that the form displayed, or the current version if a scripted client sent no version.
+   */
   private long version() {
     return isFromProgram() ? order.version() : context.number(ActionForm.SEEN);
   }
@@ -30,12 +34,16 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
     return context.parameter(ActionForm.SEEN).isEmpty();
   }
 
-  /** Returns commands that require the version, and store the operator. */
+  /**
+   * Returns an {@code Orders} view that requires the displayed version, and records the operator as the reason.
+   */
   Orders orders() {
     return engine.orders().ifVersion(version()).withReason(context.reason());
   }
 
-  /** Returns the view for a keyed command. A program may send a key instead of a version. */
+  /**
+   * Returns the {@code Orders} view for a command with an idempotency key. Omits the version check if a scripted client sent a key but no version.
+   */
   Orders keyedOrders() {
     return isFromProgram() && !context.key().isEmpty()
         ? engine.orders().withReason(context.reason())
@@ -50,7 +58,9 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
     return subject(EntityType.ORDER.address(order.id().value()));
   }
 
-  /** Shows the order with its history, so that earlier payments and refunds are visible. */
+  /**
+   * Describes the order for the confirmation page. Includes the order's history, so that the operator sees earlier payments and refunds.
+   */
   Subject subject(String address) {
     var details = OrderDetails.of(engine, html(), order);
     return new Subject(

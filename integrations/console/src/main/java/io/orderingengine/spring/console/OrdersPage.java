@@ -16,11 +16,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists orders, newest first, with the bulk actions for them. */
+/**
+ * Lists orders, newest first, with links to the bulk actions.
+ */
 record OrdersPage(OrderingEngine engine, BoundedReads reads, Clock clock) implements ConsolePage {
   private static final int SHOWN = 50;
 
-  /** After this time, the page shows the orders found so far and a link to continue. */
+  /**
+   * The time limit of a search, after which the page shows the orders found so far and a link to continue.
+   */
   private static final Duration SEARCH = Duration.ofSeconds(1);
 
   @Override
@@ -67,7 +71,9 @@ record OrdersPage(OrderingEngine engine, BoundedReads reads, Clock clock) implem
                 Message.MORE));
   }
 
-  /** Returns the orders of all pages, as far as a brief search finds them. */
+  /**
+   * Returns the matching orders of all pages, for the total count. The search is limited in size and time, so the result may be incomplete.
+   */
   private Found all(PageContext context, Found page) {
     return page.next() == null && context.parameter("from").isEmpty()
         ? page

@@ -4,7 +4,9 @@ import static io.orderingengine.spring.console.Html.tag;
 
 import io.orderingengine.OrderingEngine;
 
-/** Shows today's sales and the open work, and then the best sellers and low stock. */
+/**
+ * The console's home page. Shows today's sales, the items that need an operator, the best sellers and low stock.
+ */
 record OverviewPage(
     OrderingEngine engine,
     BoundedReads reads,

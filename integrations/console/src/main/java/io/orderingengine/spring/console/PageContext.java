@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a request that a page's content depends on.
- *
- * @param token the hidden field with the host application's CSRF token, for forms
+ * 
+ * @param token the hidden form field with the application's CSRF token
  * @param money formats and parses amounts
- * @param operator the user's name, or null if the user may only view
+ * @param operator the user's name, or null if the user has read-only access
  */
 record PageContext(
     Locale language,
@@ -43,7 +43,9 @@ record PageContext(
     return money.text(amount, language);
   }
 
-  /** Returns a parameter, which is empty if it is not given. */
+  /**
+   * Returns a request parameter, or an empty string if the parameter is missing.
+   */
   String parameter(String name) {
     return parameters.getOrDefault(name, "").strip();
   }
@@ -57,7 +59,9 @@ record PageContext(
     }
   }
 
-  /** Returns those of the named parameters that are given. */
+  /**
+   * Returns the named request parameters, omitting missing and empty parameters.
+   */
   Map<String, String> parameters(String... names) {
     Map<String, String> given = new TreeMap<>();
     Stream.of(names)
@@ -101,12 +105,16 @@ record PageContext(
         .amount();
   }
 
-  /** Returns a number of units, for a field that may be left empty. */
+  /**
+   * Returns a quantity parameter, or 0 if the field was left empty.
+   */
   long quantityOrZero(String name) {
     return parameter(name).isEmpty() ? 0 : quantity(name);
   }
 
-  /** Returns the form's idempotency key, which is empty if a program has omitted it. */
+  /**
+   * Returns the form's idempotency key, or an empty string if a scripted client omitted the key.
+   */
   String key() {
     return parameter(KEY);
   }
@@ -123,7 +131,9 @@ record PageContext(
     return parameter("note");
   }
 
-  /** Returns the reason to store with a change: the operator's name, cut to fit. */
+  /**
+   * Returns the reason to store with a change, which consists of the operator's name. A long name is truncated.
+   */
   String reason() {
     return reason("");
   }
@@ -135,21 +145,27 @@ record PageContext(
     return (name.substring(0, length) + rest).replaceAll("[\\p{Cntrl}\\p{Cs}]", " ");
   }
 
-  /** Returns a copy without a parameter. */
+  /**
+   * Returns a copy without the named request parameter.
+   */
   PageContext without(String name) {
     Map<String, String> others = new HashMap<>(parameters);
     others.remove(name);
     return new PageContext(language, others, token, money, operator);
   }
 
-  /** Returns the label of a message or of one of the engine's constants, such as a state. */
+  /**
+   * Returns the localized label of a {@link Message} or an engine enum constant, such as an order state.
+   */
   String label(Enum<?> constant) {
     return constant instanceof Message message
         ? say(message)
         : Message.label(constant.getDeclaringClass().getSimpleName(), constant.name(), language);
   }
 
-  /** Describes a rejection. Its own message is English and has amounts in the smallest unit. */
+  /**
+   * Returns a localized description of a rejection. The rejection's own message is unsuitable, because it is in English and shows amounts in the smallest unit.
+   */
   String say(Rejection rejection) {
     if (rejection instanceof TooMuchRefunded refund) {
       return say(Message.TOO_MUCH_REFUNDED, text(refund.requested()), text(refund.refundable()));
@@ -157,7 +173,9 @@ record PageContext(
     return Message.label("Result", rejection.code(), language) + ".";
   }
 
-  /** Describes a failure, and blames the database only for its own failures. */
+  /**
+   * Returns a localized description of an exception. Only a {@link StoreException} is described as a database error.
+   */
   String say(Throwable failure) {
     String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     if (failure instanceof InvalidInput) {
@@ -172,7 +190,9 @@ record PageContext(
     return words.in(language, values);
   }
 
-  /** Returns a length of time, such as "40 s", "90 min" or "3 h". */
+  /**
+   * Formats a duration, for example as "40 s", "90 min" or "3 h".
+   */
   String say(Duration time) {
     if (time.toMinutes() == 0) {
       return say(Message.SECONDS, time.toSeconds());

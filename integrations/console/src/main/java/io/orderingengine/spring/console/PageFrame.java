@@ -55,7 +55,9 @@ record PageFrame(String path, String base, @Nullable String user, PageContext co
                 : null));
   }
 
-  /** A hidden notice that the page is outdated. The script reveals it and adds the page's time. */
+  /**
+   * Renders a hidden notice that the page is outdated. If a refresh fails, console.js shows the notice with the time of the last update.
+   */
   private Html outdated(String id, Message reason, @Nullable Html link) {
     return tag(
         "p",
@@ -78,7 +80,9 @@ record PageFrame(String path, String base, @Nullable String user, PageContext co
         navigation());
   }
 
-  /** Links to the pages of the daily work, and then to the technical pages. */
+  /**
+   * Renders the navigation bar: first the pages for daily operations, then the technical pages.
+   */
   private Html navigation() {
     return tag(
         "nav",

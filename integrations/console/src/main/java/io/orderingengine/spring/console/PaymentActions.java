@@ -21,12 +21,13 @@ import java.util.StringJoiner;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Prepares the changes of an order's provider payments and pending refunds. */
+/**
+ * Prepares the actions that record a provider payment, or resolve a pending refund.
+ */
 record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempts) {
 
   /**
-   * Asks again unless the payment settles exactly the amount due, because the engine refunds an
-   * excess. The reference is the payment's idempotency key.
+   * Prepares the action that records a provider payment. If the amount differs from the amount due, the operator must confirm a second time, because the engine refunds any excess. The payment reference serves as the idempotency key.
    */
   Confirmation recordPayment(PageContext context) {
     var form = OrderForm.read(engine, context);
@@ -51,7 +52,9 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
         .withReplay(() -> typed.filter(known::equals).map(amount -> repeat));
   }
 
-  /** Returns the total of each payment, by its reference. */
+  /**
+   * Returns the total received for each of the order's provider payments, keyed by payment reference.
+   */
   private Map<String, Money> received(Order order) {
     Map<String, Money> totals = new LinkedHashMap<>();
     engine.payments().history(order.id()).stream()
@@ -83,7 +86,7 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
   }
 
   /**
-   * Describes how a typed amount, which is the total of its reference, differs from what is due.
+   * Describes how the entered amount differs from the amount due. The entered amount is the new total for its payment reference, so it includes the amount already recorded for that reference.
    */
   private static String difference(PageContext context, Order order, Money known, Money amount) {
     Money added = amount.minus(known);
@@ -138,15 +141,14 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
         (payments, id) -> {
           Outcome<Order> outcome = payments.retryRefund(id);
           if (attempts != null && outcome.isAccepted()) {
-            var unused = attempts.retry(id); // without a job here, another process sends it
+            var unused = attempts.retry(id); // with no job here, another process sends the refund
           }
           return outcome;
         });
   }
 
   /**
-   * Each attempt to send the refund changes the order's version, so the operator has seen all that
-   * may have moved money.
+   * Prepares an action on a pending refund. Every attempt to send the refund changes the order's version, so the version check ensures that the operator has seen every attempt that may have moved money.
    */
   private Confirmation onRefund(
       PageContext context,

@@ -41,7 +41,9 @@ record ProductsPage(OrderingEngine engine, BoundedReads reads) implements Consol
         : Badge.GOOD.of(Message.FOR_SALE, context);
   }
 
-  /** Returns the only price, or the range of prices. */
+  /**
+   * Returns the price if all options cost the same, and otherwise the price range.
+   */
   private static @Nullable Object prices(List<Money> ascending, PageContext context) {
     return ascending.size() < 2
         ? ascending.stream().findFirst().orElse(null)

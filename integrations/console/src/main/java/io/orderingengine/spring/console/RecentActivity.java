@@ -15,9 +15,13 @@ import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** What the engine of this process did in the last ten minutes. Thread-safe. */
+/**
+ * Collects statistics on this process's commands during the last ten minutes. Thread-safe.
+ */
 final class RecentActivity implements EngineListener {
-  /** The length of an interval. */
+  /**
+   * The time between two data points of the charts.
+   */
   static final Duration INTERVAL = Duration.ofSeconds(10);
 
   static final int INTERVALS = 60;
@@ -27,7 +31,9 @@ final class RecentActivity implements EngineListener {
   private final LongSupplier nanoTime;
   private final long start;
 
-  /** A ring buffer, with extra room for the oldest minute and for the current interval. */
+  /**
+   * A ring buffer of counters. Holds one extra minute, because each data point aggregates the preceding minute and the current interval also needs a slot.
+   */
   private final AtomicReferenceArray<@Nullable Interval> intervals =
       new AtomicReferenceArray<>(INTERVALS + OF_A_MINUTE);
 
@@ -96,7 +102,9 @@ final class RecentActivity implements EngineListener {
     interval.grouped.add(commands);
   }
 
-  /** Returns, for each completed interval, the minute that ends with it, oldest first. */
+  /**
+   * Returns one data point per completed interval, oldest first. Each data point aggregates the minute that ends with its interval.
+   */
   List<RecentMinute> minutes() {
     long now = now();
     return LongStream.rangeClosed(Math.max(0, now - INTERVALS) + 1, now)
@@ -114,10 +122,10 @@ final class RecentActivity implements EngineListener {
   }
 
   /**
-   * Commands that were refused for the same reason.
-   *
-   * @param reason the code of the rejection, or the name of the exception
-   * @param samples the last commands of each interval, the newest first
+   * A summary of the commands that were rejected or failed for the same reason.
+   * 
+   * @param reason the rejection code, or the name of the exception
+   * @param samples the last few such commands of each interval, newest first
    */
   record Refusal(String reason, long times, List<EndedCommand> samples) {
     private Refusal plus(Refusal older) {
@@ -127,7 +135,9 @@ final class RecentActivity implements EngineListener {
     }
   }
 
-  /** Why commands were refused, the most frequent reason first. */
+  /**
+   * Returns the rejected and failed commands grouped by reason, most frequent reason first.
+   */
   List<Refusal> refusals() {
     long now = now();
     Map<String, Refusal> all = new HashMap<>();

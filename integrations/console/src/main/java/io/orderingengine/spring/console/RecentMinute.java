@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
 /**
- * The activity of one minute.
- *
- * @param intervals the minute's intervals; fewer if the process started less than a minute ago
+ * The command statistics of one minute.
+ * 
+ * @param intervals the minute's ten-second intervals; fewer than six if the process started less than a minute ago
  */
 record RecentMinute(List<Interval> intervals) {
   private long sum(Function<Interval, LongAdder> count) {
@@ -34,7 +34,7 @@ record RecentMinute(List<Interval> intervals) {
   }
 
   /**
-   * The average number of waiting commands: their total waiting time divided by the elapsed time.
+   * Returns the average number of waiting commands, calculated as their total waiting time divided by the elapsed time.
    */
   double waiting() {
     return (double) sum(interval -> interval.waitedNanos)

@@ -17,7 +17,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Prepares the refund of an amount, or of an order's items. */
+/**
+ * Prepares the actions that refund an amount, or refund specific items of an order.
+ */
 record RefundActions(OrderingEngine engine) {
 
   static boolean canRefund(Order order) {
@@ -83,7 +85,9 @@ record RefundActions(OrderingEngine engine) {
         .keyed();
   }
 
-  /** Warns if a part of the refund may not be paid out. */
+  /**
+   * Returns a warning if part of the refund may not be paid out to the customer, otherwise null.
+   */
   private static @Nullable Html warning(OrderForm form) {
     PageContext context = form.context();
     Order order = form.order();
@@ -97,7 +101,9 @@ record RefundActions(OrderingEngine engine) {
         : null;
   }
 
-  /** A partly shipped item has two rows, because the engine must know which units are meant. */
+  /**
+   * Returns the form rows for an item. A partly shipped item has one row for shipped units and one for unshipped units, because the refund must specify which units it covers.
+   */
   private static Stream<List<Object>> rows(LocalizedHtml html, OrderItem item) {
     return Stream.of(Origin.values())
         .filter(origin -> units(item, origin) > 0)

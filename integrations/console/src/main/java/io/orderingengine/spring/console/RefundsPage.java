@@ -22,14 +22,18 @@ record RefundsPage(
     implements FormPage {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(50);
 
-  /** Returns an order's pending refunds, or none if the shop does not track them. */
+  /**
+   * Returns an order's pending refunds, or an empty list if the shop does not track refunds.
+   */
   static List<PendingRefund> pending(OrderingEngine engine, Order order) {
     return engine.payments().tracksRefunds()
         ? engine.payments().pendingRefunds(order.id())
         : List.of();
   }
 
-  /** Returns why the last attempt to send a refund failed, or null. */
+  /**
+   * Returns the error of the last failed attempt to send a refund, or null if there is no error.
+   */
   static @Nullable String lastError(PendingRefund refund, @Nullable RepaymentAttempts attempts) {
     return refund.lastError() != null || attempts == null
         ? refund.lastError()
@@ -37,7 +41,7 @@ record RefundsPage(
   }
 
   /**
-   * Refreshes, so that an operator does not pay manually what has been refunded in the meantime.
+   * Refreshes the page, so that an operator does not manually send a refund that has been sent since the page was loaded.
    */
   @Override
   public int refreshSeconds() {
@@ -98,8 +102,7 @@ record RefundsPage(
   }
 
   /**
-   * Returns null if the refund has changed since it was listed, because the form would carry a
-   * newer version than the row shows.
+   * Renders the form that marks a refund as sent manually. Returns null if the refund has changed since the list was read, because the form would then carry a newer order version than the row displays.
    */
   private @Nullable Html markRefunded(LocalizedHtml html, PendingRefund refund, boolean hasFailed) {
     Order order = engine.orders().find(refund.orderId()).orElseThrow();
@@ -114,7 +117,9 @@ record RefundsPage(
         html.hint(Message.MARK_REFUNDED_HINT, html.context().text(refund.amount())));
   }
 
-  /** Handles the form of older versions, which programs may still post. */
+  /**
+   * Handles the manual refund form of older console versions, which scripted clients may still post.
+   */
   @Override
   public Reply submit(PageContext context) {
     long id = context.number("repayment");

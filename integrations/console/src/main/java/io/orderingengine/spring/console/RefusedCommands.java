@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the commands that were refused for one reason, and keeps only the last few. Thread-safe.
+ * Counts the commands that were rejected or failed for one reason, and keeps the last few as samples. Thread-safe.
  */
 final class RefusedCommands {
   static final int KEPT = 16;

@@ -20,11 +20,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order, product or other entity that a refused command was about. If the command failed with
- * an exception, this is its order or customer, because the customer may have paid.
+ * The order, product or other entity that a rejected command refers to. For a command that threw an exception, this is the command's order or customer, because the customer may already have paid.
  */
 record RefusedEntity(EntityType type, Message title, long id) {
-  /** Returns the entities that most of these commands are about. */
+  /**
+   * Returns the entities that occur most often in the given commands, most frequent first.
+   */
   static List<RefusedEntity> mostOf(List<EndedCommand> commands, int limit) {
     Map<RefusedEntity, Long> times =
         commands.stream()
@@ -49,7 +50,9 @@ record RefusedEntity(EntityType type, Message title, long id) {
             .findFirst();
   }
 
-  /** The first entity that a rejection names. Each rejection is a record with typed ids. */
+  /**
+   * Returns the first entity that a rejection refers to. Finds the entity by reflection, because every rejection is a record whose ids have distinct types.
+   */
   static Optional<RefusedEntity> of(Rejection rejection) {
     RecordComponent[] components = rejection.getClass().getRecordComponents();
     return components == null

@@ -3,19 +3,16 @@ package io.orderingengine.spring.console;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attempts of the starter's job for the deprecated {@code RepaymentHandler}. Public because the
- * starter implements it. Thread-safe.
+ * Gives the console access to the starter's job that runs the deprecated {@code RepaymentHandler}. This interface is public only because the starter implements it. Thread-safe.
  */
 public interface RepaymentAttempts {
   /**
-   * Returns why this process's last attempt at a repayment failed, or null. The errors of a {@code
-   * RefundHandler} are stored with the pending refund instead.
+   * Returns the error of this process's last attempt to send a refund, or null if there is no error. Covers only the {@code RepaymentHandler}, because the errors of a {@code RefundHandler} are stored with the pending refund.
    */
   @Nullable String failure(long repaymentId);
 
   /**
-   * Retries a repayment now instead of waiting for the next attempt. Returns false if no job in
-   * this process handles it.
+   * Retries a refund immediately, skipping its backoff. Returns false if the job is not running in this process.
    */
   boolean retry(long repaymentId);
 }

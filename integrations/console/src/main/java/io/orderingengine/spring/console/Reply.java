@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
 /**
- * The response to a submitted form.
- *
+ * The response of a console page: either content to show, or a redirect.
+ * 
  * @param location the page to redirect to, relative to the console, or null to show the content
  */
 record Reply(HttpStatus status, Html content, @Nullable String location) {

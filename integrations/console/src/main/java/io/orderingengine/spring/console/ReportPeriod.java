@@ -7,11 +7,15 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The days of a report. Both ends are inclusive. */
+/**
+ * The date range of a report. Both ends are inclusive.
+ */
 record ReportPeriod(LocalDate first, LocalDate last) {
   private static final int DEFAULT_DAYS = 30;
 
-  /** Returns the period of a request. By default, it ends today and has 30 days. */
+  /**
+   * Parses the period from the request parameters. Defaults to the 30 days that end today.
+   */
   static ReportPeriod of(PageContext context, LocalDate today) {
     LocalDate last = date(context, "last", today);
     LocalDate first = date(context, "first", last.minusDays(DEFAULT_DAYS - 1));

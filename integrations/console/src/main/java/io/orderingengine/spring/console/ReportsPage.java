@@ -23,7 +23,9 @@ record ReportsPage(OrderingEngine engine, BoundedReads reads, Clock clock, ZoneI
   private static final List<TotalsColumn> FIGURES = List.of(TotalsColumn.values());
   private static final List<Message> PARTS = List.of(Message.BALANCE, Message.PROVIDERS);
 
-  /** Returns the main figures. */
+  /**
+   * Returns the tiles for the headline figures, such as sales and refunds.
+   */
   static List<Tile> tiles(Totals totals, PageContext context) {
     return List.of(
         Tile.of(context, Message.SALES, totals.sales().total()),
@@ -94,7 +96,9 @@ record ReportsPage(OrderingEngine engine, BoundedReads reads, Clock clock, ZoneI
         html.section(Message.BY_DAY, byDay(totals, html)));
   }
 
-  /** Shows the parts of the balance and of providers. Only providers have chargebacks. */
+  /**
+   * Renders a table that splits each figure into customer balances and payment providers. Chargebacks occur only at providers.
+   */
   private static Html split(Totals totals, LocalizedHtml html) {
     List<List<Object>> rows = new ArrayList<>();
     for (TotalsColumn figure : FIGURES) {
@@ -107,7 +111,9 @@ record ReportsPage(OrderingEngine engine, BoundedReads reads, Clock clock, ZoneI
     return wide(html.table(join(Message.TYPE, PARTS.stream()), rows));
   }
 
-  /** Lists the total, and then the days, newest first. */
+  /**
+   * Renders a table with the period's total, followed by one row per day, newest first.
+   */
   private static Html byDay(PeriodTotals totals, LocalizedHtml html) {
     List<List<Object>> rows = new ArrayList<>();
     totals.days().forEach(day -> rows.add(row(day.date(), day.totals())));
@@ -120,7 +126,9 @@ record ReportsPage(OrderingEngine engine, BoundedReads reads, Clock clock, ZoneI
     return join(title, FIGURES.stream().map(figure -> figure.of(totals)));
   }
 
-  /** Keeps a table of numbers a table on a phone, where it scrolls sideways. */
+  /**
+   * Wraps a table so that it scrolls horizontally on a narrow screen, instead of stacking its cells.
+   */
   private static Html wide(Html table) {
     return tag("div", Map.of("class", "wide", "tabindex", 0), table);
   }

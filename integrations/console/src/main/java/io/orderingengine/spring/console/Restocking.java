@@ -7,8 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The choice whether cancelled or refunded units return to stock. It is a menu, because a program
- * that copies every input of a form would also submit an unchecked box.
+ * The form field that selects whether cancelled or refunded units return to stock. The field is a drop-down list rather than a checkbox, because a script that copies every input of a form would also submit an unchecked box.
  */
 final class Restocking {
 
@@ -16,7 +15,9 @@ final class Restocking {
 
   private Restocking() {}
 
-  /** Returns the choice, which is to restock unless the request says otherwise. */
+  /**
+   * Returns whether the request asks to restock the units, by default true.
+   */
   static boolean isChosen(PageContext context) {
     return switch (context.parameter(FIELD)) {
       case "", "true" -> true;

@@ -4,7 +4,9 @@ import io.orderingengine.value.Money;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of result that a form reports on the next page. */
+/**
+ * The kinds of result that the console shows after an action.
+ */
 enum Result {
   SAVED(Message.SAVED),
   UNCHANGED(Message.UNCHANGED),
@@ -26,7 +28,9 @@ enum Result {
     this.message = message;
   }
 
-  /** Returns the address of a page that reports a result. Any process can serve the page. */
+  /**
+   * Returns a page's URL with the result in its query string, so that any process can show the result after a redirect.
+   */
   static String address(String page, Done done) {
     return "%s%s%s=%s&%s=%s%s"
         .formatted(
@@ -39,7 +43,9 @@ enum Result {
             done.isRepeat() ? "&" + REPEAT + "=true" : "");
   }
 
-  /** Renders the result that the request's {@link #address} names, or returns null. */
+  /**
+   * Renders the result that {@link #address} encoded in the query string, or returns null if the request has no result.
+   */
   static @Nullable Html banner(PageContext context) {
     boolean isRepeat = !context.parameter(REPEAT).isEmpty();
     return Stream.of(values())
@@ -57,7 +63,9 @@ enum Result {
     return this != UNCHANGED && this != PAYMENT_KNOWN;
   }
 
-  /** Describes the result. The value is a number of units for a shipment, otherwise an amount. */
+  /**
+   * Returns the result message. {@code value} is a number of units for a shipment, and otherwise an amount of money.
+   */
   String text(PageContext context, long value, boolean isRepeat) {
     String text = context.say(message, this == SHIPPED ? value : context.text(Money.of(value)));
     return isRepeat && isChange() ? text + " " + context.say(Message.APPLIED_ONCE) : text;

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Shows the best sellers, and the options that will run out next. Sales are counted per product,
- * not per option. But no option sells faster than its whole product, which gives a lower bound for
- * how long its stock lasts.
+ * Shows the best sellers, and the options that will run out of stock next.
+ * 
+ * <p>The engine counts sales per product, not per option. An option cannot sell faster than its product, so the product's sales rate gives a lower bound on how long the option's stock lasts.
  */
 record SalesSection(OrderingEngine engine, PageContext context, LatestOrders.State latest) {
   private static final Duration DAY = Duration.ofDays(1);
@@ -26,11 +26,10 @@ record SalesSection(OrderingEngine engine, PageContext context, LatestOrders.Sta
   private static final int MAX_SOLD_OUT = 3;
 
   /**
-   * An option that will run out.
-   *
-   * @param unitsOfProduct the units sold in the last 24 hours, over all the product's options
-   * @param lasts how long the stock lasts if only this option is sold, at the fastest pace of the
-   *     last day, hour or few minutes
+   * An estimate of when an option will run out of stock.
+   * 
+   * @param unitsOfProduct the units sold in the last 24 hours, over all of the product's options
+   * @param lasts how long the stock lasts if all of the product's sales go to this option, at the highest sales rate of the last day, hour or few minutes
    */
   private record Ending(
       Product product, ProductOption option, long unitsOfProduct, Duration lasts) {
@@ -41,7 +40,9 @@ record SalesSection(OrderingEngine engine, PageContext context, LatestOrders.Sta
     }
   }
 
-  /** Reads the sales. */
+  /**
+   * Reads the best sellers, and renders the section.
+   */
   Html html() {
     List<BestSeller> ofDay;
     Map<ProductId, Long> ofHour;
@@ -76,7 +77,9 @@ record SalesSection(OrderingEngine engine, PageContext context, LatestOrders.Sta
         soldOut(product, options.stream().filter(option -> option.stock() == 0).toList()));
   }
 
-  /** The first few options that are sold out, and how many more there are. */
+  /**
+   * Renders links to the first few sold-out options, followed by the number of omitted options.
+   */
   private static Object soldOut(Product product, List<ProductOption> options) {
     if (options.isEmpty()) {
       return "";

@@ -8,7 +8,9 @@ import org.springframework.security.authorization.AuthorizationManager;
 import org.springframework.security.authorization.AuthorizationResult;
 import org.springframework.security.core.Authentication;
 
-/** Whether a user has a role of Spring Security, or one above it in the role hierarchy. */
+/**
+ * Tests whether a request's user has a Spring Security role, directly or through the role hierarchy.
+ */
 final class SecuredRole implements Predicate<HttpServletRequest> {
   private final String role;
   private final AuthorizationManager<HttpServletRequest> rule;

@@ -15,12 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Prepares a shipment of an order, and the voiding of one. */
+/**
+ * Prepares the actions that ship an order or void a shipment.
+ */
 record ShipmentActions(OrderingEngine engine) {
 
   private static final String UNITS = "units-";
 
-  /** An order whose money was refunded still has its units reserved, and can be shipped. */
+  /**
+   * Returns whether the order has units to ship. An order that was refunded by amount can still be shipped, because its units remain reserved.
+   */
   static boolean canShip(Order order) {
     return (order.state() == OrderState.AWAITING_SHIPMENT || order.state() == OrderState.REFUNDED)
         && order.items().stream().anyMatch(item -> item.toShip() > 0);
@@ -62,7 +66,9 @@ record ShipmentActions(OrderingEngine engine) {
         name, item.toShip(), html.units(UNITS + item.id(), name, item.toShip(), item.toShip()));
   }
 
-  /** A program that names no item ships everything that is left. */
+  /**
+   * Returns the shipment entered in the form. A request without any quantity fields ships all remaining units.
+   */
   private static NewShipment entered(OrderForm form) {
     PageContext context = form.context();
     NewShipment shipment = NewShipment.ofRest();

@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists orders to ship, and lets the operator select some. The selection is a GET form that leads
- * to a confirmation page, so submitting it changes nothing.
+ * Lists the orders awaiting shipment, with checkboxes for a bulk shipment. Submitting the selection changes no data: it is a GET request that opens a confirmation page.
  */
 record ShippingList(OrderingEngine engine, LocalizedHtml html) {
 
@@ -60,8 +59,8 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
 
   /**
    * Renders one page of the list.
-   *
-   * @param all the orders of all pages, as far as they were searched
+   * 
+   * @param all the orders of all pages, for the total count; may be incomplete
    */
   Html of(List<Order> orders, Found all) {
     PageContext context = html.context();

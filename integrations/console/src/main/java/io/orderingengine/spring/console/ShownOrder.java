@@ -7,10 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An order as a confirmation page showed it. A form field holds a list of them, in characters that
- * need no URL encoding.
- *
- * @param refund the amount that the customer gets back
+ * The id, version and refund amount of an order, as displayed on a bulk action's confirmation page. A list of these records is encoded into one form field, using only characters that need no URL encoding.
+ * 
+ * @param refund the amount that the action refunds to the customer
  */
 record ShownOrder(OrderId id, long version, Money refund) {
   static Money sum(List<ShownOrder> orders) {
@@ -37,7 +36,7 @@ record ShownOrder(OrderId id, long version, Money refund) {
         return new ShownOrder(OrderId.of(numbers[0]), numbers[1], Money.of(numbers[2]));
       }
     } catch (NumberFormatException damaged) {
-      // Reported below.
+      // Fall through to the exception below.
     }
     throw new InvalidInput(context.say(Message.DAMAGED_FORM));
   }

@@ -16,16 +16,12 @@ import java.util.function.Function;
 import org.springframework.http.HttpStatus;
 
 /**
- * An action on one entity, which changes exactly what its confirmation page showed, or asks again.
- *
- * <p>The form carries the state that was shown, and an idempotency key. On submit, the confirmation
- * is prepared again and compared with the form, and the engine's conditional commands cover the
- * time until the commit. So any process can handle the form. A repeat gets the first result from
- * {@link Submissions} or from the engine's key, and is otherwise stale.
- *
- * <p>A program may post without the field {@code seen}. It has seen no page, so its request applies
- * to the current state.
- *
+ * An operator action on one entity. The action either makes exactly the change that its confirmation page showed, or asks for confirmation again.
+ * 
+ * <p>The form carries the displayed state and an idempotency key, so any process can handle it. On submit, the action is prepared again, and the current state is compared with the displayed state. The engine's conditional commands detect changes between that comparison and the commit. A resubmitted form gets the original result from {@link Submissions} or from the engine's replay. If neither has a result, the form is rejected as stale.
+ * 
+ * <p>A scripted client may omit the field {@code seen}, which holds the displayed state. Its request then applies to the current state.
+ * 
  * @param timeout how long a submission waits to read the current state
  */
 record SingleAction(
@@ -43,8 +39,7 @@ record SingleAction(
   }
 
   /**
-   * A link may name a state too, so that the browser's Back button does not reload a used form as a
-   * fresh one.
+   * Renders the confirmation page, or an error if the URL carries an outdated state. The state in the URL prevents the browser's Back button from reloading a submitted form as a new form.
    */
   private Html page(PageContext context, Confirmation now) {
     var form = new ActionForm(title, context);
@@ -91,7 +86,9 @@ record SingleAction(
     }
   }
 
-  /** Gives up before a connection pool does. No command follows a read that was given up. */
+  /**
+   * Prepares the action from the current state, with a timeout that is shorter than a connection pool's. If the read times out, the command never runs.
+   */
   private Confirmation read(PageContext context) {
     try {
       return new BackgroundRead<>("ordering-engine-console", () -> prepare.apply(context))
@@ -146,7 +143,9 @@ record SingleAction(
         : Reply.page(HttpStatus.OK, Html.alert("notice", done.text(context)), subject.link());
   }
 
-  /** Another process may have handled the same form since the state was read. */
+  /**
+   * Handles a rejected command. Reads the state again first, because another process may have handled the same form concurrently.
+   */
   private Reply rejected(ActionForm form, Rejection rejection, Submission submission) {
     PageContext context = form.context();
     Confirmation now = read(context);

@@ -8,26 +8,31 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last thousand forms with an idempotency key that this process has received. A repeat waits
- * for the first request and shows its result, even if the engine's command takes no key. Safety
- * does not depend on this memory: elsewhere, a repeat is replayed by the engine or is stale.
- * Thread-safe.
+ * A cache of the last 1,000 form submissions that had an idempotency key. A duplicate submission waits for the first request and shows its result, even if the engine command takes no key. Correctness does not depend on this cache: on a cache miss, a duplicate is replayed by the engine or rejected as stale. Thread-safe.
  */
 final class Submissions {
 
   private static final int KEPT = 1_000;
 
-  /** The requests that sent one form with the same values. Its own monitor guards the fields. */
+  /**
+   * The state shared by all requests that submit the same form with the same values. Access to the fields is synchronized on this object.
+   */
   static final class Submission {
 
-    /** The response to a repeat, or null until a request has succeeded. */
+    /**
+     * The response for duplicate submissions, or null until a request has succeeded.
+     */
     @Nullable Reply repeat;
 
-    /** Whether a request has failed in a way that may have stored the change. */
+    /**
+     * Whether a request failed with an unknown outcome, so that its change may have been stored.
+     */
     boolean isInDoubt;
   }
 
-  /** Guarded by this. Oldest first. */
+  /**
+   * The submissions by request digest, oldest first. Guarded by {@code this}.
+   */
   private final Map<UUID, Submission> byDigest = new LinkedHashMap<>();
 
   synchronized Submission of(PageContext context) {

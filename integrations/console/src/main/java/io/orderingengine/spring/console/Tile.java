@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A large number with its label.
- *
+ * A dashboard tile that shows one number with its label.
+ * 
  * @param value the formatted number
  */
 record Tile(String label, String value) {
@@ -17,7 +17,9 @@ record Tile(String label, String value) {
     return new Tile(context.say(label), context.text(amount));
   }
 
-  /** Returns the tile of a count. A count that has reached its limit gets a plus sign. */
+  /**
+   * Returns a tile for a count. Appends a plus sign if the count has reached {@code limit}.
+   */
   static Tile of(String label, long count, long limit) {
     return new Tile(label, String.format(Locale.ENGLISH, count < limit ? "%,d" : "%,d+", count));
   }

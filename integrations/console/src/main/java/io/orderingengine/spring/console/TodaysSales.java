@@ -13,16 +13,19 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows today's totals. The query scans the payments, so it runs in the background, and all viewers
- * share its result. The longer the query takes, the longer that result is cached. Thread-safe.
+ * Shows today's sales totals. The query scans the payments, so it runs in the background and all viewers share its result. A slower query is cached for longer. Thread-safe.
  */
 final class TodaysSales {
   private static final Duration MAX_AGE = Duration.ofMinutes(1);
 
-  /** How many times the query's duration its result is cached, up to {@link #MAX_AGE}. */
+  /**
+   * A result is cached for this multiple of the query's duration, up to {@link #MAX_AGE}.
+   */
   private static final int CACHE_FACTOR = 50;
 
-  /** After this time, the page shows the previous totals, and the query continues. */
+  /**
+   * How long a page waits for the query. On timeout, the page shows the previous totals while the query continues.
+   */
   private static final Duration TIMEOUT = Duration.ofMillis(300);
 
   private final OrderingEngine engine;
@@ -46,7 +49,7 @@ final class TodaysSales {
     Reading reading = current();
     RuntimeException failed = failure;
     if (failed instanceof UnsupportedOperationException) {
-      return Html.NOTHING; // the open work says so
+      return Html.NOTHING; // OpenWorkSection shows that reports are unsupported
     }
     return html.section(
         Message.TODAY,
@@ -75,7 +78,9 @@ final class TodaysSales {
         : null;
   }
 
-  /** Stores the result or the failure, because the caller may have stopped waiting. */
+  /**
+   * Runs the query. Stores the result or the failure in a field, because the caller may already have timed out.
+   */
   private Reading read() {
     Instant now = clock.instant();
     LocalDate today = LocalDate.ofInstant(now, zone);

@@ -6,7 +6,9 @@ import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.function.Function;
 
-/** The figures of a report, in the order of the table and the export. */
+/**
+ * The figures of the sales report, in the column order of the table and the CSV export.
+ */
 enum TotalsColumn {
   ORDERS(Message.PAID_ORDERS, Totals::orders),
   SALES(Message.SALES, Totals::sales),
@@ -19,7 +21,7 @@ enum TotalsColumn {
 
   final Message title;
 
-  @SuppressWarnings("ImmutableEnumChecker") // a method reference
+  @SuppressWarnings("ImmutableEnumChecker") // holds a stateless method reference
   private final Function<Totals, Object> figure;
 
   TotalsColumn(Message title, Function<Totals, Object> figure) {
@@ -27,13 +29,17 @@ enum TotalsColumn {
     this.figure = figure;
   }
 
-  /** Returns the count or the whole amount. */
+  /**
+   * Returns this column's value, which is a count or a total amount.
+   */
   Object of(Totals totals) {
     Object value = figure.apply(totals);
     return value instanceof Amounts amounts ? amounts.total() : value;
   }
 
-  /** Returns the parts for the balance and for providers; none if the figure is not split. */
+  /**
+   * Returns this column's amount split into its balance part and its provider part, or an empty list if the column has no such split.
+   */
   List<Money> parts(Totals totals) {
     return figure.apply(totals) instanceof Amounts amounts
         ? List.of(amounts.balance(), amounts.provider())

@@ -20,12 +20,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The problems that the engine's open work does not count. Each warning links to its page. */
+/**
+ * Builds the overview page's warnings: order surges, late events, failed refunds and audit problems. These problems are not included in the engine's {@code OpenWork} counts. Each warning links to the relevant page.
+ */
 record Warnings(
     OrderingEngine engine, Audits audits, @Nullable RepaymentAttempts attempts, Clock clock) {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(100);
 
-  /** An event that has waited longer than this is late, whether or not an attempt has failed. */
+  /**
+   * The age at which an undelivered event causes a warning, even if no delivery attempt has failed.
+   */
   private static final Duration LATE_EVENT = Duration.ofSeconds(10);
 
   List<Html> read(PageContext context, LatestOrders.State orders) {
@@ -37,8 +41,7 @@ record Warnings(
   }
 
   /**
-   * Says how recent the audit is, because without one the absence of warnings says nothing about
-   * the stored data.
+   * Renders the time of the last audit, or a notice that no audit has run. Without an audit, the absence of warnings does not mean that the data is consistent.
    */
   Html lastAudit(PageContext context) {
     Ended last = audits.report();
@@ -53,12 +56,16 @@ record Warnings(
             LocalizedHtml.time(last.at()));
   }
 
-  /** Returns the read error, plus the warnings that need no database. */
+  /**
+   * Renders the error of a failed database read, followed by the warnings that need no database.
+   */
   Html unread(Html problem, PageContext context) {
     return tag("div", Map.of("class", "warnings"), problem, audit(context).orElse(null));
   }
 
-  /** Links to the page where an operator can stop the coupon or take the option off sale. */
+  /**
+   * Renders a surge warning, linked to the page where an operator can stop the coupon or take the option off sale.
+   */
   private Html surge(PageContext context, Surge surge, int orders) {
     Optional<String> name =
         surge.type() == EntityType.COUPON
@@ -102,7 +109,9 @@ record Warnings(
     return warning("events", late + reason);
   }
 
-  /** Warns of a failed attempt at once, before the refund counts as stuck. */
+  /**
+   * Returns a warning as soon as an attempt to send a refund has failed, before the engine counts the refund as stuck.
+   */
   private Optional<Html> failedRefund(PageContext context) {
     List<PendingRefund> due =
         engine.payments().tracksRefunds()

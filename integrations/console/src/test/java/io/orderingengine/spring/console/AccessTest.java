@@ -30,11 +30,15 @@ import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerRequest;
 
-/** Who may see the console, as real servers and Spring Security tell it. */
+/**
+ * Tests access to the console with mock requests, a real Tomcat and Spring Security.
+ */
 final class AccessTest {
   @TempDir private Path folder;
 
-  /** Responds as the console does to those who may not see it. */
+  /**
+   * A servlet that responds with 200 if the console's access check passes, and 403 otherwise.
+   */
   private static final class Page extends HttpServlet {
     private static final long serialVersionUID = 1;
 
@@ -54,7 +58,7 @@ final class AccessTest {
   }
 
   @Test
-  void headerNamesTheSignedInUser() throws Exception {
+  void pageHeaderShowsSignedInUser() throws Exception {
     var console = new ShopConsole();
     assertThat(console.page("orders")).doesNotContain("Signed in");
     console.user = "<vera>";
@@ -62,9 +66,11 @@ final class AccessTest {
     assertThat(console.page("orders")).contains("Signed in as &lt;vera&gt;");
   }
 
-  /** A server that believes what proxies tell, as Spring Boot sets it up on Kubernetes. */
+  /**
+   * Configures Tomcat to trust forwarding headers, as Spring Boot does on Kubernetes.
+   */
   @Test
-  void aProxyThatTheServerBelievesIsNotThisMachine() throws Exception {
+  void spoofedLocalhostIsForbiddenWhenTomcatTrustsProxyHeaders() throws Exception {
     var tomcat = new Tomcat();
     tomcat.setBaseDir(folder.toString());
     tomcat.setPort(0);
@@ -86,7 +92,7 @@ final class AccessTest {
   }
 
   @Test
-  void aConnectionFromAnotherMachineIsNotLocalWhateverItClaims() {
+  void connectionToNonLoopbackAddressIsNotLocal() {
     var request = new MockHttpServletRequest();
     assertThat(isAllowed(request)).isTrue();
     request.setLocalAddr("10.1.2.3");
@@ -94,7 +100,7 @@ final class AccessTest {
   }
 
   @Test
-  void anyHeaderOfAProxyGivesItAway() {
+  void requestWithProxyHeaderIsNotLocal() {
     for (String header : List.of("X-Forwarded-Host", "x-real-ip", "Via", "Forwarded")) {
       var request = new MockHttpServletRequest();
       request.addHeader(header, "localhost");
@@ -107,7 +113,7 @@ final class AccessTest {
   }
 
   @Test
-  void aRoleAboveTheRequiredOneOpensIt() {
+  void higherRoleInHierarchyGrantsAccess() {
     new WebApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(ConsoleAutoConfiguration.class))
         .withPropertyValues("ordering-engine.console=true")

@@ -16,7 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Reads from a database that does not respond. */
+/**
+ * Tests timeouts and concurrency limits of reads while the database does not respond.
+ */
 final class BackgroundReadTest {
   private final CountDownLatch database = new CountDownLatch(1);
 
@@ -29,7 +31,7 @@ final class BackgroundReadTest {
   }
 
   @Test
-  void whoeverAsksMeanwhileWaitsForTheSame() {
+  void concurrentCallersShareOneRead() {
     var reads = new AtomicInteger();
     var read =
         new BackgroundRead<>(
@@ -48,7 +50,7 @@ final class BackgroundReadTest {
   }
 
   @Test
-  void fewPagesWaitAtOnce() throws Exception {
+  void readsBeyondConcurrencyLimitAreRejected() throws Exception {
     var context =
         new PageContext(Locale.ENGLISH, Map.of(), Html.NOTHING, new MoneyFormat(null), null);
     var nanos = new AtomicLong();
@@ -77,7 +79,7 @@ final class BackgroundReadTest {
   }
 
   @Test
-  void aPageSaysWithinTwoSecondsThatTheDatabaseDoesNotRespond() {
+  void unresponsiveDatabaseIsReportedWithinTwoSeconds() {
     var context =
         new PageContext(Locale.ENGLISH, Map.of(), Html.NOTHING, new MoneyFormat(null), null);
     Supplier<Html> stuck =

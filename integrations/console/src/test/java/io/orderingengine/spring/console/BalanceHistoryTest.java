@@ -11,7 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Each entry of a balance says what the balance was after it. */
+/**
+ * Tests the running balance in a customer's balance history.
+ */
 class BalanceHistoryTest {
   private static final Pattern BALANCE = Pattern.compile("Ending balance[^>]*>([\\d,]+)<");
 
@@ -27,7 +29,7 @@ class BalanceHistoryTest {
   }
 
   @Test
-  void itGoesOnFromPageToPage() throws Exception {
+  void runningBalanceContinuesAcrossPages() throws Exception {
     UserId ada = shop.customer("Ada", 1_000);
     List<String> expected = new ArrayList<>(List.of("1,000"));
     for (int i = 1; i <= 30; i++) {

@@ -48,7 +48,7 @@ final class BulkActionTest {
   }
 
   @Test
-  void onlyTheShownOrdersAreRefundedAndOnlyOnce() throws Exception {
+  void bulkRefundAppliesOnceAndOnlyToDisplayedOrders() throws Exception {
     List<Order> shown = buy(2);
     Checkout large = Checkout.by(ada).item(mug, 9);
     List<Order> unpaid =
@@ -67,7 +67,7 @@ final class BulkActionTest {
   }
 
   @Test
-  void orderThatIsPaidBeforeItsTurnIsSkippedAndListed() throws Exception {
+  void orderPaidDuringBulkCancelIsSkippedAndListed() throws Exception {
     List<Order> unpaid =
         Stream.generate(
                 () -> shop.engine.orders().place(Checkout.by(ada).item(mug, 1)).orElseThrow())
@@ -84,7 +84,7 @@ final class BulkActionTest {
   }
 
   @Test
-  void ordersOfACouponAreFoundBehindThousandsOfOthers() throws Exception {
+  void couponFilterFindsOrdersAmongThousandsOfOthers() throws Exception {
     shop.engine.catalog().adjustStock(mug, 10_000).orElseThrow();
     CouponId staff =
         shop.engine
@@ -103,7 +103,7 @@ final class BulkActionTest {
   }
 
   @Test
-  void interruptedRunIsVisibleAndAnotherProcessContinuesIt() throws Exception {
+  void interruptedRunShowsProgressAndResumesOnAnotherProcess() throws Exception {
     List<Order> orders = buy(203);
     String form = shop.page(cancelAll);
     store.commitsLeft.set(60);
@@ -123,7 +123,7 @@ final class BulkActionTest {
   }
 
   @Test
-  void partlyRefundedOrderIsSkippedBecauseItsAmountHasChanged() throws Exception {
+  void orderRefundedAfterFormWasOpenedIsSkipped() throws Exception {
     Order order = buy(1).get(0);
     String form = shop.page("act?do=refund-orders&option=" + mug);
     assertThat(form).contains("Refund 1 order<");
@@ -132,7 +132,7 @@ final class BulkActionTest {
   }
 
   @Test
-  void requestWithoutShownOrdersChangesNothing() throws Exception {
+  void emptyOrMalformedOrderListChangesNothing() throws Exception {
     buy(1);
     String form = shop.page(cancelAll);
     assertThat(textOf(shop.press(form, "orders", "")))
@@ -146,7 +146,7 @@ final class BulkActionTest {
   }
 
   @Test
-  void invalidOrMissingConditionSelectsNothing() throws Exception {
+  void invalidOrMissingFilterSelectsNoOrders() throws Exception {
     buy(1);
     for (String condition :
         List.of(
@@ -163,7 +163,7 @@ final class BulkActionTest {
   }
 
   @Test
-  void largestFormFitsInAMegabyte() {
+  void largestFormIsSmallerThanOneMegabyte() {
     var order = new ShownOrder(OrderId.of(Long.MAX_VALUE), 999, Money.of(9_999_999_999L));
     assertThat(ShownOrder.encode(Collections.nCopies(BulkAction.MAX_ORDERS, order)))
         .hasSizeLessThan(1_000_000);

@@ -34,7 +34,7 @@ final class CatalogActionsTest {
   }
 
   @Test
-  void oldAndNewPriceAreConfirmed() throws Exception {
+  void priceChangeRequiresConfirmingOldAndNewPrice() throws Exception {
     String review = shop.press(form("Change price"), "price", "1,200");
     assertThat(textOf(review)).contains("From $38.00 to $1,200.00");
     String corrected = shop.press(review, "price", "$12");
@@ -47,7 +47,7 @@ final class CatalogActionsTest {
   }
 
   @Test
-  void ambiguousPriceIsRefusedAndKeptInTheForm() throws Exception {
+  void ambiguousPriceIsRejectedAndKeptInForm() throws Exception {
     String page = shop.press(form("Change price"), "price", "1.200");
     assertThat(textOf(page)).contains("Nothing was changed", "ambiguous");
     assertThat(page).contains("value=\"1.200\"");
@@ -55,7 +55,7 @@ final class CatalogActionsTest {
   }
 
   @Test
-  void priceThatChangedSinceTheReviewIsNotOverwritten() throws Exception {
+  void concurrentPriceChangeIsNotOverwritten() throws Exception {
     String review = shop.press(form("Change price"), "price", "12");
     shop.engine.catalog().changePrice(mug, Money.of(4_000)).orElseThrow();
     assertThat(textOf(shop.press(review))).contains("out of date", "From $40.00 to $12.00");
@@ -63,7 +63,7 @@ final class CatalogActionsTest {
   }
 
   @Test
-  void secondOperatorIsToldThatTheStockWasCorrected() throws Exception {
+  void stockFormIsStaleAfterCorrectionByAnotherOperator() throws Exception {
     shop.engine.catalog().adjustStock(mug, -990).orElseThrow();
     String first = form("Change stock");
     String second = form("Change stock");
@@ -76,7 +76,7 @@ final class CatalogActionsTest {
   }
 
   @Test
-  void saleDuringAStockCorrectionAsksAgain() throws Exception {
+  void saleDuringStockCorrectionRequiresNewConfirmation() throws Exception {
     String form = form("Change stock");
     shop.engine.orders().checkout(Checkout.by(ada).item(mug, 1)).orElseThrow();
 
@@ -87,7 +87,7 @@ final class CatalogActionsTest {
   }
 
   @Test
-  void usedStockFormStaysStaleAfterSalesRestoreTheOldStock() throws Exception {
+  void submittedStockFormStaysStaleWhenStockReturnsToOldValue() throws Exception {
     String form = form("Change stock");
     shop.pass(Duration.ofSeconds(1));
     shop.press(form, "stock", "1005");
@@ -95,12 +95,12 @@ final class CatalogActionsTest {
 
     assertThat(textOf(ShopConsole.inDollars(store).press(form, "stock", "1005")))
         .contains("out of date");
-    shop.press(form, "stock", "7", "seen", "1000"); // as a program sends it
+    shop.press(form, "stock", "7", "seen", "1000"); // a scripted client's request
     assertThat(option().stock()).isEqualTo(7);
   }
 
   @Test
-  void invalidStockDoesNotBlameTheDatabase() throws Exception {
+  void invalidStockIsNotReportedAsDatabaseError() throws Exception {
     for (String stock : List.of("-1", "1.5", "", "9".repeat(18))) {
       assertThat(textOf(shop.press(form("Change stock"), "onHand", stock)))
           .contains("Nothing was changed")
@@ -111,7 +111,7 @@ final class CatalogActionsTest {
   }
 
   @Test
-  void optionIsTakenOffSaleAndPutBack() throws Exception {
+  void optionCanBeTakenOffSaleAndPutBack() throws Exception {
     String form = form("Take off sale");
     assertThat(form).contains("<button class=\"primary destructive\">Take off sale</button>");
     shop.press(form);
@@ -121,7 +121,7 @@ final class CatalogActionsTest {
   }
 
   @Test
-  void couponIsStopped() throws Exception {
+  void stoppedCouponCanNoLongerBeIssued() throws Exception {
     CouponId staff =
         shop.engine
             .coupons()
@@ -134,7 +134,7 @@ final class CatalogActionsTest {
   }
 
   @Test
-  void programThatSawNoPageChangesAPriceInOneRequest() throws Exception {
+  void scriptedClientChangesPriceInOneRequest() throws Exception {
     var request =
         post("/ordering-engine/act")
             .param("do", "price")

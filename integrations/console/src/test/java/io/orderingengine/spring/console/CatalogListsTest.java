@@ -25,7 +25,7 @@ final class CatalogListsTest {
   }
 
   @Test
-  void productsAreSortedByNameWithTheirStatus() throws Exception {
+  void productsAreSortedByNameAndShowStatus() throws Exception {
     add(NewProduct.named("mug", Money.of(1_200), 0));
     add(
         NewProduct.of("Zed", "Shirt")
@@ -57,7 +57,7 @@ final class CatalogListsTest {
   }
 
   @Test
-  void couponsAreSortedByNameWithTheirStatus() throws Exception {
+  void couponsAreSortedByNameAndShowStatus() throws Exception {
     Instant tomorrow = shop.clock.instant().plus(Duration.ofDays(1));
     create(NewCoupon.percent(20, NewCoupon.UNLIMITED).named("Welcome"));
     create(NewCoupon.of(Money.of(500), 9).named("Spring").issueFrom(tomorrow));

@@ -30,7 +30,9 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 
-/** The pages, and who may see them. How they look is tested in the example shop. */
+/**
+ * Tests the console's pages and access control. The example shop's tests cover the visual layout.
+ */
 class ConsoleTest {
   private static final String BAD_NAME = "<script>alert('1')</script> & \"O'Neil\"";
   private static final PageRequest DELAYED = PageRequest.oldestFirst(9);
@@ -90,7 +92,7 @@ class ConsoleTest {
   }
 
   @Test
-  void theMomentIsShown() throws Exception {
+  void pagesShowRecentOrdersAndRejections() throws Exception {
     buy();
     assertThat(engine.orders().checkout(Checkout.by(user.id()).item(mug.id(), 99)).isAccepted())
         .isFalse();
@@ -103,7 +105,7 @@ class ConsoleTest {
   }
 
   @Test
-  void whatHappenedLongAgoIsForgotten() throws Exception {
+  void activityOlderThanTenMinutesIsDropped() throws Exception {
     buy();
     nanos.addAndGet(RecentActivity.INTERVAL.toNanos() * (RecentActivity.INTERVALS + 6));
     assertThat(page("/engine")).contains("<figcaption>Orders per minute</figcaption><b>0</b>");
@@ -113,7 +115,7 @@ class ConsoleTest {
   }
 
   @Test
-  void everythingIsFoundByAnyOfItsIds() throws Exception {
+  void searchFindsEntitiesByIdExternalIdOrPaymentReference() throws Exception {
     Order order =
         engine
             .orders()
@@ -133,7 +135,7 @@ class ConsoleTest {
   }
 
   @Test
-  void whatCustomersTypeStaysText() throws Exception {
+  void userInputIsHtmlEscaped() throws Exception {
     assertThat(page("/find?q=" + user.id()))
         .contains("&lt;script&gt;alert(&#39;1&#39;)&lt;/script&gt; &amp; &quot;O&#39;Neil&quot;")
         .doesNotContain("<script>alert");
@@ -142,7 +144,7 @@ class ConsoleTest {
   }
 
   @Test
-  void eventsThatWereSetAsideCanBeRetried() throws Exception {
+  void deadLetterCanBeRetriedOnlyFromSameOrigin() throws Exception {
     Order order = buy();
     Delivery failing =
         Delivery.to(
@@ -167,7 +169,7 @@ class ConsoleTest {
   }
 
   @Test
-  void moneyIsNotCalledReturnedBeforeItIs() throws Exception {
+  void refundIsShownAsPendingUntilMarkedAsSent() throws Exception {
     Checkout cart =
         Checkout.by(user.id())
             .item(mug.id(), 1)
@@ -206,12 +208,12 @@ class ConsoleTest {
   }
 
   @Test
-  void anAuditRunsBesideTheShop() throws Exception {
+  void auditOfConsistentDataReportsSuccess() throws Exception {
     assertThat(audit()).containsPattern("All \\d+ rows are consistent.");
   }
 
   @Test
-  void anAuditLeadsToTheRowsThatDoNotAddUp() throws Exception {
+  void auditLinksToInconsistentRows() throws Exception {
     long id = store.reserveIds(1);
     var bob = new UserRow(id, "Bob", null, null, Instant.EPOCH, Instant.EPOCH);
     store.commit(Changes.builder().insert(Table.USERS, bob).build());
@@ -222,14 +224,14 @@ class ConsoleTest {
 
   @Test
   @Tag("everything")
-  void aDatabaseThatIsDownIsNamed() throws Exception {
+  void databaseOutageIsShownOnPages() throws Exception {
     store.isDown = true;
     assertThat(page("/find?q=1")).contains("The database has not responded");
     assertThat(page("")).contains("The database has not responded");
   }
 
   @Test
-  void anApplicationsOwnNumberIsFoundBesideOurs() throws Exception {
+  void searchShowsBothIdMatchAndExternalIdMatch() throws Exception {
     Checkout cart = Checkout.by(user.id()).item(mug.id(), 1);
     Order order = engine.orders().place(cart.externalId("" + mug.id())).orElseThrow();
     assertThat(page("/find?q=" + mug.id()))
@@ -237,7 +239,7 @@ class ConsoleTest {
   }
 
   @Test
-  void nonsenseIsAnsweredToo() throws Exception {
+  void malformedHeadersAndParametersCauseNoError() throws Exception {
     assertThat(status(get("/ordering-engine").header("Accept-Language", "ko_KR;q=7")))
         .isEqualTo(200);
     assertThat(status(post("/ordering-engine/events").param("subject", "x"))).isEqualTo(303);
@@ -246,7 +248,7 @@ class ConsoleTest {
   }
 
   @Test
-  void itSpeaksKorean() throws Exception {
+  void pageIsKoreanWhenBrowserPrefersKorean() throws Exception {
     MockHttpServletResponse korean =
         answer(get("/ordering-engine/engine").header("Accept-Language", "ko-KR,ko;q=0.9,en;q=0.8"));
     assertThat(korean.getContentAsString()).contains("lang=\"ko\"", "분당 주문");
@@ -266,7 +268,7 @@ class ConsoleTest {
   }
 
   @Test
-  void onlyThisMachineOrTheRoleOpensIt() throws Exception {
+  void accessRequiresAnonymousLocalhostOrAdminRole() throws Exception {
     Principal ada = () -> "ada";
     assertThat(status(from("127.0.0.1"))).isEqualTo(200);
     assertThat(status(from("192.0.2.7"))).isEqualTo(403);
@@ -287,7 +289,7 @@ class ConsoleTest {
   }
 
   @Test
-  void itIsSmall() throws Exception {
+  void overviewWithCssAndScriptIsUnder20Kilobytes() throws Exception {
     int weight = 0;
     for (String file : new String[] {"", "/console.css", "/console.js"}) {
       weight += answer(get("/ordering-engine" + file)).getContentAsByteArray().length;

@@ -10,7 +10,9 @@ import io.orderingengine.user.UserId;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** The events page says why other systems get nothing. */
+/**
+ * Tests how the events page shows and retries failed deliveries.
+ */
 class DelayedEventsTest {
   private final ShopConsole shop = new ShopConsole();
   private final UserId ada = shop.customer("Ada", 1_000);
@@ -22,7 +24,7 @@ class DelayedEventsTest {
   }
 
   @Test
-  void eventsWithOneCauseAreOneRowAndOneButtonRetriesAll() throws Exception {
+  void failuresWithSameCauseAreGroupedAndRetriedTogether() throws Exception {
     shop.engine.events().deliver(Delivery.to(event -> {}));
     assertThat(shop.text("events")).contains("|None.|").doesNotContain("Retry");
     OrderId first = buy();
@@ -38,14 +40,14 @@ class DelayedEventsTest {
     assertThat(shop.text("find?q=" + first))
         .contains("|Now|Event delivery failed|java.lang.IllegalStateException: timeout after");
     shop.press(page);
-    shop.submit("events", "all", "true"); // the form of older versions
+    shop.submit("events", "all", "true"); // the form of older console versions
     assertThat(shop.text("events")).doesNotContain("Dead letter");
     assertThat(shop.engine.events().deliver(Delivery.to(event -> {}))).isEqualTo(5);
     assertThat(shop.text("events")).contains("|None.|");
   }
 
   @Test
-  void ordersAreTheExamples() throws Exception {
+  void failureExamplesListOrderEventsFirst() throws Exception {
     OrderId order = buy();
     shop.engine.events().deliver(Delivery.to(event -> slow()));
     String examples = shop.page("events").split("Examples\"", -1)[1];

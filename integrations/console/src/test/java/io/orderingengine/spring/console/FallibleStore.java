@@ -11,14 +11,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** A store whose database can be down. */
+/**
+ * An in-memory store that can inject outages, failed commits and lost commit responses.
+ */
 final class FallibleStore extends ForwardingStore {
   volatile boolean isDown;
 
-  /** Whether the database goes down after the next commit, before it has responded. */
+  /**
+   * If true, the next commit succeeds but throws {@link OutcomeUnknownException}, and the store then goes down.
+   */
   volatile boolean losesResponse;
 
-  /** The number of commits that succeed before all others fail. */
+  /**
+   * The number of commits that still succeed. All later commits fail.
+   */
   final AtomicInteger commitsLeft = new AtomicInteger(Integer.MAX_VALUE);
 
   private final AtomicReference<@Nullable Runnable> beforeCommit = new AtomicReference<>();
@@ -29,7 +35,9 @@ final class FallibleStore extends ForwardingStore {
     super(InMemoryStore.create());
   }
 
-  /** Lets this many queries succeed. The engine does not retry the failures that follow. */
+  /**
+   * Lets the given number of queries succeed, and fails all later queries with an error that the engine does not retry.
+   */
   void failQueriesAfter(int queries) {
     queriesLeft.set(queries);
   }

@@ -12,12 +12,14 @@ import io.orderingengine.value.Money;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Customers are found without knowing any number. */
+/**
+ * Tests the search for customers by name or email address.
+ */
 class FindCustomersTest {
   private final ShopConsole shop = new ShopConsole();
 
   @Test
-  void aPartOfTheNameOrEmailIsEnough() throws Exception {
+  void customerIsFoundByPartOfNameOrEmail() throws Exception {
     NewUser ada = NewUser.named("Ada <b>Lovelace</b>").email("ada@example.com");
     UserId id = shop.engine.users().register(ada).orElseThrow().id();
     shop.customer("김러브레이스", 0);
@@ -33,7 +35,7 @@ class FindCustomersTest {
   }
 
   @Test
-  void ofManyTheNewestAreShown() throws Exception {
+  void searchWithManyMatchesShowsNewestTwenty() throws Exception {
     for (int i = 0; i < 21; i++) {
       shop.customer("Ada " + i, 0);
     }
@@ -42,7 +44,7 @@ class FindCustomersTest {
   }
 
   @Test
-  void anIdDoesNotHideAName() throws Exception {
+  void externalIdMatchOffersSearchByName() throws Exception {
     shop.engine.users().register(NewUser.named("Bob").externalId("a&b")).orElseThrow();
     shop.customer("a&b", 7_531);
     String byId = shop.page("find?q=a%26b");
@@ -51,7 +53,7 @@ class FindCustomersTest {
   }
 
   @Test
-  void whatCanBeSearchedIsSaid() throws Exception {
+  void emptyOrUnmatchedSearchShowsHint() throws Exception {
     for (String nothing : new String[] {"", "?q=", "?q=nobody", "?q=%25", "?q=%00", "?q=17"}) {
       assertThat(shop.text("find" + nothing))
           .as(nothing)
@@ -60,7 +62,7 @@ class FindCustomersTest {
   }
 
   @Test
-  void aProductShowsItsLimits() throws Exception {
+  void productPageShowsPurchaseLimits() throws Exception {
     Product console =
         shop.engine
             .catalog()

@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Shipping, and refunds of items. */
+/**
+ * Tests the console's actions for shipping orders and refunding items.
+ */
 final class FulfilmentTest {
 
   private static final String TO_SHIP = "orders?state=AWAITING_SHIPMENT";
@@ -46,7 +48,7 @@ final class FulfilmentTest {
   }
 
   @Test
-  void listShowsTheCustomerTheCountAndOnlyTheUnitsLeftToShip() throws Exception {
+  void shippingListShowsCustomerAndUnshippedUnits() throws Exception {
     shop.engine
         .orders()
         .refundItems(order.id(), List.of(ReturnedItem.toStock(mug, 1)))
@@ -58,7 +60,7 @@ final class FulfilmentTest {
   }
 
   @Test
-  void countCoversAllPages() throws Exception {
+  void countOfOrdersToShipIncludesAllPages() throws Exception {
     Stream.generate(this::buy).limit(60).forEach(each -> {});
 
     String first = shop.page(TO_SHIP);
@@ -68,7 +70,7 @@ final class FulfilmentTest {
   }
 
   @Test
-  void partIsShippedOnceAndVoided() throws Exception {
+  void partialShipmentIsAppliedOnceAndCanBeVoided() throws Exception {
     String form = form("Ship<");
     for (ShopConsole process : List.of(shop, ShopConsole.inDollars(store))) {
       assertThat(textOf(process.press(form, "units-" + item, "1"))).contains("Units shipped: 1.");
@@ -90,7 +92,7 @@ final class FulfilmentTest {
   }
 
   @Test
-  void selectedOrdersAreShippedUnlessTheyHaveChanged() throws Exception {
+  void bulkShipmentSkipsChangedAndUnselectedOrders() throws Exception {
     Order changed = buy();
     Order unselected = buy();
     String form =
@@ -104,7 +106,7 @@ final class FulfilmentTest {
   }
 
   @Test
-  void defaultInputsWithoutTheButtonChangeNothing() throws Exception {
+  void formPostedWithDefaultValuesAndNoButtonChangesNothing() throws Exception {
     shop.engine.orders().ship(order.id(), NewShipment.of(mug, 1), "parcel").orElseThrow();
     Order before = shop.find(order);
 
@@ -120,7 +122,7 @@ final class FulfilmentTest {
   }
 
   @Test
-  void programShipsAnOrderInOneRequest() throws Exception {
+  void scriptedClientShipsOrderInOneRequest() throws Exception {
     var request = post("/ordering-engine/act").param("do", "ship").param("id", "" + order.id());
 
     assertThat(shop.send(request).getStatus()).isEqualTo(303);
@@ -128,7 +130,7 @@ final class FulfilmentTest {
   }
 
   @Test
-  void itemsAreRefundedOnceWithANoteAndWithoutRestocking() throws Exception {
+  void itemRefundWithNoteAndNoRestockIsAppliedOnce() throws Exception {
     shop.engine.orders().ship(order.id()).orElseThrow();
     String form = form("Refund items");
 
@@ -144,7 +146,7 @@ final class FulfilmentTest {
   }
 
   @Test
-  void partlyShippedItemDistinguishesItsUnits() throws Exception {
+  void refundFormSeparatesShippedAndUnshippedUnits() throws Exception {
     shop.engine.orders().ship(order.id(), NewShipment.of(mug, 1), "parcel").orElseThrow();
     String form = form("Refund items");
     assertThat(textOf(form)).contains("|Mug (shipped)|$10.00|1|", "|Mug (not shipped)|$10.00|2|");
@@ -156,7 +158,7 @@ final class FulfilmentTest {
   }
 
   @Test
-  void longestNoteFitsBesideALongName() throws Exception {
+  void maximumLengthNoteIsKeptDespiteLongOperatorName() throws Exception {
     shop.user = "o".repeat(300);
     String field = "unshipped-" + item;
 
@@ -167,7 +169,7 @@ final class FulfilmentTest {
   }
 
   @Test
-  void refundOfAnUnpaidOrderSaysThatNothingIsPaidOut() throws Exception {
+  void itemRefundOfUnpaidOrderReportsReducedAmountDue() throws Exception {
     Order unpaid = shop.engine.orders().place(cart).orElseThrow();
     shop.engine.orders().acceptUnpaid(unpaid.id()).orElseThrow();
 

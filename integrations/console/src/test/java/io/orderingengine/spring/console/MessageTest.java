@@ -25,13 +25,15 @@ import org.junit.jupiter.api.Test;
 final class MessageTest {
   private static final Pattern VALUE = Pattern.compile("%,?[ds%]");
 
-  /** The values that a text shows, in their order. */
+  /**
+   * Returns the format specifiers in a message, in order.
+   */
   private static List<String> values(String text) {
     return VALUE.matcher(text).results().map(MatchResult::group).toList();
   }
 
   @Test
-  void eachLanguageSaysAllAndShowsTheSameValues() {
+  void everyMessageHasSamePlaceholdersInEveryLanguage() {
     for (Locale language : Message.LANGUAGES) {
       for (Message message : Message.values()) {
         assertThat(values(message.in(language)))
@@ -42,7 +44,7 @@ final class MessageTest {
   }
 
   @Test
-  void eachConstantAndRejectionHasALabelInEachLanguage() throws IOException {
+  void enumConstantsAndRejectionsHaveLabelsInEveryLanguage() throws IOException {
     List<String> keys = new ArrayList<>();
     for (Class<?> type :
         List.of(

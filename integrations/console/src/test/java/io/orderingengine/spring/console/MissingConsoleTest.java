@@ -10,10 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 
-/** An application that wants the console and cannot have it. */
+/**
+ * Tests an application that enables the console but does not use Spring MVC.
+ */
 final class MissingConsoleTest {
   @Test
-  void itIsSaidAtStart() {
+  void enablingConsoleOnWebFluxLogsWarning() {
     Logger logger = Logger.getLogger("io.orderingengine.spring");
     List<String> messages = new CopyOnWriteArrayList<>();
     Filter before = logger.getFilter();

@@ -47,7 +47,7 @@ final class MoneyFormatTest {
       KWD|1,200.500|1200500
       none|3,800|3800
       """)
-  void unambiguousAmountIsRead(String currency, String text, long amount) {
+  void unambiguousAmountIsParsed(String currency, String text, long amount) {
     assertThat(format(currency).read(text)).contains(Money.of(amount));
   }
 
@@ -76,13 +76,13 @@ final class MoneyFormatTest {
       none|38.00
       none|$38
       """)
-  void ambiguousOrInvalidAmountIsRefused(String currency, String text) {
+  void ambiguousOrInvalidAmountIsRejected(String currency, String text) {
     assertThat(format(currency).read(text)).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"USD", "EUR", "KRW", "JPY", "KWD", "CLF", "CHF", "none"})
-  void shownAmountsAreReadBack(String currency) {
+  void formattedAmountParsesToSameValue(String currency) {
     MoneyFormat format = format(currency);
     var random = new Random(1);
     for (int i = 0; i < 2_000; i++) {

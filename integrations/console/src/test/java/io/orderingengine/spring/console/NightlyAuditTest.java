@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 
-/** The audit that starts by itself. */
 final class NightlyAuditTest {
   private static final Duration DAY = Duration.ofDays(1);
 
@@ -31,7 +30,9 @@ final class NightlyAuditTest {
   private volatile boolean isDown;
   private final ShopConsole console = new ShopConsole(new SlowStore());
 
-  /** A store whose audits wait for the database. */
+  /**
+   * A store that counts audits, and blocks each audit until the test releases a latch.
+   */
   private final class SlowStore extends ForwardingStore {
     SlowStore() {
       super(InMemoryStore.create());
@@ -60,7 +61,7 @@ final class NightlyAuditTest {
   }
 
   @Test
-  void itStartsOnceANightAndNeverBesideAnother() throws Exception {
+  void auditStartsOncePerNightAndNeverOverlaps() throws Exception {
     Instant next = console.nightly.next();
     assertThat(next)
         .isBetween(Instant.parse("2026-03-02T04:00:00Z"), Instant.parse("2026-03-02T04:59:59Z"));
@@ -81,7 +82,7 @@ final class NightlyAuditTest {
   }
 
   @Test
-  void theLastReportStaysIfTheNextAuditFails() throws Exception {
+  void lastReportIsKeptWhenNextAuditFails() throws Exception {
     console.nightly.audits().start();
     awaitEnd();
     isDown = true;
@@ -93,7 +94,7 @@ final class NightlyAuditTest {
   }
 
   @Test
-  void eachProcessChoosesItsOwnTimeInTheServersZone() {
+  void eachProcessPicksRandomTimeWithinConfiguredHour() {
     ZoneId seoul = ZoneId.of("Asia/Seoul");
     SettableClock clock = SettableClock.at(Instant.parse("2026-03-01T19:59:59Z"));
     Set<ZonedDateTime> times =
@@ -117,7 +118,7 @@ final class NightlyAuditTest {
   }
 
   @Test
-  void hourIsInTheConfiguredTimeZone() {
+  void auditHourUsesConfiguredTimeZone() {
     ZoneId kathmandu = ZoneId.of("Asia/Kathmandu");
     application("23")
         .withPropertyValues("ordering-engine.console-time-zone=" + kathmandu)
@@ -128,7 +129,7 @@ final class NightlyAuditTest {
   }
 
   @Test
-  void anApplicationChoosesTheHour() {
+  void auditHourPropertyAcceptsValidHourOrOff() {
     application("23")
         .run(
             context ->

@@ -33,7 +33,7 @@ final class OrderActionsTest {
   }
 
   @Test
-  void staleRefundFormIsRefusedByAnyProcessAndShowsTheEarlierRefund() throws Exception {
+  void staleRefundFormIsRejectedAndShowsEarlierRefund() throws Exception {
     Order order = paid();
     String form = form(order, "Refund");
     shop.press(form, "amount", "8");
@@ -46,7 +46,7 @@ final class OrderActionsTest {
   }
 
   @Test
-  void refundThatIsOvertakenBeforeItsCommitAsksAgain() throws Exception {
+  void refundRacingWithAnotherRefundIsRejectedAsStale() throws Exception {
     Order order = paid();
     String form = form(order, "Refund");
     OrderingEngine other = ShopConsole.inDollars(store).engine;
@@ -57,13 +57,13 @@ final class OrderActionsTest {
   }
 
   @Test
-  void refundErrorShowsAmountsInTheCurrency() throws Exception {
+  void refundErrorFormatsAmountsInShopCurrency() throws Exception {
     assertThat(textOf(shop.press(form(paid(), "Refund"), "amount", "380")))
         .contains("The refund of $380.00 exceeds the refundable $38.00.");
   }
 
   @Test
-  void historyNamesTheOperatorAfterARestart() throws Exception {
+  void historyShowsOperatorNameAfterRestart() throws Exception {
     Order order = paid();
     shop.user = "olga";
     shop.press(form(order, "Refund"), "amount", "8");
@@ -82,7 +82,7 @@ final class OrderActionsTest {
   }
 
   @Test
-  void orderThatWasPaidSinceIsNotCancelled() throws Exception {
+  void orderPaidAfterFormWasOpenedIsNotCancelled() throws Exception {
     Order order = shop.engine.orders().place(cart).orElseThrow();
     String form = form(order, "Cancel order");
     shop.engine.orders().pay(order.id()).orElseThrow();
@@ -91,7 +91,7 @@ final class OrderActionsTest {
   }
 
   @Test
-  void unpaidOrderIsShippedAndComesBack() throws Exception {
+  void unpaidOrderCanBeShippedAndCancelledOnReturn() throws Exception {
     Order order = shop.engine.orders().place(cart).orElseThrow();
     assertThat(textOf(shop.press(form(order, "Allow shipping unpaid")))).contains("|To ship|");
     shop.engine.orders().ship(order.id()).orElseThrow();
@@ -100,7 +100,7 @@ final class OrderActionsTest {
   }
 
   @Test
-  void partlyShippedOrderOffersCancelOnlyAfterItsShipmentIsVoided() throws Exception {
+  void partlyShippedOrderIsCancellableOnlyAfterVoidingShipment() throws Exception {
     ProductOptionId mug = shop.mug(3_800);
     Orders orders = shop.engine.orders();
     Order order =
@@ -116,7 +116,7 @@ final class OrderActionsTest {
   }
 
   @Test
-  void programRepeatsARefundUnderItsKey() throws Exception {
+  void scriptedRefundWithSameKeyIsAppliedOnce() throws Exception {
     Order order = paid();
     for (int i = 0; i < 2; i++) {
       var request =
@@ -131,7 +131,7 @@ final class OrderActionsTest {
   }
 
   @Test
-  void foreignOriginIsRefused() throws Exception {
+  void crossOriginFormIsForbidden() throws Exception {
     Order order = paid();
     String form = form(order, "Cancel order");
     shop.user = "olga";
@@ -156,7 +156,7 @@ final class OrderActionsTest {
   }
 
   @Test
-  void viewerSeesNoActionAndCannotSubmitOne() throws Exception {
+  void viewerCannotSeeOrSubmitActions() throws Exception {
     Order order = paid();
     String form = form(order, "Cancel order");
     shop.user = "vera";
@@ -167,7 +167,7 @@ final class OrderActionsTest {
   }
 
   @Test
-  void statesAndRejectionsAreKorean() throws Exception {
+  void statesAndRejectionsAreTranslatedToKorean() throws Exception {
     Order order = paid();
     String form = form(order, "Refund");
     assertThat(shop.engine.orders().pay(order.id()).isAccepted()).isFalse();

@@ -79,13 +79,13 @@ final class OrderExportTest {
         "a;\"=1|a;'\"\"=1",
         "Anne-Marie|Anne-Marie"
       })
-  void nameNeverBecomesAFormula(String name, String cell) throws Exception {
+  void formulaInCustomerNameIsEscaped(String name, String cell) throws Exception {
     buy(shop.customer(name, 10_000));
     assertThat(export("").getContentAsString()).contains(",\"" + cell + "\",");
   }
 
   @Test
-  void linkExportsEveryMatchingOrderOnce() throws Exception {
+  void exportContainsEveryMatchingOrderOnce() throws Exception {
     buyMany(1_000);
     shop.engine.catalog().adjustStock(mug, 9).orElseThrow();
     Order large =
@@ -101,7 +101,7 @@ final class OrderExportTest {
   }
 
   @Test
-  void refusedExportIsAPageInsteadOfAFile() throws Exception {
+  void invalidFailedOrForbiddenExportReturnsErrorStatus() throws Exception {
     MockHttpServletResponse invalid = export("?least=x");
     assertThat(invalid.getStatus()).isEqualTo(400);
     assertThat(invalid.getHeader("Content-Disposition")).isNull();
@@ -112,7 +112,9 @@ final class OrderExportTest {
     assertThat(export("").getStatus()).isEqualTo(403);
   }
 
-  /** An application's handler, which would end a failed response normally. */
+  /**
+   * An application's catch-all exception handler, which must not turn a failed download into a normal response.
+   */
   @RestControllerAdvice
   static final class CatchAll {
     @ExceptionHandler
@@ -122,7 +124,7 @@ final class OrderExportTest {
   }
 
   @Test
-  void failureInMidStreamAbortsTheDownloadAndMarksTheFile(@TempDir Path folder) throws Exception {
+  void failureWhileStreamingAbortsDownloadAndMarksFileIncomplete(@TempDir Path folder) throws Exception {
     buyMany(600);
     Tomcat tomcat = serve(folder);
     try {
@@ -132,7 +134,7 @@ final class OrderExportTest {
                   + tomcat.getConnector().getLocalPort()
                   + "/ordering-engine/orders.csv");
       var received = new ByteArrayOutputStream();
-      store.failQueriesAfter(2); // the first batch and its customer
+      store.failQueriesAfter(2); // allows the first batch and its customer lookup
       try (InputStream body = address.toURL().openStream()) {
         assertThatThrownBy(() -> body.transferTo(received)).isInstanceOf(IOException.class);
       }

@@ -20,7 +20,9 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An order tells what has happened to it. */
+/**
+ * Tests the history table on an order's page.
+ */
 class OrderHistoryTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -46,7 +48,7 @@ class OrderHistoryTest {
   }
 
   @Test
-  void fromTheFirstPaymentToTheLastRefund() throws Exception {
+  void historyListsPaymentsShipmentAndRefundsInOrder() throws Exception {
     CouponId spring =
         shop.engine
             .coupons()
@@ -83,7 +85,7 @@ class OrderHistoryTest {
   }
 
   @Test
-  void anUnpaidOrderExpiresAndIsPaidTooLate() throws Exception {
+  void historyShowsExpiryAndLatePayment() throws Exception {
     OrderId order = place(Checkout.by(ada).item(mug, 1).fromBalance(Money.of(100))).id();
     assertThat(shop.text("find?q=" + order)).contains("|Now|Amount due|200|Expires: |");
     shop.pass(MINUTE.multipliedBy(30));
@@ -102,7 +104,7 @@ class OrderHistoryTest {
   }
 
   @Test
-  void aCancelledOrderDidNotExpire() throws Exception {
+  void cancelledOrderIsNotShownAsExpired() throws Exception {
     OrderId order = place(Checkout.by(ada).item(mug, 1)).id();
     shop.engine.orders().cancel(order).orElseThrow();
     assertThat(shop.text("find?q=" + order)).contains("|Cancelled|").doesNotContain("Expired");

@@ -29,7 +29,9 @@ final class OrdersPageTest {
     return shop.engine.orders().checkout(cart).orElseThrow();
   }
 
-  /** Follows the links to all pages of a list. */
+  /**
+   * Returns the ids of the listed orders, following the "More" links through all pages.
+   */
   private List<OrderId> listed(String address) throws Exception {
     String page = shop.page(address);
     List<OrderId> ids = new ArrayList<>();
@@ -44,7 +46,7 @@ final class OrdersPageTest {
   }
 
   @Test
-  void statesAreOfferedWithToShipFirst() throws Exception {
+  void ordersCanBeFilteredByStateAndAmount() throws Exception {
     OrderId paid = buy(Checkout.by(ada).item(mug, 1)).id();
     OrderId unpaid = shop.engine.orders().place(Checkout.by(ada).item(mug, 2)).orElseThrow().id();
 
@@ -58,7 +60,7 @@ final class OrdersPageTest {
   }
 
   @Test
-  void ordersOfAProductAreListedOnceAcrossPages() throws Exception {
+  void productFilterListsEachOrderOnceAcrossPages() throws Exception {
     NewProduct sizes =
         NewProduct.of("Acme", "Shirt").option("S", Money.of(1), 999).option("M", Money.of(1), 999);
     Product shirt = shop.engine.catalog().add(sizes).orElseThrow();
@@ -72,7 +74,9 @@ final class OrdersPageTest {
     assertThat(listed("orders?product=" + shirt.id())).isEqualTo(newestFirst);
   }
 
-  /** Returns the value that the browser submits for an entry of a menu. */
+  /**
+   * Returns the value that the browser submits for an entry of a drop-down list.
+   */
   private static String valueOf(String entry, String page) {
     Matcher option = Pattern.compile("<option value=\"([^\"]*)\"[^>]*>" + entry).matcher(page);
     assertThat(option.find()).as(entry).isTrue();
@@ -80,7 +84,7 @@ final class OrdersPageTest {
   }
 
   @Test
-  void anyTimeListsOldReversedAndRefundedOrders() throws Exception {
+  void filterWithoutTimeLimitFindsOldReversedAndRefundedOrders() throws Exception {
     Order reversed = shop.engine.orders().place(Checkout.by(ada).item(mug, 1)).orElseThrow();
     Payments payments = shop.engine.payments();
     payments.record(reversed.id(), PaymentEvent.received("ch_1", reversed.toPay())).orElseThrow();
@@ -101,14 +105,14 @@ final class OrdersPageTest {
   }
 
   @Test
-  void statesAreBadgesInTheListButNotInTheMenu() throws Exception {
+  void stateIsBadgeInTableAndPlainTextInDropDown() throws Exception {
     buy(Checkout.by(ada).item(mug, 1));
     assertThat(shop.page("orders"))
         .contains("<span class=\"badge is-open\">To ship</span>", ">To ship</option>");
   }
 
   @Test
-  void formShowsConditionsThatItsMenusLack() throws Exception {
+  void filterFormShowsNonStandardValuesFromUrl() throws Exception {
     assertThat(shop.page("orders?hours=48")).contains("value=\"48\" selected=\"\">Last 48 h<");
     assertThat(shop.page("orders?status=PAID")).contains("value=\"PAID\" selected=\"\">PAID<");
   }

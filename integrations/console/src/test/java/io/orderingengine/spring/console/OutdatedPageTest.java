@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An open page that can no longer be updated, in Chromium if the machine has it. */
+/**
+ * Tests the notices that an open page shows when its auto-refresh fails. Skipped unless Chromium is installed.
+ */
 @Tag("everything")
 final class OutdatedPageTest {
   private static final String STOPPED = "This page has stopped updating. It shows the state at";
@@ -48,8 +50,7 @@ final class OutdatedPageTest {
   }
 
   /**
-   * Opens the page, whose requests get these statuses, the last one again and again. Returns what
-   * is seen after half a minute, which Chromium does not wait for.
+   * Opens the overview in Chromium, and returns the DOM after 30 seconds of virtual time. The server responds with the given statuses in order, and then repeats the last status.
    */
   private String seenAfter(int... statuses) throws Exception {
     Optional<String> chromium =
@@ -100,7 +101,9 @@ final class OutdatedPageTest {
     return dom;
   }
 
-  /** The paragraphs about an outdated page that are not hidden. */
+  /**
+   * Returns the visible notices that the page is outdated.
+   */
   private static List<String> notes(String dom) {
     return Pattern.compile("<p [^>]*class=\"outdated\"[^>]*>.*?</p>")
         .matcher(dom)
@@ -111,7 +114,7 @@ final class OutdatedPageTest {
   }
 
   @Test
-  void aLoginThatHasEndedIsNamedWithALinkToSignInAgain() throws Exception {
+  void expiredSessionShowsSignInLink() throws Exception {
     for (int status : new int[] {302, 401, 403}) {
       requests.set(0);
       assertThat(notes(seenAfter(200, status)))
@@ -124,7 +127,7 @@ final class OutdatedPageTest {
   }
 
   @Test
-  void aPageThatStopsUpdatingSaysSince() throws Exception {
+  void failedRefreshShowsTimeOfLastUpdate() throws Exception {
     assertThat(notes(seenAfter(200, 500)))
         .singleElement()
         .asString()
@@ -133,7 +136,7 @@ final class OutdatedPageTest {
   }
 
   @Test
-  void aPageThatIsUpdatedAgainSaysNothing() throws Exception {
+  void successfulRefreshHidesOutdatedNotice() throws Exception {
     assertThat(notes(seenAfter(200, 500, 200))).isEmpty();
     assertThat(requests.get()).isGreaterThan(2);
   }

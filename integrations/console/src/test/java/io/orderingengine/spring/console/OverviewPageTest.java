@@ -23,7 +23,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What an operator sees first. */
+/**
+ * Tests the overview page and the engine activity page.
+ */
 final class OverviewPageTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -63,13 +65,13 @@ final class OverviewPageTest {
   }
 
   @Test
-  void allIsWell() throws Exception {
+  void healthyShopShowsNoWarnings() throws Exception {
     audit();
     assertThat(console.page("")).contains("No warnings").doesNotContain("class=\"problem\"");
   }
 
   @Test
-  void restartedProcessDoesNotVouchForTheData() throws Exception {
+  void consistencyIsShownAsUnknownAfterRestart() throws Exception {
     var bob = new UserRow(store.reserveIds(1), "Bob", null, null, Instant.EPOCH, Instant.EPOCH);
     store.commit(Changes.builder().insert(Table.USERS, bob).build());
     audit();
@@ -84,7 +86,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void rushOfHundredsOfOrdersPerMinuteIsNoticed() throws Exception {
+  void surgeIsDetectedAtHundredsOfOrdersPerMinute() throws Exception {
     ProductOptionId cup = console.mug(0);
     for (int i = 0; i < 400; i++) {
       console.pass(Duration.ofMillis(100));
@@ -98,7 +100,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void aWarehouseThatRefusesEventsIsNamedAtOnce() throws Exception {
+  void deadLettersAreShownImmediately() throws Exception {
     Delivery failing =
         Delivery.to(
                 event -> {
@@ -116,7 +118,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void eventsThatNobodyDeliversAreNamedAfterAMinute() throws Exception {
+  void undeliveredEventCausesWarningAfterOneMinute() throws Exception {
     deliverAll();
     console.engine.orders().checkout(cart("M", 1)).orElseThrow();
     assertThat(console.page("")).contains("No warnings");
@@ -127,7 +129,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void moneyThatStaysDueIsNamed() throws Exception {
+  void refundPendingForOverAnHourIsShownAsStuck() throws Exception {
     Order order = console.engine.orders().place(cart("M", 1)).orElseThrow();
     console.engine.orders().confirmPayment(order.id(), "card", order.toPay()).orElseThrow();
     console.engine.orders().cancel(order.id()).orElseThrow();
@@ -148,7 +150,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void chargebacksAreOpenWork() throws Exception {
+  void chargebacksAreCountedAndListedAsReversedPayments() throws Exception {
     List<Order> orders =
         Stream.of("ch_0", "ch_1", "ch_2").map(id -> console.payByCard(cart("M", 1), id)).toList();
     for (int i = 0; i < 3; i++) {
@@ -164,7 +166,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void ordersToShipOverdueOrdersAndShortagesLinkToTheirLists() throws Exception {
+  void shippingOverdueAndShortageTilesLinkToTheirLists() throws Exception {
     Order paid = console.engine.orders().checkout(cart("S", 3)).orElseThrow();
     console.engine.catalog().setStockOnHand(shirt.option("S").id(), 1).orElseThrow();
     Order unpaid = console.engine.orders().place(cart("M", 2)).orElseThrow();
@@ -180,7 +182,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void aDriftStaysOnTopUntilTheNextAudit() throws Exception {
+  void inconsistencyWarningRemainsUntilNextAudit() throws Exception {
     deliverAll();
     long id = store.reserveIds(1);
     var bob = new UserRow(id, "Bob", null, null, Instant.EPOCH, Instant.EPOCH);
@@ -197,7 +199,7 @@ final class OverviewPageTest {
 
   @Test
   @Tag("everything")
-  void withoutADatabaseTheChartsStay() throws Exception {
+  void activityChartsRemainAvailableDuringDatabaseOutage() throws Exception {
     console.engine.orders().checkout(cart("M", 1)).orElseThrow();
     console.pass(RecentActivity.INTERVAL);
     store.isDown = true;
@@ -209,7 +211,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void aRateIsTheSumOfAWholeMinute() throws Exception {
+  void orderRateCountsOrdersOfLastMinute() throws Exception {
     for (int order = 0; order < 3; order++) {
       console.engine.orders().checkout(cart("M", 1)).orElseThrow();
       console.pass(RecentActivity.INTERVAL);
@@ -223,7 +225,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void sizesRunOut() throws Exception {
+  void lowStockListEstimatesTimeUntilSoldOut() throws Exception {
     console.engine.orders().checkout(cart("L", 1)).orElseThrow();
     console.engine.orders().checkout(cart("M", 2)).orElseThrow();
     String page = console.page("");
@@ -239,7 +241,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void aRefusalLeadsToWhatWasRefused() throws Exception {
+  void rejectionsLinkToAffectedOptionsAndOrders() throws Exception {
     for (int i = 0; i < 3; i++) {
       assertThat(console.engine.orders().checkout(cart("S", 99)).isAccepted()).isFalse();
     }
@@ -257,7 +259,7 @@ final class OverviewPageTest {
   }
 
   @Test
-  void aSlashAtTheEndChangesNothing() throws Exception {
+  void overviewIsSameWithOrWithoutTrailingSlash() throws Exception {
     assertThat(console.overview()).isEqualTo(console.page("../ordering-engine"));
   }
 }

@@ -48,7 +48,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void exactPaymentIsRecordedAtOnce() throws Exception {
+  void exactPaymentIsRecordedWithoutReviewStep() throws Exception {
     Order order = placed();
     String form = form(order, "Record payment");
     assertThat(textOf(shop.press(form))).contains("Enter the payment reference");
@@ -58,7 +58,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void excessIsShownBeforeItIsRecorded() throws Exception {
+  void overpaymentRequiresConfirmationBeforeItIsRecorded() throws Exception {
     Order order = placed();
     String review =
         shop.press(form(order, "Record payment"), "reference", "ch_9", "amount", "3800");
@@ -72,7 +72,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void paymentThatArrivedSinceIsShown() throws Exception {
+  void stalePaymentFormShowsNewlyReceivedPayment() throws Exception {
     Order order = placed();
     String form = form(order, "Record payment");
     pay(order, "webhook", 1_000);
@@ -88,7 +88,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void manualRefundIsRefusedWhileTheProviderIsCalledButNotAfterItsFailure() throws Exception {
+  void manualRefundIsRejectedDuringProviderCallAndAllowedAfterFailure() throws Exception {
     Order order = cancelledAfterCardPayment();
     String form = shop.page("repayments");
     List<String> answers = new ArrayList<>();
@@ -113,7 +113,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void withdrawnRefundCannotBeMarked() throws Exception {
+  void refundWithdrawnByChargebackCannotBeMarkedAsSent() throws Exception {
     Order order = cancelledAfterCardPayment();
     String form = shop.page("repayments");
     shop.engine
@@ -138,7 +138,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void shopWithDefaultSettingsSeesItsPendingRefunds() throws Exception {
+  void pendingRefundsAreListedWithDefaultSettings() throws Exception {
     shop = new ShopConsole(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
     Order order = cancelledAfterCardPayment();
     shop.press(shop.page("repayments"));
@@ -150,7 +150,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void shopThatSendsRefundsItselfIsToldTheAmounts() throws Exception {
+  void shopWithoutRefundTrackingShowsAmountsToRefundManually() throws Exception {
     shop = new ShopConsole(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
     shop.engine.orders().confirmPayment(placed().id(), "ch_0").orElseThrow();
     Order order = placed();
@@ -167,7 +167,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void firstPaymentOfShopStartsTracking() throws Exception {
+  void firstRecordedPaymentEnablesRefundTracking() throws Exception {
     shop = new ShopConsole(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
     Order order = placed();
     shop.press(form(order, "Record payment"), "reference", "ch_1");
@@ -177,7 +177,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void manualRefundIsNotShownAsTheProviders() throws Exception {
+  void manualRefundIsNotShownAsProviderRefund() throws Exception {
     Order order = cancelledAfterCardPayment();
     shop.press(shop.page("repayments"));
     assertThat(shop.text("find?q=%23" + order.id()))
@@ -195,7 +195,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void dashboardRefundIsNotDueAndLowersTheCancellationsRefund() throws Exception {
+  void providerDashboardRefundReducesRefundOnCancellation() throws Exception {
     Order order = withDashboardRefund();
     assertThat(shop.text("find?q=%23" + order.id()))
         .contains("|Status|To ship|", "|Refunded by provider|$3.00|-$3.00|")
@@ -207,7 +207,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void cancellationCreditsTheWholeBalancePartAfterTheProviderReturnedTooMuch() throws Exception {
+  void cancellationRestoresFullBalanceDespiteExcessProviderRefund() throws Exception {
     UserId ada = shop.customer("Ada", 1_000);
     Checkout cart = Checkout.by(ada).item(shop.mug(3_800), 1).fromBalance(Money.of(1_000));
     Order order = shop.engine.orders().place(cart).orElseThrow();
@@ -227,7 +227,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void refundReportsWhatTheCustomerAlreadyHas() throws Exception {
+  void refundReportsAmountAlreadyReturnedByProvider() throws Exception {
     Order order = withDashboardRefund();
     String form = form(order, "Refund");
     assertThat(textOf(form)).contains("The order holds only $35.00");
@@ -239,7 +239,7 @@ final class PaymentActionsTest {
   }
 
   @Test
-  void bulkRefundReportsWhatCustomersAlreadyHave() throws Exception {
+  void bulkRefundReportsAmountAlreadyReturnedByProvider() throws Exception {
     Order order = withDashboardRefund();
     assertThat(shop.act("act?do=refund-orders&option=" + order.items().get(0).optionId()))
         .contains("|$38.00|", "|Already returned, not sent again|$3.00|");

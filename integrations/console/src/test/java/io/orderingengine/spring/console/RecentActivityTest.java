@@ -10,7 +10,9 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is kept of a crowd. */
+/**
+ * Tests the counting and sampling of rejected commands.
+ */
 final class RecentActivityTest {
   private final RecentActivity recent = new RecentActivity(this::nanoTime);
   private long nanos;
@@ -25,7 +27,7 @@ final class RecentActivityTest {
   }
 
   @Test
-  void aCrowdNeedsNoMoreMemoryThanAFew() {
+  void allRejectionsAreCountedButSamplesAreBounded() {
     int rounds = 2 * RecentActivity.INTERVALS;
     for (int round = 0; round < rounds; round++) {
       for (int option = 1; option <= 1_000; option++) {
@@ -43,7 +45,7 @@ final class RecentActivityTest {
   }
 
   @Test
-  void whatIsRefusedMostComesFirst() {
+  void mostFrequentlyRejectedOptionIsListedFirst() {
     for (long option : new long[] {5, 7, 7, 6, 7, 6}) {
       refuse(option);
     }

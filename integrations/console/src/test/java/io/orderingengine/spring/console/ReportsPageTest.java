@@ -18,7 +18,9 @@ final class ReportsPageTest {
 
   private final ShopConsole shop = ShopConsole.inDollars(InMemoryStore.create());
 
-  /** Sells on two days in Seoul, which are one day in UTC, and loses money on the third. */
+  /**
+   * Creates one sale on March 1 and one on March 2, Seoul time, which are the same day in UTC. Adds a refund and a chargeback on March 3.
+   */
   ReportsPageTest() {
     Checkout cart = Checkout.by(shop.customer("Ada", 100_000)).item(shop.mug(3_800), 1);
     Order card = shop.payByCard(cart.addFee(Money.of(200)), "ch_1");
@@ -33,7 +35,7 @@ final class ReportsPageTest {
   }
 
   @Test
-  void periodHasItsTotalsPartsDaysAndBars() throws Exception {
+  void reportShowsTotalsBreakdownDailyRowsAndChart() throws Exception {
     String page = shop.page("reports" + PERIOD);
     assertThat(ShopConsole.textOf(page))
         .contains(
@@ -56,7 +58,7 @@ final class ReportsPageTest {
   }
 
   @Test
-  void exportHasOneRowPerDayAndKeepsLossesNumbers() throws Exception {
+  void exportHasOneRowPerDayWithUnescapedNegativeAmounts() throws Exception {
     assertThat(shop.page("reports.csv" + PERIOD).replace("\"", "").lines())
         .containsExactly(
             (char) 0xFEFF
@@ -78,7 +80,7 @@ final class ReportsPageTest {
         "last=-999999999-01-01",
         "last=x"
       })
-  void invalidPeriodIsRefusedInsteadOfChanged(String query) throws Exception {
+  void invalidPeriodIsRejected(String query) throws Exception {
     assertThat(shop.text("reports?" + query))
         .contains("Choose a period of 1 to 366 days")
         .doesNotContain("$");

@@ -41,12 +41,18 @@ import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerResponse;
 import org.springframework.web.util.HtmlUtils;
 
-/** A shop whose time stands still, and its console, with an audit each night at four. */
+/**
+ * A test fixture with an engine, its console, and helpers that browse the console through MockMvc. The clock moves only when a test advances it. The nightly audit is set to 4:00 UTC.
+ */
 final class ShopConsole {
-  /** What the links of the console's pages refer to. */
+  /**
+   * The base URI of the relative links on the console's pages.
+   */
   private static final URI BASE = URI.create("/ordering-engine/");
 
-  /** Nine hours ahead of UTC, so that the shop opens at 21:00 on March 1. */
+  /**
+   * The console's time zone, UTC+9. The fixture's clock starts at 21:00 on March 1 in this zone.
+   */
   private static final ZoneId ZONE = ZoneId.of("Asia/Seoul");
 
   private final AtomicLong nanos = new AtomicLong();
@@ -58,12 +64,16 @@ final class ShopConsole {
 
   String language = "en";
 
-  /** The signed-in user, or null for a request from this machine. */
+  /**
+   * The signed-in user, or null to send anonymous requests from localhost.
+   */
   @Nullable String user;
 
   String role = "OPERATOR";
 
-  /** Why money could not be returned, by the ids of the repayments. */
+  /**
+   * The errors that the stub repayment job reports, by refund id.
+   */
   final Map<Long, String> failures = new HashMap<>();
 
   private final RepaymentAttempts attempts =
@@ -92,7 +102,9 @@ final class ShopConsole {
     this(store, settings, money, UnaryOperator.identity());
   }
 
-  /** Starts a console whose engine gets its reports from {@code reports}. */
+  /**
+   * Creates a console whose engine's {@link Reports} are wrapped by the given function.
+   */
   static ShopConsole withReports(UnaryOperator<Reports> reports) {
     return new ShopConsole(
         InMemoryStore.create(),
@@ -134,7 +146,7 @@ final class ShopConsole {
   }
 
   /**
-   * Starts a console with dollars. A second one on the same store shares no state with the first.
+   * Creates a console that shows US dollars. Consoles on the same store share no other state, so a second console simulates another process.
    */
   static ShopConsole inDollars(OrderingStore store) {
     return new ShopConsole(
@@ -180,7 +192,9 @@ final class ShopConsole {
         .orElseThrow();
   }
 
-  /** Returns the overview after today's totals have arrived. */
+  /**
+   * Reloads the overview until today's totals have been calculated, and returns its HTML.
+   */
   String overview() throws Exception {
     String page = page("");
     while (page.contains("being calculated")) {
@@ -194,14 +208,18 @@ final class ShopConsole {
     nanos.addAndGet(time.toNanos());
   }
 
-  /** The code of the page that a link of the console leads to. */
+  /**
+   * Requests a console page, asserts status 200, and returns the HTML.
+   */
   String page(String address) throws Exception {
     MockHttpServletResponse response = send(get(BASE.resolve(address)));
     assertThat(response.getStatus()).isEqualTo(200);
     return response.getContentAsString();
   }
 
-  /** The texts of a page, each between two bars. */
+  /**
+   * Returns a page's text, with each run of HTML tags replaced by "|".
+   */
   String text(String address) throws Exception {
     return textOf(page(address));
   }
@@ -211,7 +229,9 @@ final class ShopConsole {
     return HtmlUtils.htmlUnescape(main.replaceAll("(<[^>]*>)+", "|"));
   }
 
-  /** The address behind a link. */
+  /**
+   * Returns the URL of the first link whose content starts with {@code text}.
+   */
   static String linkOf(String page, String text) {
     Matcher link =
         Pattern.compile("<a [^>]*href=\"([^\"]*)\"[^>]*>" + Pattern.quote(text))
@@ -220,7 +240,9 @@ final class ShopConsole {
     return HtmlUtils.htmlUnescape(link.group(1));
   }
 
-  /** Sends a form with one field. */
+  /**
+   * Posts a form with one field, and asserts a redirect.
+   */
   void submit(String page, String field, String value) throws Exception {
     assertThat(
             web.perform(post(BASE.resolve(page)).param(field, value))
@@ -230,14 +252,16 @@ final class ShopConsole {
         .isEqualTo(303);
   }
 
-  /** Opens a confirmation page, presses its button, and returns the text of the next page. */
+  /**
+   * Opens a confirmation page, submits its form, and returns the text of the next page.
+   */
   String act(String address, String... typed) throws Exception {
     return textOf(press(page(address), typed));
   }
 
   /**
-   * Submits a page's form, and returns the code of the next page.
-   *
+   * Submits a page's form, and returns the HTML of the next page.
+   * 
    * @param typed field names alternating with their values
    */
   String press(String page, String... typed) throws Exception {
@@ -256,7 +280,7 @@ final class ShopConsole {
         .map(MatchResult::group)
         .forEach(input -> fields.put(attribute("name", input), attribute("value", input)));
     if (main.contains("name=\"confirmed\"")) {
-      fields.put("confirmed", "true"); // the button's value
+      fields.put("confirmed", "true"); // sent by the submit button
     }
     for (int i = 0; i < typed.length; i += 2) {
       fields.put(typed[i], typed[i + 1]);

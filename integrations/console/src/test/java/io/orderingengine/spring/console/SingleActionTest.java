@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class SingleActionTest {
 
   @Test
-  void submissionGivesUpOnADatabaseThatHangs() {
+  void submissionTimesOutWhenDatabaseHangs() {
     var hanging = new CompletableFuture<Confirmation>();
     var action =
         new SingleAction(

@@ -37,7 +37,9 @@ final class TodaysSalesTest {
     shop.engine.orders().checkout(cart).orElseThrow();
   }
 
-  /** Reloads the overview until it shows a text, because the totals arrive in the background. */
+  /**
+   * Reloads the overview until it contains {@code text}, because the totals are calculated in the background.
+   */
   private void awaitText(String text) throws Exception {
     long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
     while (!shop.text("").contains(text)) {
@@ -46,7 +48,7 @@ final class TodaysSalesTest {
   }
 
   @Test
-  void fastQueryShowsEachSaleAtOnce() throws Exception {
+  void newSaleAppearsImmediatelyWhenQueryIsFast() throws Exception {
     buy();
     awaitText("|Sales|3,800|");
     buy();
@@ -54,7 +56,7 @@ final class TodaysSalesTest {
   }
 
   @Test
-  void refreshesShareOneSlowQueryPerMinute() throws Exception {
+  void slowQueryResultIsCachedForOneMinute() throws Exception {
     beforeQuery = () -> shop.pass(Duration.ofSeconds(2));
     buy();
     awaitText("|Today|Sales|3,800|Paid orders|1|");
@@ -73,7 +75,7 @@ final class TodaysSalesTest {
   }
 
   @Test
-  void slowQueryShowsNeitherYesterdaysSalesNorDelaysTheOpenWork() throws Exception {
+  void slowQueryAfterMidnightShowsPlaceholderWithoutBlockingPage() throws Exception {
     buy();
     shop.pass(Duration.ofHours(3).minusSeconds(1));
     awaitText("|Sales|3,800|");
@@ -87,7 +89,7 @@ final class TodaysSalesTest {
   }
 
   @Test
-  void failedQueryIsShownUntilOneSucceeds() throws Exception {
+  void queryErrorIsShownUntilNextQuerySucceeds() throws Exception {
     beforeQuery =
         () -> {
           throw new StoreException("the disk is full", new IllegalStateException());
@@ -98,7 +100,7 @@ final class TodaysSalesTest {
   }
 
   @Test
-  void engineWithoutReportsDoesNotClaimThatAllIsWell() throws Exception {
+  void engineWithoutReportSupportShowsNotice() throws Exception {
     var wrapped =
         ShopConsole.withReports(
             reports -> {

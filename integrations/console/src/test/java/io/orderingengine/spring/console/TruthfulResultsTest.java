@@ -19,7 +19,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A form reports what it did: no more, and no less. */
+/**
+ * Tests that the message after an action matches the action's actual effect, including after duplicate submissions and database failures.
+ */
 final class TruthfulResultsTest {
 
   private final FallibleStore store = new FallibleStore();
@@ -39,7 +41,9 @@ final class TruthfulResultsTest {
     return shop.engine.catalog().stockLevel(mug).orElseThrow();
   }
 
-  /** Types a count into the form's only visible field. */
+  /**
+   * Enters a unit count into the stock form's only visible field, submits the form, and returns the text of the next page.
+   */
   private String count(int units) throws Exception {
     String form = form("stock", mug);
     Matcher field = Pattern.compile("<label>[^<]*<input [^>]*name=\"(\\w+)\"").matcher(form);
@@ -48,7 +52,7 @@ final class TruthfulResultsTest {
   }
 
   @Test
-  void repeatedRefundShowsTheFirstResultOnAnyProcess() throws Exception {
+  void resubmittedRefundShowsOriginalResultOnAnyProcess() throws Exception {
     Order order = paid();
     String form = form("refund", order.id());
     String first = textOf(shop.press(form, "amount", "10"));
@@ -62,7 +66,7 @@ final class TruthfulResultsTest {
   }
 
   @Test
-  void repeatThatAnotherProcessOvertakesShowsThatResult() throws Exception {
+  void sameFormRacingOnTwoProcessesShowsSuccessOnBoth() throws Exception {
     Order order = paid();
     String form = form("cancel", order.id());
     var other = new FutureTask<>(() -> ShopConsole.inDollars(store).press(form));
@@ -73,7 +77,7 @@ final class TruthfulResultsTest {
   }
 
   @Test
-  void repeatWaitsForTheFirstRequestOfACommandWithoutKey() throws Exception {
+  void duplicatePriceChangeWaitsForFirstSubmission() throws Exception {
     String form = shop.press(form("price", mug), "price", "12");
     var second = new FutureTask<>(() -> shop.press(form));
     store.beforeNextCommit(() -> startUntilBlocked(second));
@@ -93,7 +97,7 @@ final class TruthfulResultsTest {
   }
 
   @Test
-  void secondTransferUnderOneReferenceIsNotReportedAsSaved() throws Exception {
+  void smallerPaymentWithSameReferenceIsReportedAsUnchanged() throws Exception {
     Order order = shop.engine.orders().place(cart).orElseThrow();
     shop.press(shop.press(form("confirm", order.id()), "reference", "bank", "amount", "20"));
 
@@ -107,7 +111,7 @@ final class TruthfulResultsTest {
   }
 
   @Test
-  void largerTransferUnderOneReferenceSaysThatItReplacesTheFirst() throws Exception {
+  void largerPaymentWithSameReferenceWarnsThatTotalIsReplaced() throws Exception {
     Order order = shop.engine.orders().place(cart).orElseThrow();
     shop.press(shop.press(form("confirm", order.id()), "reference", "bank", "amount", "18"));
 
@@ -116,7 +120,7 @@ final class TruthfulResultsTest {
   }
 
   @Test
-  void countIncludesTheReservedUnits() throws Exception {
+  void stockCountIncludesReservedUnits() throws Exception {
     Stream.generate(this::paid).limit(4).forEach(order -> {});
 
     String page = count(9);
@@ -126,7 +130,7 @@ final class TruthfulResultsTest {
   }
 
   @Test
-  void cancellingOrdersOfMissingUnitsLeavesNoStock() throws Exception {
+  void cancellingOrdersAfterZeroStockCountLeavesNoStock() throws Exception {
     Stream.generate(this::paid).limit(3).forEach(order -> {});
     count(0);
     String form = shop.page("act?do=cancel-orders&option=" + mug);
@@ -138,7 +142,7 @@ final class TruthfulResultsTest {
   }
 
   @Test
-  void cancellationsDoNotRestockIfTheOperatorChoosesSo() throws Exception {
+  void cancellationsDoNotRestockWhenOperatorOptsOut() throws Exception {
     Order first = paid();
     paid();
 
@@ -153,7 +157,7 @@ final class TruthfulResultsTest {
   }
 
   @Test
-  void refundWhileTheDatabaseIsDownMovesNoMoneyAndCanBeSubmittedAgain() throws Exception {
+  void refundDuringOutageMovesNoMoneyAndCanBeResubmitted() throws Exception {
     Order order = paid();
     String form = form("refund", order.id());
     store.isDown = true;
@@ -168,7 +172,7 @@ final class TruthfulResultsTest {
   }
 
   @Test
-  void refundWhoseResponseWasLostStaysUnknownUntilTheDatabaseIsBack() throws Exception {
+  void refundWithLostResponseIsReportedAsUnknownUntilRecovery() throws Exception {
     Order order = paid();
     String form = form("refund", order.id());
     store.losesResponse = true;
@@ -183,7 +187,7 @@ final class TruthfulResultsTest {
   }
 
   @Test
-  void couponThatMayBePartlyStoppedIsNotReportedAsUnchanged() throws Exception {
+  void failureWhileStoppingCouponIsReportedAsUnknownOutcome() throws Exception {
     CouponId staff = shop.engine.coupons().create(NewCoupon.of(Money.of(1), 9)).orElseThrow().id();
     String form = form("stop-coupon", staff);
     store.commitsLeft.set(0);
@@ -192,7 +196,7 @@ final class TruthfulResultsTest {
   }
 
   @Test
-  void requestsThatChangeNothingAreNotReportedAsSaved() throws Exception {
+  void noOpRequestsAreNotReportedAsSaved() throws Exception {
     Order order = paid();
     List<String> pages = new ArrayList<>();
     for (String action : List.of("stock", "price", "sale&on=true", "retry-events")) {

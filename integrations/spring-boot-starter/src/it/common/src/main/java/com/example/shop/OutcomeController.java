@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /**
- * Returns the outcome itself, in an application that handles every exception in a way of its own.
+ * A controller that returns an {@link Outcome} directly, in an application with a catch-all exception handler.
  */
 @RestController
 class OutcomeController {

@@ -9,7 +9,9 @@ import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/** An endpoint that is not a controller. */
+/**
+ * Declares a {@code RouterFunction} endpoint that reads a cart.
+ */
 @Configuration
 class Routes {
   @Bean

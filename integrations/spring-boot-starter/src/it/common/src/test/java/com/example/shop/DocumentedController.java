@@ -33,7 +33,9 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Uses the engine's types in the ways that the controller of the documents does not. */
+/**
+ * A controller for the OpenAPI tests. Covers the uses of the engine's types that the example controller in docs/spring-boot.md does not.
+ */
 @RestController
 class DocumentedController {
   record Own(
@@ -44,7 +46,9 @@ class DocumentedController {
       ProductId converted,
       Map<String, Money> byName) {}
 
-  /** Precedes the starter's bean, and so follows the starter's converter in the chain. */
+  /**
+   * Returns an application's own converter. Converters are chained in reverse bean order, so the highest precedence puts this converter after the starter's converter.
+   */
   @Bean
   @Order(Ordered.HIGHEST_PRECEDENCE)
   static ModelConverter ownConverter() {

@@ -9,11 +9,15 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 
-/** What a browser sends and sees. */
+/**
+ * A minimal HTTP client for the application under test.
+ */
 record Http(int port) {
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
-  /** An answer, of which JSON paths can be read. */
+  /**
+   * An HTTP response whose body can be queried with JSONPath.
+   */
   record Answer(HttpResponse<String> response) {
     int status() {
       return response.statusCode();

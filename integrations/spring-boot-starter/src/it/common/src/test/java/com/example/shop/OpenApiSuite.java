@@ -27,7 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 
-/** Real requests and responses match what springdoc publishes. */
+/**
+ * Tests that real requests and responses match the OpenAPI document that springdoc publishes.
+ */
 abstract class OpenApiSuite {
   private static final String CHECKOUT = "post /users/{user}/orders";
   private static final String ORDERS = "get /users/{user}/orders";
@@ -92,7 +94,7 @@ abstract class OpenApiSuite {
   }
 
   @Test
-  void ordersAndPagesMatch() {
+  void orderAndPageResponsesMatchSchema() {
     assertDocumented(CHECKOUT, 200, buy(1));
     assertDocumented(CHECKOUT, 200, buy(2));
     assertDocumented(ORDERS, 200, http.get(orders + "?page=n1"));
@@ -101,7 +103,7 @@ abstract class OpenApiSuite {
   }
 
   @Test
-  void problemsMatch() {
+  void errorResponsesMatchSchema() {
     assertDocumented(CHECKOUT, 400, buy(0));
     assertDocumented(CHECKOUT, 404, http.post("/users/999999/orders", "api-nobody", cart(1)));
     assertDocumented(CHECKOUT, 413, http.post(orders, "api-huge", " ".repeat(1 << 20) + "[]"));
@@ -113,7 +115,7 @@ abstract class OpenApiSuite {
   }
 
   @Test
-  void outcomesMatch() {
+  void outcomeResponsesMatchSchema() {
     String cancel = "/orders/" + buy(1).at("$.id") + "/cancel";
     assertDocumented(CANCEL, 200, http.post(cancel, "", ""));
     assertDocumented(CANCEL, 409, http.post(cancel, "", ""));
@@ -121,7 +123,7 @@ abstract class OpenApiSuite {
   }
 
   @Test
-  void requestBodiesMatch() {
+  void requestBodiesMatchSchema() {
     assertThat(api.violations(body(CHECKOUT), cart(1))).isEmpty();
     assertThat(api.violations(body(CHECKOUT), "[{\"quantity\": 1}]")).isNotEmpty();
     String returned = "[{\"optionId\": 7, \"quantity\": 2, \"restocked\": true}]";
@@ -130,7 +132,7 @@ abstract class OpenApiSuite {
   }
 
   @Test
-  void parametersAreNumbersAndTokens() {
+  void parametersAreDocumentedAsNumbersAndPageTokens() {
     assertThat(parameter(ORDERS, "user").path("format").asText()).isEqualTo("int64");
     assertThat(parameter(ORDERS, "page").path("type").asText()).isEqualTo("string");
     assertThat(parameter(ORDERS, "page").path("default").asText()).isEqualTo("n20");
@@ -143,7 +145,7 @@ abstract class OpenApiSuite {
   }
 
   @Test
-  void theApplicationsAnnotationsAndConvertersWin() {
+  void applicationAnnotationsAndConvertersTakePrecedence() {
     JsonNode own = api.root().requiredAt("/components/schemas/Own/properties");
     assertThat(own.at("/plain/description").asText()).contains("minor units");
     assertThat(own.at("/byName/additionalProperties/type").asText()).isEqualTo("integer");
@@ -157,13 +159,13 @@ abstract class OpenApiSuite {
   }
 
   @Test
-  void everyRecordMatchesWithAndWithoutItsOptionalValues() throws Exception {
+  void everyRecordMatchesSchemaWithAndWithoutOptionalValues() throws Exception {
     var all = new ObjectSchema();
     Map<String, Object> schemas = new HashMap<>();
     for (Class<?> type : SampleRecords.records().toList()) {
       var resolved =
           ModelConverters.getInstance(is31).resolveAsResolvedSchema(new AnnotatedType(type));
-      // A raw page has no item type.
+      // Accept any JSON for Page, because the raw type has no item schema.
       all.addProperty(type.getName(), type == Page.class ? new Schema<>() : resolved.schema);
       schemas.putAll(resolved.referencedSchemas);
     }

@@ -30,7 +30,9 @@ import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What docs/spring-boot.md promises, in an application that was made by it. */
+/**
+ * Tests the behavior described in docs/spring-boot.md, in an application built from that page's code snippets.
+ */
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
 class ShopApplicationTests {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -75,7 +77,7 @@ class ShopApplicationTests {
   }
 
   @Test
-  void aRepeatedRequestIsOneOrder() {
+  void repeatedRequestWithSameKeyCreatesOneOrder() {
     Answer first = buy("cart-1", mug, 2);
     assertThat(first.status()).isEqualTo(200);
     assertThat(first.at("$.paymentAmount")).isEqualTo(20);
@@ -87,7 +89,7 @@ class ShopApplicationTests {
   }
 
   @Test
-  void aHugeCartIsRefused() {
+  void oversizedCartIsRejected() {
     String path = "/users/" + ada + "/orders";
     String cart = "[" + " ".repeat(1 << 20) + "]";
     assertThat(http.post(path, "huge", cart).status()).isEqualTo(413);
@@ -95,7 +97,7 @@ class ShopApplicationTests {
   }
 
   @Test
-  void aRouterFunctionRefusesAHugeCartToo() {
+  void oversizedCartIsRejectedByRouterFunction() {
     assertThat(http.post("/quote", "", "[{\"optionId\": 4, \"quantity\": 2}]").at("$[0].optionId"))
         .isEqualTo(4);
     Answer huge = http.postChunked("/quote", "", "[" + " ".repeat(1 << 20) + "]");
@@ -104,7 +106,7 @@ class ShopApplicationTests {
   }
 
   @Test
-  void aControllerMayReturnAnOutcome() {
+  void outcomeReturnedByControllerIsUnwrapped() {
     String cancel = "/orders/" + buy("cart-0", mug, 1).at("$.id") + "/cancel";
     assertThat(http.post(cancel, "", "").at("$.status")).isEqualTo("CANCELLED");
     Answer again = http.post(cancel, "", "");
@@ -113,7 +115,7 @@ class ShopApplicationTests {
   }
 
   @Test
-  void aPageLeadsToTheNext() {
+  void nextPageTokenReturnsRemainingOrders() {
     IntStream.range(0, 21).forEach(i -> engine.orders().checkout(cart(0)).orElseThrow());
     Answer first = http.get("/users/" + ada + "/orders");
     assertThat(first.at("$.items.length()")).isEqualTo(20);
@@ -122,7 +124,9 @@ class ShopApplicationTests {
     assertThat(second.at("$.next")).isNull();
   }
 
-  /** So many that all are free of charge. */
+  /**
+   * Returns a cart with one unit of a new product at the given price.
+   */
   private Checkout cart(int price) {
     NewProduct leaflet = NewProduct.of("Acme", "Leaflet").option("A5", Money.of(price), 1);
     return Checkout.by(ada)
@@ -130,7 +134,7 @@ class ShopApplicationTests {
   }
 
   @Test
-  void aRejectionIsAProblemDetail() {
+  void rejectionIsReturnedAsProblemDetail() {
     Answer soldOut = buy("cart-2", mug, 21);
     assertThat(soldOut.status()).isEqualTo(422);
     assertThat(soldOut.response().headers().firstValue("Content-Type").orElseThrow())
@@ -143,7 +147,7 @@ class ShopApplicationTests {
   }
 
   @Test
-  void whatCanNeverBeRightNamesItsField() {
+  void invalidArgumentReturns400WithFieldName() {
     for (Answer bad :
         List.of(
             http.get("/users/ada/orders"),
@@ -168,7 +172,7 @@ class ShopApplicationTests {
   }
 
   @Test
-  void aTransactionHasTheOrderAndTheRowOrNeither() {
+  void orderAndApplicationRowCommitOrRollBackTogether() {
     Checkout cart = Checkout.by(ada).item(mug, 1);
     Order order = gifts.order(cart, "Happy birthday", "first");
     assertThat(gifts.order(cart, "Happy birthday", "first")).isEqualTo(order);
@@ -185,7 +189,9 @@ class ShopApplicationTests {
         "SELECT COUNT(*) FROM greeting WHERE order_id = ?", Integer.class, order.id().value());
   }
 
-  /** Ten transactions at a time with a pool of two: each needs no more than its own connection. */
+  /**
+   * Runs ten concurrent transactions on a pool of two connections, which would deadlock if a transaction needed a second connection.
+   */
   @Test
   void transactionsNeedNoSecondConnection() throws Exception {
     var callers = Executors.newFixedThreadPool(10);
@@ -207,7 +213,7 @@ class ShopApplicationTests {
   }
 
   @Test
-  void withoutATransactionACallCommitsByItself() {
+  void commandOutsideTransactionCommitsImmediately() {
     Checkout cart = Checkout.by(ada).item(mug, 1);
     Order order = engine.orders().checkout(cart).orElseThrow();
     transaction.executeWithoutResult(
@@ -221,7 +227,7 @@ class ShopApplicationTests {
   }
 
   @Test
-  void eventsReachTheHandler() {
+  void eventsAreDeliveredToHandlerBean() {
     Order order = engine.orders().checkout(Checkout.by(ada).item(mug, 1)).orElseThrow();
     await(
         "the event of the order",
@@ -229,7 +235,7 @@ class ShopApplicationTests {
   }
 
   @Test
-  void metricsAndHealthTellHowItGoes() {
+  void actuatorExposesEngineMetricsAndHealth() {
     buy("cart-5", mug, 1);
     buy("cart-6", mug, 50);
     String commands = "/actuator/metrics/ordering.engine.commands?tag=command:order";
@@ -257,7 +263,7 @@ class ShopApplicationTests {
   }
 
   @Test
-  void theConsoleIsOpenOnThisMachine() {
+  void consoleIsAccessibleFromLocalhost() {
     Answer console = http.get("/ordering-engine");
     assertThat(console.status()).isEqualTo(200);
     assertThat(console.response().body()).contains("Best sellers");

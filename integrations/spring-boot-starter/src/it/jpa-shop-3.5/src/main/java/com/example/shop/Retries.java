@@ -9,7 +9,9 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The ways in which Spring Retry runs a transaction again. */
+/**
+ * Retries a transaction after a conflict with Spring Retry, by annotation or by template.
+ */
 @Service
 @EnableRetry
 public class Retries {

@@ -11,7 +11,9 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The ways in which Spring runs a transaction again. */
+/**
+ * Retries a transaction after a conflict with Spring's built-in retry support, by annotation or by template.
+ */
 @Service
 @EnableResilientMethods
 public class Retries {

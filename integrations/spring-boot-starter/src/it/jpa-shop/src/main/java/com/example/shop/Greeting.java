@@ -3,7 +3,9 @@ package com.example.shop;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 
-/** What is written on the card of an order. */
+/**
+ * The greeting card text of an order.
+ */
 @Entity
 public class Greeting {
   @Id private Long orderId;

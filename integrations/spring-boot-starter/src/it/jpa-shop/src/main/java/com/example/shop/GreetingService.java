@@ -18,7 +18,9 @@ public class GreetingService {
     this.greetings = greetings;
   }
 
-  /** Reads first, so that MySQL takes its snapshot before the engine is called. */
+  /**
+   * Places an order. Runs a query first, so that MySQL takes the transaction's snapshot before the engine is called.
+   */
   public Order place(Checkout cart) {
     greetings.count();
     return engine.orders().place(cart).orElseThrow();
@@ -33,7 +35,9 @@ public class GreetingService {
     return order;
   }
 
-  /** Reads first, like {@link #place}. Returns whether this call has made the order. */
+  /**
+   * Checks out with an idempotency key, and returns false if the checkout was a replay. Runs a query first, so that MySQL takes its snapshot before the engine is called.
+   */
   public boolean orderOnce(Checkout cart, String key) {
     greetings.count();
     Outcome<Order> outcome = engine.orders().checkout(cart, key);

@@ -5,7 +5,9 @@ import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 
-/** A customer, as the shop has always kept them. */
+/**
+ * The application's own customer entity, which refers to a user of the engine.
+ */
 @Entity
 public class Member {
   @Id

@@ -6,7 +6,9 @@ import io.orderingengine.order.Order;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Nearly all of its methods only read, and the one that orders has no annotation of its own. */
+/**
+ * A service with a class-level read-only transaction. {@link #order} deliberately does not override that setting, to reproduce a common mistake.
+ */
 @Service
 @Transactional(readOnly = true)
 public class MemberService {

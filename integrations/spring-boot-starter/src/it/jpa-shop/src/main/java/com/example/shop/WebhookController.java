@@ -11,7 +11,9 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Where the card provider reports payments. */
+/**
+ * Receives the card provider's payment webhooks.
+ */
 @RestController
 @Transactional
 public class WebhookController {

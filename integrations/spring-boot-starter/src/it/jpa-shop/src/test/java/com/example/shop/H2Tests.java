@@ -1,6 +1,8 @@
 package com.example.shop;
 
-/** On the database that Spring Boot starts if none is configured. */
+/**
+ * Runs the suite on the embedded H2 database that Spring Boot starts by default.
+ */
 class H2Tests extends JpaShopSuite {
   @Override
   boolean ignoresReadOnly() {

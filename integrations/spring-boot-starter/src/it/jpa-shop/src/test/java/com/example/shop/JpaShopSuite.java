@@ -40,7 +40,9 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A shop with JPA in which every setting is as it comes, on a busy day. */
+/**
+ * Tests a JPA application with Spring Boot's default settings under concurrent load.
+ */
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
 abstract class JpaShopSuite {
   private static final int CUSTOMERS = 40;
@@ -82,13 +84,13 @@ abstract class JpaShopSuite {
   }
 
   @Test
-  void everyCustomerIsServed() throws Exception {
+  void concurrentOrdersAllSucceed() throws Exception {
     rush("/orders");
     assertSold(CUSTOMERS * REQUESTS_OF_EACH);
   }
 
   @Test
-  void everyCustomerIsServedInTransactions() throws Exception {
+  void concurrentOrdersInTransactionsAllSucceed() throws Exception {
     long before = greetings.count();
     rush("/gifts?text=Hello");
     assertSold(CUSTOMERS * REQUESTS_OF_EACH);
@@ -96,7 +98,7 @@ abstract class JpaShopSuite {
   }
 
   @Test
-  void onlyOneOfSixIdenticalRequestsIsNoReplay() throws Exception {
+  void concurrentRequestsWithSameKeyCreateOneOrder() throws Exception {
     Checkout cart = Checkout.by(UserId.of(join(1).getAccount())).item(mug, 1);
     List<Callable<Boolean>> requests = Collections.nCopies(6, () -> gifts.orderOnce(cart, "same"));
     List<Boolean> results = new ArrayList<>();
@@ -113,7 +115,7 @@ abstract class JpaShopSuite {
   }
 
   @Test
-  void hundredBuyersInTransactionsGetTwentyUnitsOrSoldOut() throws Exception {
+  void concurrentBuyersInTransactionsBuyExactlyTheAvailableStock() throws Exception {
     long stock = engine.catalog().findOption(mug).orElseThrow().stock();
     engine.catalog().compareAndSetStock(mug, stock, 20).orElseThrow();
     List<Callable<Integer>> buyers =
@@ -135,7 +137,9 @@ abstract class JpaShopSuite {
         .isEqualTo(20);
   }
 
-  /** All customers order at the same moment, again and again, while others only look at pages. */
+  /**
+   * Sends repeated orders from all customers concurrently, alongside read-only requests, and asserts that every request succeeds.
+   */
   private void rush(String path) throws Exception {
     List<Member> customers = IntStream.range(0, CUSTOMERS).mapToObj(this::join).toList();
     Map<String, Integer> responses = new TreeMap<>();
@@ -188,7 +192,7 @@ abstract class JpaShopSuite {
   }
 
   @Test
-  void anOrderRollsBackWithItsTransaction() {
+  void orderRollsBackWithItsTransaction() {
     Member ada = join(1);
     assertThat(buy(ada, "/gifts?text=")).isEqualTo(500);
     assertSold(0);
@@ -197,7 +201,7 @@ abstract class JpaShopSuite {
   }
 
   @Test
-  void latePaymentsInTransactionsGoBackOnce() throws Exception {
+  void repeatedLatePaymentWebhookCreatesOnePendingRefund() throws Exception {
     List<Callable<OrderId>> customers = new ArrayList<>();
     for (int i = 0; i < CUSTOMERS; i++) {
       Member customer = join(i);
@@ -216,7 +220,9 @@ abstract class JpaShopSuite {
     assertThat(engine.audit().drifts()).isEmpty();
   }
 
-  /** The provider reports the payment of a cancelled order, again and again. */
+  /**
+   * Places and cancels an order, and then delivers the same payment webhook for it several times.
+   */
   private OrderId payTooLate(Member customer) {
     Checkout cart = Checkout.by(UserId.of(customer.getAccount())).item(mug, 1);
     OrderId order = engine.orders().place(cart).orElseThrow().id();
@@ -227,13 +233,15 @@ abstract class JpaShopSuite {
     return order;
   }
 
-  /** Whether the database writes in read-only transactions too. */
+  /**
+   * Returns whether the database allows writes in a read-only transaction.
+   */
   boolean ignoresReadOnly() {
     return false;
   }
 
   @Test
-  void anOrderInAReadOnlyTransactionIsAFaultOfTheProgram() {
+  void checkoutThrowsWhenDatabaseEnforcesReadOnlyTransaction() {
     Member ada = join(1);
     assertThat(buy(ada, "/orders-by-service")).isEqualTo(ignoresReadOnly() ? 200 : 500);
     assertSold(ignoresReadOnly() ? 1 : 0);
@@ -246,16 +254,18 @@ abstract class JpaShopSuite {
   }
 
   @Test
-  void aDeadlockIsRetriedByAnnotation() throws Exception {
+  void deadlockIsRetriedByRetryableAnnotation() throws Exception {
     assertRetried(retries::byAnnotation);
   }
 
   @Test
-  void aDeadlockIsRetriedByTemplate() throws Exception {
+  void deadlockIsRetriedByRetryTemplate() throws Exception {
     assertRetried(retries::byTemplate);
   }
 
-  /** Two transactions have one balance each, and then want that of the other. */
+  /**
+   * Causes a deadlock between two transactions that update two balances in opposite order, and asserts that both succeed after a retry.
+   */
   private void assertRetried(Consumer<Runnable> transactions) throws Exception {
     UserId ada = UserId.of(join(1).getAccount());
     UserId bob = UserId.of(join(2).getAccount());

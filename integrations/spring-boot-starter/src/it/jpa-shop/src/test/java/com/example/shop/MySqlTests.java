@@ -9,7 +9,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
-/** On the server that {@code mysql.url} names, if any. */
+/**
+ * Runs the suite on the MySQL server at {@code mysql.url}. Skipped if that system property is not set.
+ */
 @Tag("everything")
 @EnabledIfSystemProperty(
     named = "mysql.url",

@@ -9,7 +9,9 @@ import org.springframework.test.context.DynamicPropertySource;
 
 @Tag("everything")
 class PostgreSqlTests extends JpaShopSuite {
-  /** Ends with the JVM. */
+  /**
+   * Starts an embedded PostgreSQL server, which stops when the JVM exits.
+   */
   @DynamicPropertySource
   static void start(DynamicPropertyRegistry properties) throws IOException {
     EmbeddedPostgres server =

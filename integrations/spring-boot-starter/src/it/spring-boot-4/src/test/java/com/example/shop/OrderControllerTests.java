@@ -16,7 +16,9 @@ import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** A controller alone, on an engine in memory. */
+/**
+ * Tests the controller in a {@code @WebMvcTest} slice, with an in-memory engine.
+ */
 @WebMvcTest(OrderController.class)
 class OrderControllerTests {
   @TestConfiguration
@@ -36,7 +38,7 @@ class OrderControllerTests {
   @Autowired private TestShop shop;
 
   @Test
-  void numbersAndProblemsLookAsInTheWholeApplication() throws Exception {
+  void jsonFormatAndProblemDetailsApplyInWebMvcSlice() throws Exception {
     User ada = shop.user("Ada", 10_000);
     ProductOption mug = shop.product("Mug", 4_000, 5);
     shop.engine().orders().checkout(Checkout.by(ada.id()).item(mug.id(), 1)).orElseThrow();
