@@ -16,9 +16,9 @@
   <description>Pages for the operators of a Spring application with the ordering engine.</description>
 
   <properties>
-    <!-- A host sees the pages only. -->
+    <!-- Javadoc is optional, because applications use only the console's web pages. -->
     <javadoc.optional>**/spring/**</javadoc.optional>
-    <!-- Compiled against the older Spring of the two that it runs on -->
+    <!-- Compile against the older of the two supported Spring versions. -->
     <spring.version>${spring-6.version}</spring.version>
   </properties>
 
@@ -28,7 +28,7 @@
       <artifactId>ordering-engine-core</artifactId>
     </dependency>
 
-    <!-- The application brings Spring Boot, in its own version. -->
+    <!-- The application supplies its own version of Spring Boot. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>
@@ -111,7 +111,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <annotationProcessorPaths combine.children="append">
-            <!-- What the IDE knows of each property -->
+            <!-- Generates the IDE metadata for the configuration properties. -->
             <path>
               <groupId>org.springframework.boot</groupId>
               <artifactId>spring-boot-configuration-processor</artifactId>
@@ -143,7 +143,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <!-- Hardly anything is public, and a repository wants the jar all the same. -->
+          <!-- Include package-private types: few types are public, but repositories require a Javadoc jar. -->
           <show>package</show>
         </configuration>
       </plugin>

@@ -16,11 +16,11 @@
   <description>The ordering engine as a bean of a Spring Boot application.</description>
 
   <properties>
-    <!-- Public are just RepaymentHandler and the modules that Jackson looks for. -->
+    <!-- Javadoc is optional, because only RepaymentHandler and the Jackson modules are public. -->
     <javadoc.optional>**/spring/**</javadoc.optional>
-    <!-- Compiled against the older Spring of the two that it runs on -->
+    <!-- Compile against the older of the two supported Spring versions. -->
     <spring.version>${spring-6.version}</spring.version>
-    <!-- A server for the applications in src/it, as jdbi-store's tests use it -->
+    <!-- The MySQL server for the applications in src/it. jdbi-store's tests use the same property. -->
     <mysql.url />
   </properties>
 
@@ -34,7 +34,7 @@
       <artifactId>ordering-engine-console</artifactId>
     </dependency>
 
-    <!-- The application brings Spring Boot, in its own version. -->
+    <!-- The application supplies its own version of Spring Boot. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>
@@ -88,7 +88,7 @@
       <version>${micrometer.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- OpenAPI, if the application has springdoc -->
+    <!-- OpenAPI support, active only if the application uses springdoc -->
     <dependency>
       <groupId>org.springdoc</groupId>
       <artifactId>springdoc-openapi-starter-common</artifactId>
@@ -137,7 +137,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Health, as Boot 3.5 has it and as Boot 4 has it -->
+    <!-- The health APIs of Spring Boot 3.5 and 4, which are in different artifacts -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-actuator</artifactId>
@@ -227,7 +227,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <annotationProcessorPaths combine.children="append">
-            <!-- What the IDE knows of each property -->
+            <!-- Generates the IDE metadata for the configuration properties. -->
             <path>
               <groupId>org.springframework.boot</groupId>
               <artifactId>spring-boot-configuration-processor</artifactId>
@@ -259,11 +259,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <!-- Hardly anything is public, and a repository wants the jar all the same. -->
+          <!-- Include package-private types: few types are public, but repositories require a Javadoc jar. -->
           <show>package</show>
         </configuration>
       </plugin>
-      <!-- Applications on each Spring Boot, made by the documents and the published jars alone -->
+      <!-- Tests an application on each Spring Boot version, built from the documentation's snippets and the published jars. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-invoker-plugin</artifactId>

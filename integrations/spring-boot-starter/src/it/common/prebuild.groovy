@@ -1,5 +1,4 @@
-/* Does what a newcomer does: puts the dependencies and the classes of the documents into a new project, as they stand
-   there. */
+/* Copies the dependencies and classes from the documentation unchanged into a new project, as a new user would. */
 def root = new File(basedir, '../../../../..')
 def snippets = { String page, String language ->
   (new File(root, "docs/$page").text =~ /(?ms)^```$language\n(.*?)^```$/).collect { it[1] }

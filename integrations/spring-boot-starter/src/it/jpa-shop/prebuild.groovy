@@ -1,4 +1,4 @@
-/* Adds the starter as docs/spring-boot.md says, and what the applications on all Spring Boots share. */
+/* Adds the starter dependency from docs/spring-boot.md, and the sources shared by all Spring Boot versions. */
 def root = new File(basedir, '../../../../..')
 def starter = (new File(root, 'docs/spring-boot.md').text =~ /(?ms)^```xml\n(.*?)^```$/)[0][1]
 def system = System.getProperty('os.name').startsWith('Mac') ? 'darwin' : 'linux'
@@ -13,7 +13,7 @@ def copy = { String folder, String path ->
   file.parentFile.mkdirs()
   file.text = new File(root, "integrations/spring-boot-starter/src/it/$folder/$path").text
 }
-copy('common', 'src/test/java/com/example/shop/Http.java')
+copy('common', 'src/test/java/com/example/shop/ShopHttpClient.java')
 def shared = new File(root, 'integrations/spring-boot-starter/src/it/jpa-shop').toPath()
 shared.resolve('src').toFile().eachFileRecurse(groovy.io.FileType.FILES) { file ->
   copy('jpa-shop', shared.relativize(file.toPath()).toString())

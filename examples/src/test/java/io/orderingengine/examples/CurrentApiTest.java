@@ -59,7 +59,7 @@ final class CurrentApiTest {
    * #WIRING_NAMES}.
    */
   private static final Set<String> WIRING =
-      inStarter("OrderingEngineAutoConfiguration", "RepaymentMetrics", "ShopJobs");
+      inStarter("OrderingEngineAutoConfiguration", "PendingRefundMetrics", "MaintenanceLifecycle");
 
   private static final Set<String> WIRING_NAMES = Set.of("RepaymentHandler", "repayments");
 

@@ -21,16 +21,16 @@ import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAdapter;
 
 /**
- * Limits the size of request bodies that contain a {@link CheckoutItem}, with or without a {@code Content-Length}. Spring MVC has no size limit for JSON, and would parse all items before the engine can count them. The application's other request bodies are not affected. Thread-safe.
+ * Limits the size of request bodies that contain a {@link CheckoutItem}, with or without a {@code
+ * Content-Length}. Spring MVC has no size limit for JSON, and would parse all items before the
+ * engine can count them. The application's other request bodies are not affected. Thread-safe.
  */
 @ControllerAdvice
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class CartSizeLimit extends RequestBodyAdviceAdapter {
   private final int maxBytes;
 
-  /**
-   * Caches, for each request body type, whether the type contains a {@link CheckoutItem}.
-   */
+  /** Caches, for each request body type, whether the type contains a {@link CheckoutItem}. */
   private final Map<Type, Boolean> isCart = new ConcurrentReferenceHashMap<>();
 
   CartSizeLimit(DataSize max) {
@@ -41,14 +41,12 @@ class CartSizeLimit extends RequestBodyAdviceAdapter {
     maxBytes = (int) max.toBytes();
   }
 
-  /**
-   * Thrown if a cart exceeds the size limit. Results in status 413.
-   */
+  /** Thrown if a cart exceeds the size limit. Results in status 413. */
   static final class TooLargeException extends ErrorResponseException {
     private static final long serialVersionUID = 1;
 
     TooLargeException(int maxBytes) {
-      super(Problems.TOO_LARGE, Problems.cartTooLarge(maxBytes), null);
+      super(ProblemDetailFactory.TOO_LARGE, ProblemDetailFactory.cartTooLarge(maxBytes), null);
     }
   }
 
@@ -75,7 +73,9 @@ class CartSizeLimit extends RequestBodyAdviceAdapter {
     return Boolean.TRUE.equals(
         isCart.computeIfAbsent(
             type,
-            key -> NestedTypes.anyMatch(ResolvableType.forType(key), CheckoutItem.class::equals)));
+            key ->
+                NestedTypeSearch.anyMatch(
+                    ResolvableType.forType(key), CheckoutItem.class::equals)));
   }
 
   @Override

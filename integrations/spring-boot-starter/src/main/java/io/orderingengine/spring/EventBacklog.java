@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventBacklog {
   /** The age of an undelivered event at which delivery counts as stuck. */
-  private static final Duration TOO_LONG = Duration.ofMinutes(10);
+  private static final Duration STUCK_AFTER = Duration.ofMinutes(10);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final String THREAD = "ordering-engine-health";
 
   private final @Nullable Events events;
   private final Clock clock;
   private final BackgroundRead<WaitingEvents> waiting;
-  private final BackgroundRead<State> state;
+  private final BackgroundRead<DeliveryHealth> state;
 
   EventBacklog(OrderingEngine engine, Clock clock) {
     events = events(engine);
@@ -44,15 +44,13 @@ final class EventBacklog {
   private static @Nullable Events events(OrderingEngine engine) {
     try {
       return engine.events();
-    } catch (IllegalStateException writesNone) {
+    } catch (IllegalStateException eventsDisabled) {
       return null;
     }
   }
 
-  /**
-   * Returns whether the engine's events are enabled.
-   */
-  boolean isKept() {
+  /** Returns whether the engine's events are enabled. */
+  boolean isEnabled() {
     return events != null;
   }
 
@@ -68,7 +66,7 @@ final class EventBacklog {
 
   private double measured(ToDoubleFunction<WaitingEvents> measure) {
     try {
-      return measure.applyAsDouble(waiting.get(PATIENCE));
+      return measure.applyAsDouble(waiting.get(TIMEOUT));
     } catch (CompletionException unreadable) {
       return Double.NaN;
     }
@@ -78,38 +76,36 @@ final class EventBacklog {
     return since == null ? Duration.ZERO : Duration.between(since, clock.instant());
   }
 
-  /**
-   * The health of event delivery, with the details for the health endpoint.
-   */
-  record State(boolean isStuck, Map<String, Object> details) {}
+  /** The health of event delivery, with the details for the health endpoint. */
+  record DeliveryHealth(boolean isStuck, Map<String, Object> details) {}
 
   /**
    * Returns the health of event delivery.
-   * 
+   *
    * @throws CompletionException if the read fails or times out
    */
-  State state() {
-    return state.get(PATIENCE);
+  DeliveryHealth state() {
+    return state.get(TIMEOUT);
   }
 
-  private State readState() {
+  private DeliveryHealth readState() {
     if (events == null) {
-      return new State(false, Map.of("events", "off"));
+      return new DeliveryHealth(false, Map.of("events", "off"));
     }
     WaitingEvents waiting = events.waiting();
     Duration age = age(waiting.since());
     List<DelayedEvents> delayed =
         events.delayed(PageRequest.newestFirst(PageRequest.MAX_SIZE)).items();
-    long setAside = delayed.stream().filter(DelayedEvents::isSetAside).count();
+    long deadLetters = delayed.stream().filter(DelayedEvents::isSetAside).count();
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("eventsWaiting", waiting.count());
     details.put("oldestWaitsForSeconds", age.toSeconds());
-    details.put("ordersSetAside", setAside);
+    details.put("ordersSetAside", deadLetters);
     delayed.stream()
         .map(DelayedEvents::reason)
         .filter(Objects::nonNull)
         .findFirst()
         .ifPresent(reason -> details.put("lastFailure", reason));
-    return new State(setAside > 0 || age.compareTo(TOO_LONG) > 0, details);
+    return new DeliveryHealth(deadLetters > 0 || age.compareTo(STUCK_AFTER) > 0, details);
   }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 record EventMetrics(EventBacklog backlog) implements MeterBinder {
   @Override
   public void bindTo(MeterRegistry registry) {
-    if (backlog.isKept()) {
+    if (backlog.isEnabled()) {
       Gauge.builder("ordering.engine.events.waiting", backlog, EventBacklog::count)
           .description("Undelivered events, up to 1,000")
           .baseUnit("events")

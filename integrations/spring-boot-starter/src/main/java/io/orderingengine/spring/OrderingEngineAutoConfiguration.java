@@ -37,48 +37,52 @@ import org.springframework.transaction.PlatformTransactionManager;
 @EnableConfigurationProperties(OrderingEngineProperties.class)
 class OrderingEngineAutoConfiguration {
   @Bean
-  static SpringTransactions orderingEngineSpringTransactions(
+  static SpringTransactionTracker orderingEngineSpringTransactions(
       ObjectProvider<ConfigurableTransactionManager> managers) {
-    return new SpringTransactions(managers);
+    return new SpringTransactionTracker(managers);
   }
 
   /**
-   * Provides the current transaction's connection to a store that the application builds itself. The bean is lazy, because no other application needs it.
+   * Provides the current transaction's connection to a store that the application builds itself.
+   * The bean is lazy, because no other application needs it.
    */
   @Bean
   @Lazy
   HostConnection orderingEngineTransactions(
-      DataSource dataSource, SpringTransactions transactions) {
-    return transactions.on(dataSource);
+      DataSource dataSource, SpringTransactionTracker transactions) {
+    return transactions.connectionSupplier(dataSource);
   }
 
   /**
-   * Returns a preconfigured store builder. Runs the schema action first, after Flyway, Liquibase and the application's own SQL scripts have run.
+   * Returns a preconfigured store builder. Runs the schema action first, after Flyway, Liquibase
+   * and the application's own SQL scripts have run.
    */
   @Bean
   @Scope(ConfigurableBeanFactory.SCOPE_PROTOTYPE)
   @DependsOnDatabaseInitialization
   JdbiStoreBuilder jdbiStoreBuilder(
-      DataSource dataSource, OrderingEngineProperties properties, SpringTransactions transactions) {
+      DataSource dataSource,
+      OrderingEngineProperties properties,
+      SpringTransactionTracker transactions) {
     DataSource primary = PrimaryDataSource.of(dataSource, properties.primaryDataSource());
     Schema schema = Schema.in(primary).tablePrefix(properties.tablePrefix());
     properties.schema().run(properties.foreignKeys() ? schema : schema.withoutForeignKeys());
-    H2File.mention(primary);
+    H2FileCheck.logIfFileDatabase(primary);
     JdbiStoreBuilder builder =
         JdbiStore.of(primary)
             .tablePrefix(properties.tablePrefix())
             .reserveConnections(properties.reserveConnections())
             .answerTimeout(properties.answerTimeout())
             .outcomeTimeout(properties.outcomeTimeout())
-            .joining(transactions.on(dataSource));
+            .joining(transactions.connectionSupplier(dataSource));
     Duration lockTimeout = properties.lockTimeout();
     return lockTimeout == null ? builder : builder.lockTimeout(lockTimeout);
   }
 
   @Bean
-  JoinCheck orderingEngineJoinCheck(
+  TransactionJoinCheck orderingEngineJoinCheck(
       ObjectProvider<OrderingStore> stores, ObjectProvider<PlatformTransactionManager> managers) {
-    return new JoinCheck(stores, managers);
+    return new TransactionJoinCheck(stores, managers);
   }
 
   /**
@@ -91,12 +95,13 @@ class OrderingEngineAutoConfiguration {
   }
 
   @Bean
-  ReserveLifecycle orderingEngineReserveLifecycle(ObjectProvider<OrderingStore> stores) {
-    return new ReserveLifecycle(stores);
+  ConnectionReserveLifecycle orderingEngineReserveLifecycle(ObjectProvider<OrderingStore> stores) {
+    return new ConnectionReserveLifecycle(stores);
   }
 
   /**
-   * Returns a preconfigured engine builder. Detects handler beans without instantiating them, because a handler may depend on the engine.
+   * Returns a preconfigured engine builder. Detects handler beans without instantiating them,
+   * because a handler may depend on the engine.
    */
   @Bean
   @Scope(ConfigurableBeanFactory.SCOPE_PROTOTYPE)
@@ -108,7 +113,7 @@ class OrderingEngineAutoConfiguration {
       ConfigurableListableBeanFactory beans) {
     OrderingEngineBuilder builder =
         OrderingEngine.builder()
-            .store(new RetryableStore(store))
+            .store(new ConflictTranslatingStore(store))
             .clock(clock.getIfUnique(Clock::systemUTC))
             .events(isOn(properties.events(), OrderingEventHandler.class, beans))
             .sharedRefunds(properties.sharedRefunds())
@@ -129,7 +134,8 @@ class OrderingEngineAutoConfiguration {
   }
 
   /**
-   * Returns the property's value if it is set, and otherwise whether a bean of the handler type exists.
+   * Returns the property's value if it is set, and otherwise whether a bean of the handler type
+   * exists.
    */
   private static boolean isOn(
       @Nullable Boolean setting, Class<?> handler, ListableBeanFactory beans) {
@@ -158,7 +164,7 @@ class OrderingEngineAutoConfiguration {
 
   @Bean
   @SuppressWarnings("deprecation") // the deprecated RepaymentHandler is still supported
-  ShopJobs orderingEngineJobs(
+  MaintenanceLifecycle orderingEngineJobs(
       OrderingEngine engine,
       OrderingEngineProperties properties,
       ObjectProvider<OrderingEventHandler> events,
@@ -172,7 +178,7 @@ class OrderingEngineAutoConfiguration {
           "there is both a RefundHandler and a RepaymentHandler bean, which could send a refund"
               + " twice: remove the deprecated RepaymentHandler");
     }
-    return new ShopJobs(
+    return new MaintenanceLifecycle(
         engine,
         properties,
         events,

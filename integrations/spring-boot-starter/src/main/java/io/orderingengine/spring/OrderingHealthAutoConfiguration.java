@@ -9,7 +9,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Registers the engine's health indicator. The indicator is DOWN if the database cannot be read. If event delivery is stuck, the indicator has the custom status {@value #STUCK}, which does not affect the application's overall status, because the shop can still sell. The details include the {@code OpenWork} counts, which never affect the status.
+ * Registers the engine's health indicator. The indicator is DOWN if the database cannot be read. If
+ * event delivery is stuck, the indicator has the custom status {@value #STUCK}, which does not
+ * affect the application's overall status, because the shop can still sell. The details include the
+ * {@code OpenWork} counts, which never affect the status.
  */
 @AutoConfiguration
 @ConditionalOnExpression(
@@ -27,7 +30,7 @@ class OrderingHealthAutoConfiguration {
       return () -> {
         var health = org.springframework.boot.actuate.health.Health.up();
         try {
-          EventBacklog.State state = backlog.state();
+          EventBacklog.DeliveryHealth state = backlog.state();
           return (state.isStuck() ? health.status(STUCK) : health)
               .withDetails(state.details())
               .withDetails(openWork.read())
@@ -49,7 +52,7 @@ class OrderingHealthAutoConfiguration {
       return () -> {
         var health = org.springframework.boot.health.contributor.Health.up();
         try {
-          EventBacklog.State state = backlog.state();
+          EventBacklog.DeliveryHealth state = backlog.state();
           return (state.isStuck() ? health.status(STUCK) : health)
               .withDetails(state.details())
               .withDetails(openWork.read())

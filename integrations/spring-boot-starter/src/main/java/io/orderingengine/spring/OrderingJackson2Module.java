@@ -11,6 +11,6 @@ public final class OrderingJackson2Module extends SimpleModule {
 
   /** Creates the module. */
   public OrderingJackson2Module() {
-    OrderingJson.ANNOTATIONS.forEach(this::setMixInAnnotation);
+    JacksonMixIns.MIX_INS.forEach(this::setMixInAnnotation);
   }
 }

@@ -11,6 +11,6 @@ public final class OrderingJackson3Module extends SimpleModule {
 
   /** Creates the module. */
   public OrderingJackson3Module() {
-    OrderingJson.ANNOTATIONS.forEach(this::setMixInAnnotation);
+    JacksonMixIns.MIX_INS.forEach(this::setMixInAnnotation);
   }
 }

@@ -34,7 +34,7 @@ class OrderingMetricsAutoConfiguration {
 
   @Bean
   MeterBinder orderingEngineRepaymentMetrics(OrderingEngine engine, ObjectProvider<Clock> clock) {
-    return new RepaymentMetrics(engine, clock.getIfUnique(Clock::systemUTC));
+    return new PendingRefundMetrics(engine, clock.getIfUnique(Clock::systemUTC));
   }
 
   @Bean

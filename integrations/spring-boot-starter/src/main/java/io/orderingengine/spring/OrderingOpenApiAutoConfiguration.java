@@ -17,20 +17,22 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnProperty(name = "springdoc.api-docs.enabled", matchIfMissing = true)
 class OrderingOpenApiAutoConfiguration {
   @Bean
-  OpenApiSchemas orderingOpenApiSchemas() {
+  OpenApiModelConverter orderingOpenApiSchemas() {
     // Otherwise a @ParameterObject would have parameters such as "userId.value".
-    SpringDocUtils.getConfig().addSimpleTypePredicateForParameterObject(OpenApiSchemas::isScalar);
-    return new OpenApiSchemas();
+    SpringDocUtils.getConfig()
+        .addSimpleTypePredicateForParameterObject(OpenApiModelConverter::isScalar);
+    return new OpenApiModelConverter();
   }
 
   @Bean
-  OpenApiDefaults orderingOpenApiDefaults() {
-    return new OpenApiDefaults();
+  OpenApiDefaultValueCustomizer orderingOpenApiDefaults() {
+    return new OpenApiDefaultValueCustomizer();
   }
 
   @Bean
   @ConditionalOnProperty(name = "ordering-engine.problem-details", matchIfMissing = true)
-  OpenApiResponses orderingOpenApiResponses(ApplicationContext context) {
-    return new OpenApiResponses(context.containsBean(OrderingWebAutoConfiguration.CART_LIMIT));
+  OpenApiResponseCustomizer orderingOpenApiResponses(ApplicationContext context) {
+    return new OpenApiResponseCustomizer(
+        context.containsBean(OrderingWebAutoConfiguration.CART_LIMIT));
   }
 }

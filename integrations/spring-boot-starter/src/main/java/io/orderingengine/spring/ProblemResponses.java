@@ -26,7 +26,10 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
 
 /**
- * Converts the engine's rejections and exceptions to problem details on Spring MVC. This advice takes precedence over Spring's own exception handler and over an application's catch-all handler. It applies only to controllers, because other endpoints, such as the actuator's, have their own error handling.
+ * Converts the engine's rejections and exceptions to problem details on Spring MVC. This advice
+ * takes precedence over Spring's own exception handler and over an application's catch-all handler.
+ * It applies only to controllers, because other endpoints, such as the actuator's, have their own
+ * error handling.
  */
 @RestControllerAdvice(annotations = Controller.class)
 @Order(-1)
@@ -38,7 +41,8 @@ class ProblemResponses implements ResponseBodyAdvice<Object> {
   }
 
   /**
-   * Unwraps an {@link Outcome} that a controller returns. An accepted outcome is replaced by its value, and a rejected outcome results in a problem detail.
+   * Unwraps an {@link Outcome} that a controller returns. An accepted outcome is replaced by its
+   * value, and a rejected outcome results in a problem detail.
    */
   @Override
   public @Nullable Object beforeBodyWrite(
@@ -53,15 +57,16 @@ class ProblemResponses implements ResponseBodyAdvice<Object> {
 
   @ExceptionHandler
   ProblemDetail rejected(RejectedException rejected) {
-    return Problems.rejected(rejected);
+    return ProblemDetailFactory.rejected(rejected);
   }
 
   /**
-   * Responds with status 400. Also applies if a path variable, parameter or request body cannot be parsed as an engine type.
+   * Responds with status 400. Also applies if a path variable, parameter or request body cannot be
+   * parsed as an engine type.
    */
   @ExceptionHandler
   ProblemDetail invalid(InvalidArgumentException invalid) {
-    return Problems.invalid(invalid);
+    return ProblemDetailFactory.invalid(invalid);
   }
 
   @ExceptionHandler({
@@ -73,7 +78,7 @@ class ProblemResponses implements ResponseBodyAdvice<Object> {
   })
   ResponseEntity<ProblemDetail> unavailable(
       RuntimeException failure, HttpMethod method, HttpServletRequest request) {
-    return Problems.unavailable(
+    return ProblemDetailFactory.unavailable(
         failure, method, new ServletServerHttpRequest(request).getHeaders());
   }
 }

@@ -16,23 +16,22 @@ import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/**
- * Converts the engine's rejections and exceptions to problem details on Spring WebFlux.
- */
+/** Converts the engine's rejections and exceptions to problem details on Spring WebFlux. */
 @RestControllerAdvice(annotations = Controller.class)
 @Order(-1)
 class ReactiveProblemResponses {
   @ExceptionHandler
   ProblemDetail rejected(RejectedException rejected) {
-    return Problems.rejected(rejected);
+    return ProblemDetailFactory.rejected(rejected);
   }
 
   /**
-   * Responds with status 400. Also applies if a path variable, parameter or request body cannot be parsed as an engine type.
+   * Responds with status 400. Also applies if a path variable, parameter or request body cannot be
+   * parsed as an engine type.
    */
   @ExceptionHandler
   ProblemDetail invalid(InvalidArgumentException invalid) {
-    return Problems.invalid(invalid);
+    return ProblemDetailFactory.invalid(invalid);
   }
 
   @ExceptionHandler({
@@ -44,6 +43,6 @@ class ReactiveProblemResponses {
   })
   ResponseEntity<ProblemDetail> unavailable(
       RuntimeException failure, HttpMethod method, ServerHttpRequest request) {
-    return Problems.unavailable(failure, method, request.getHeaders());
+    return ProblemDetailFactory.unavailable(failure, method, request.getHeaders());
   }
 }

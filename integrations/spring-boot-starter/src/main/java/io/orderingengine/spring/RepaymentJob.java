@@ -22,7 +22,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A background job that sends pending refunds through the deprecated {@link RepaymentHandler}. A failed refund is retried with exponential backoff, from one minute up to one day, and does not block the refunds of other payments.
+ * A background job that sends pending refunds through the deprecated {@link RepaymentHandler}. A
+ * failed refund is retried with exponential backoff, from one minute up to one day, and does not
+ * block the refunds of other payments.
  */
 @SuppressWarnings("deprecation") // runs the deprecated RepaymentHandler
 final class RepaymentJob {
@@ -33,32 +35,29 @@ final class RepaymentJob {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * The duration of the lease on a refund that is being sent. A claim stays in place after a failure, because the provider may still be processing a request that timed out.
+   * The duration of the lease on a refund that is being sent. A claim stays in place after a
+   * failure, because the provider may still be processing a request that timed out.
    */
-  private static final Duration CLAIM = Duration.ofMinutes(10);
+  private static final Duration CLAIM_DURATION = Duration.ofMinutes(10);
 
   private final Repayments repayments;
   private final RepaymentHandler handler;
   private final Clock clock;
-  private final Thread thread = new Thread(this::repeat, "ordering-engine-jobs");
+  private final Thread thread = new Thread(this::runUntilStopped, "ordering-engine-jobs");
   private final Semaphore wakeUps = new Semaphore(0);
   private volatile boolean stopped;
 
-  /**
-   * The failed attempts of this process, by refund id.
-   */
-  private final Map<Long, Attempts> failed = new ConcurrentHashMap<>();
+  /** The failed attempts of this process, by refund id. */
+  private final Map<Long, FailedAttempts> failed = new ConcurrentHashMap<>();
 
-  /**
-   * The ids of the refunds for which an operator has requested an immediate retry.
-   */
-  private final Set<Long> wanted = ConcurrentHashMap.newKeySet();
+  /** The ids of the refunds for which an operator has requested an immediate retry. */
+  private final Set<Long> retryRequests = ConcurrentHashMap.newKeySet();
 
   /**
    * The number of failed attempts to send a refund, with the time and error of the last attempt.
    */
-  private record Attempts(int count, Instant last, String reason) {
-    boolean areOver(Instant now) {
+  private record FailedAttempts(int count, Instant last, String reason) {
+    boolean isBackoffOver(Instant now) {
       if (count == 0) {
         return true;
       }
@@ -78,7 +77,7 @@ final class RepaymentJob {
     thread.start();
   }
 
-  private void repeat() {
+  private void runUntilStopped() {
     while (!stopped) {
       try {
         run();
@@ -95,7 +94,8 @@ final class RepaymentJob {
   }
 
   /**
-   * Stops the job. Waits briefly for a running attempt, so that a refund that was just sent is also recorded.
+   * Stops the job. Waits briefly for a running attempt, so that a refund that was just sent is also
+   * recorded.
    */
   void stop() {
     stopped = true;
@@ -107,56 +107,58 @@ final class RepaymentJob {
     }
   }
 
-  /**
-   * Returns the error of the last attempt to send a refund, or null if there is no error.
-   */
+  /** Returns the error of the last attempt to send a refund, or null if there is no error. */
   @Nullable String failure(long repayment) {
-    Attempts attempts = failed.get(repayment);
+    FailedAttempts attempts = failed.get(repayment);
     return attempts == null ? null : attempts.reason();
   }
 
   /**
-   * Requests an immediate retry of a refund, and wakes the job. Returns false if the job has stopped.
+   * Requests an immediate retry of a refund, and wakes the job. Returns false if the job has
+   * stopped.
    */
   boolean retry(long repayment) {
-    wanted.add(repayment);
+    retryRequests.add(repayment);
     wakeUps.release();
     return !stopped;
   }
 
   void run() {
-    Set<Long> asked = Set.copyOf(wanted);
+    Set<Long> requestedAtStart = Set.copyOf(retryRequests);
     Set<Long> due = new HashSet<>();
     Page.stream(PageRequest.oldestFirst(100), repayments::due)
         .takeWhile(each -> !stopped)
         .forEach(
             each -> {
-              returnMoney(each);
-              if (failed.containsKey(each.id()) || wanted.contains(each.id())) {
+              sendIfDue(each);
+              if (failed.containsKey(each.id()) || retryRequests.contains(each.id())) {
                 due.add(each.id());
               }
             });
     if (!stopped) {
       failed.keySet().retainAll(due);
-      wanted.removeIf(id -> asked.contains(id) && !due.contains(id));
+      retryRequests.removeIf(id -> requestedAtStart.contains(id) && !due.contains(id));
     }
   }
 
-  private void returnMoney(Repayment due) {
-    Attempts before = failed.getOrDefault(due.id(), new Attempts(0, due.createdAt(), ""));
-    boolean isWanted = wanted.contains(due.id());
-    if (!isWanted && !before.areOver(clock.instant())) {
+  private void sendIfDue(Repayment due) {
+    FailedAttempts before =
+        failed.getOrDefault(due.id(), new FailedAttempts(0, due.createdAt(), ""));
+    boolean isRetryRequested = retryRequests.contains(due.id());
+    if (!isRetryRequested && !before.isBackoffOver(clock.instant())) {
       return;
     }
     try {
-      if (isNext(due) && (isWanted || refused(due).areOver(clock.instant())) && claim(due)) {
-        wanted.remove(due.id());
+      if (isNext(due)
+          && (isRetryRequested || providerFailures(due).isBackoffOver(clock.instant()))
+          && claim(due)) {
+        retryRequests.remove(due.id());
         send(due);
         failed.remove(due.id());
       }
     } catch (Throwable failure) {
       String reason = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-      failed.put(due.id(), new Attempts(before.count() + 1, clock.instant(), reason));
+      failed.put(due.id(), new FailedAttempts(before.count() + 1, clock.instant(), reason));
       LOGGER.log(
           Level.WARNING,
           "repayment %d of order %s, %s through %s, is still due: %s"
@@ -167,14 +169,15 @@ final class RepaymentJob {
   }
 
   /**
-   * Returns whether the refund is still the next to send for its payment. Reads the store again, because the refund may have been completed since it was listed.
+   * Returns whether the refund is still the next to send for its payment. Reads the store again,
+   * because the refund may have been completed since it was listed.
    */
   private boolean isNext(Repayment due) {
     return repayments.next(due.reference()).equals(Optional.of(due));
   }
 
   private boolean claim(Repayment due) {
-    return handler.isIdempotent() || repayments.claim(due.id(), CLAIM);
+    return handler.isIdempotent() || repayments.claim(due.id(), CLAIM_DURATION);
   }
 
   private void send(Repayment due) throws Exception {
@@ -182,7 +185,7 @@ final class RepaymentJob {
     if (isNext(due)) {
       repayments.whileSending(
           due.id(),
-          CLAIM,
+          CLAIM_DURATION,
           () -> {
             handler.handle(due);
             return repayments.done(due.id()).orElseThrow();
@@ -191,13 +194,14 @@ final class RepaymentJob {
   }
 
   /**
-   * Counts the payment's earlier refunds that the provider accepted and later reported as failed, so that backoff also applies to those failures.
+   * Counts the payment's earlier refunds that the provider accepted and later reported as failed,
+   * so that backoff also applies to those failures.
    */
-  private Attempts refused(Repayment due) {
+  private FailedAttempts providerFailures(Repayment due) {
     long count =
         repayments.findByReference(due.reference()).stream()
             .filter(each -> each.failedAt() != null)
             .count();
-    return new Attempts((int) count, due.createdAt(), "");
+    return new FailedAttempts((int) count, due.createdAt(), "");
   }
 }

@@ -18,9 +18,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests that the Grafana dashboard in docs queries only metrics that the starter exports.
- */
+/** Tests that the Grafana dashboard in docs queries only metrics that the starter exports. */
 class GrafanaDashboardTest {
   private static final Pattern METRIC = Pattern.compile("ordering_engine_\\w+");
 
@@ -32,7 +30,7 @@ class GrafanaDashboardTest {
             .events(true)
             .repayments(true)
             .build()) {
-      new RepaymentMetrics(engine, Clock.systemUTC()).bindTo(registry);
+      new PendingRefundMetrics(engine, Clock.systemUTC()).bindTo(registry);
       new EventMetrics(new EventBacklog(engine, Clock.systemUTC())).bindTo(registry);
       var listener = new CommandMetrics(registry);
       listener.commandEnded(

@@ -43,7 +43,8 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /**
- * Tests the starter's beans and properties. The projects in {@code src/it} test complete applications on each supported Spring Boot version.
+ * Tests the starter's beans and properties. The projects in {@code src/it} test complete
+ * applications on each supported Spring Boot version.
  */
 final class OrderingEngineAutoConfigurationTest {
   private final JdbcDataSource database = new JdbcDataSource();
@@ -68,13 +69,11 @@ final class OrderingEngineAutoConfigurationTest {
     return engine.orders().place(cart).orElseThrow().id();
   }
 
-  /**
-   * Waits up to 30 seconds for the order to reach the given status.
-   */
-  private static void awaitStatus(OrderingEngine engine, OrderId order, OrderStatus wanted) {
+  /** Waits up to 30 seconds for the order to reach the given status. */
+  private static void awaitStatus(OrderingEngine engine, OrderId order, OrderStatus expected) {
     long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (engine.orders().find(order).orElseThrow().status() != wanted) {
-      assertThat(System.nanoTime()).as("the order is %s in time", wanted).isLessThan(end);
+    while (engine.orders().find(order).orElseThrow().status() != expected) {
+      assertThat(System.nanoTime()).as("the order is %s in time", expected).isLessThan(end);
       Thread.onSpinWait();
     }
   }
@@ -88,9 +87,9 @@ final class OrderingEngineAutoConfigurationTest {
             seller -> {
               OrderId order = placed(seller.getBean(OrderingEngine.class));
               application.run(
-                  office ->
+                  jobRunner ->
                       awaitStatus(
-                          office.getBean(OrderingEngine.class), order, OrderStatus.CANCELLED));
+                          jobRunner.getBean(OrderingEngine.class), order, OrderStatus.CANCELLED));
             });
   }
 
@@ -132,10 +131,8 @@ final class OrderingEngineAutoConfigurationTest {
         .hasMessage("the engine is closed");
   }
 
-  /**
-   * An event handler that calls the engine: it cancels every placed order.
-   */
-  private record Shipping(OrderingEngine engine) implements OrderingEventHandler {
+  /** An event handler that calls the engine: it cancels every placed order. */
+  private record CancellingHandler(OrderingEngine engine) implements OrderingEventHandler {
     @Override
     public void handle(OrderingEvent event) {
       if (event.type() == EventType.ORDER_PLACED) {
@@ -147,7 +144,7 @@ final class OrderingEngineAutoConfigurationTest {
   @Test
   void eventHandlerBeanMayCallEngine() {
     application
-        .withBean(Shipping.class)
+        .withBean(CancellingHandler.class)
         .run(
             context -> {
               OrderingEngine engine = context.getBean(OrderingEngine.class);
@@ -178,23 +175,21 @@ final class OrderingEngineAutoConfigurationTest {
                             }
                             returned.add(due.key());
                           })
-                  .run(office -> assertThat(returned.poll(1, TimeUnit.MINUTES)).isNotNull());
+                  .run(jobRunner -> assertThat(returned.poll(1, TimeUnit.MINUTES)).isNotNull());
               application
                   .withBean(RepaymentHandler.class, () -> due -> returned.add(due.reference()))
                   .run(
-                      office ->
+                      jobRunner ->
                           assertThat(returned.poll(1, TimeUnit.MINUTES)).isEqualTo("lost card"));
               assertThat(engine.repayments().due(PageRequest.oldestFirst(9)).items()).isEmpty();
             });
   }
 
-  /**
-   * A store whose queries block until the test releases a latch.
-   */
-  private static final class SilentStore extends ForwardingStore {
+  /** A store whose queries block until the test releases a latch. */
+  private static final class UnresponsiveStore extends ForwardingStore {
     private final CountDownLatch end;
 
-    SilentStore(CountDownLatch end) {
+    UnresponsiveStore(CountDownLatch end) {
       super(InMemoryStore.create());
       this.end = end;
     }
@@ -216,7 +211,7 @@ final class OrderingEngineAutoConfigurationTest {
     var end = new CountDownLatch(1);
     withoutDatabase
         .withPropertyValues("ordering-engine.events=true", "ordering-engine.jobs=false")
-        .withBean(OrderingStore.class, () -> new SilentStore(end))
+        .withBean(OrderingStore.class, () -> new UnresponsiveStore(end))
         .run(
             context -> {
               long begin = System.nanoTime();

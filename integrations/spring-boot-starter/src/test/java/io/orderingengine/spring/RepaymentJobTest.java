@@ -22,29 +22,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests that each refund is sent once, and that failed refunds are retried with backoff.
- */
+/** Tests that each refund is sent once, and that failed refunds are retried with backoff. */
 class RepaymentJobTest {
   private final TestShop shop = TestShop.open(engine -> engine.repayments(true));
   private final Repayments repayments = shop.engine().repayments();
   private final List<String> sent = new ArrayList<>();
-  private int refusals;
+  private int failingAttempts;
 
   private final RepaymentJob job =
       new RepaymentJob(
           repayments,
           due -> {
             sent.add(due.key());
-            if (sent.size() <= refusals) {
+            if (sent.size() <= failingAttempts) {
               throw new IOException("closed card");
             }
           },
           shop.clock());
 
-  /**
-   * Pays and cancels an order, which creates one pending refund.
-   */
+  /** Pays and cancels an order, which creates one pending refund. */
   @BeforeEach
   void cancel() {
     Checkout cart =
@@ -73,7 +69,7 @@ class RepaymentJobTest {
 
   @Test
   void backoffGrowsToOneDay() {
-    refusals = 100;
+    failingAttempts = 100;
     assertThat(sentWithin(Duration.ofMinutes(8))).isEqualTo(4);
     sentWithin(Duration.ofDays(2));
     assertThat(sentWithin(Duration.ofDays(10))).isEqualTo(10);
@@ -107,7 +103,7 @@ class RepaymentJobTest {
 
   @Test
   void successfulRefundIsNotSentAgain() {
-    refusals = 1;
+    failingAttempts = 1;
     assertThat(sentWithin(Duration.ofHours(1))).isEqualTo(2);
   }
 
@@ -123,19 +119,18 @@ class RepaymentJobTest {
     assertThat(sent).doesNotHaveDuplicates();
   }
 
-  /**
-   * Simulates a refund whose response is lost, and which the provider then confirms by webhook.
-   */
+  /** Simulates a refund whose response is lost, and which the provider then confirms by webhook. */
   @Test
   void refundConfirmedByWebhookIsNotResent() {
-    refusals = 1;
+    failingAttempts = 1;
     job.run();
     repayments.returned("card", "refund-1", Money.of(1_000)).orElseThrow();
     assertThat(sentWithin(Duration.ofHours(1))).isZero();
   }
 
   /**
-   * A provider without idempotency keys, which pays out on every request. The response to the first request is lost.
+   * A provider without idempotency keys, which pays out on every request. The response to the first
+   * request is lost.
    */
   private final class ProviderWithoutKeys implements RepaymentHandler {
     private Runnable meanwhile = () -> {};

@@ -26,27 +26,22 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.util.ClassUtils;
 
 /**
- * Creates a sample instance of every record of the public API. The projects in src/it also use this class.
+ * Creates a sample instance of every record of the public API. The projects in src/it also use this
+ * class.
  */
 public final class SampleRecords {
   private static final Instant TIME = Instant.parse("2026-03-01T10:00:00.123456Z");
   private static final String ROOT = "io/orderingengine/";
 
-  /**
-   * The packages that contain no API records to sample.
-   */
-  private static final Set<String> OTHERS =
+  /** The packages that contain no API records to sample. */
+  private static final Set<String> EXCLUDED_PACKAGES =
       Set.of("internal", "monitoring", "spi", "spring", "testing");
 
-  /**
-   * The records that are not sampled, because their value or rejection can have any type.
-   */
-  private static final List<Class<?>> OPEN =
+  /** The records that are not sampled, because their value or rejection can have any type. */
+  private static final List<Class<?>> EXCLUDED_RECORDS =
       List.of(Outcome.Accepted.class, Outcome.Rejected.class);
 
-  /**
-   * A record with additional component types that a future API record might use.
-   */
+  /** A record with additional component types that a future API record might use. */
   public record Unusual(
       LocalDate day,
       ZoneId zone,
@@ -64,11 +59,13 @@ public final class SampleRecords {
             .getResources("classpath*:" + ROOT + "*/*.class")) {
       String path = file.getURL().getPath();
       String name = path.substring(path.lastIndexOf(ROOT), path.length() - ".class".length());
-      if (OTHERS.contains(Path.of(name).getName(2).toString())) {
+      if (EXCLUDED_PACKAGES.contains(Path.of(name).getName(2).toString())) {
         continue;
       }
       Class<?> type = ClassUtils.resolveClassName(name.replace('/', '.'), null);
-      if (type.isRecord() && Modifier.isPublic(type.getModifiers()) && !OPEN.contains(type)) {
+      if (type.isRecord()
+          && Modifier.isPublic(type.getModifiers())
+          && !EXCLUDED_RECORDS.contains(type)) {
         records.add(type);
       }
     }
@@ -76,7 +73,8 @@ public final class SampleRecords {
   }
 
   /**
-   * Creates a sample record. Nullable and optional components are left empty unless {@code whole} is true.
+   * Creates a sample record. Nullable and optional components are left empty unless {@code whole}
+   * is true.
    */
   public static Object sample(Class<?> type, boolean whole) throws ReflectiveOperationException {
     RecordComponent[] components = type.getRecordComponents();

@@ -30,7 +30,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Tests the store's configuration properties, including with a data source that routes read-only transactions to a replica.
+ * Tests the store's configuration properties, including with a data source that routes read-only
+ * transactions to a replica.
  */
 final class StoreSettingsTest {
   private static final String SURVIVES = "an order survives the rollback";
@@ -87,7 +88,7 @@ final class StoreSettingsTest {
   @ValueSource(strings = {"WRITER", "default"})
   void engineWritesToPrimaryAndJoinsRoutedTransactions(String key) {
     Schema.in(replica).migrate();
-    try (var logged = new LoggedMessages()) {
+    try (var logged = new StarterLogCapture()) {
       routing
           .withPropertyValues("ordering-engine.primary-data-source=" + key)
           .run(
@@ -110,7 +111,7 @@ final class StoreSettingsTest {
                 reading.executeWithoutResult(
                     status -> assertThat(engine.users().find(kept)).as("on the replica").isEmpty());
               });
-      assertThat(logged.soFar()).noneMatch(message -> message.contains(SURVIVES));
+      assertThat(logged.messages()).noneMatch(message -> message.contains(SURVIVES));
     }
   }
 
@@ -148,11 +149,11 @@ final class StoreSettingsTest {
   @Test
   void warningIsLoggedWhenStoreDoesNotJoinTransactions() {
     Schema.in(primary).migrate();
-    try (var logged = new LoggedMessages()) {
+    try (var logged = new StarterLogCapture()) {
       routing
           .withBean(OrderingStore.class, () -> JdbiStore.of(primary).build())
           .run(context -> assertThat(context).hasNotFailed());
-      assertThat(logged.soFar()).filteredOn(message -> message.contains(SURVIVES)).hasSize(1);
+      assertThat(logged.messages()).filteredOn(message -> message.contains(SURVIVES)).hasSize(1);
     }
   }
 

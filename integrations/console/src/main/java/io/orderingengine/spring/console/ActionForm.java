@@ -2,7 +2,7 @@ package io.orderingengine.spring.console;
 
 import static io.orderingengine.spring.console.Html.tag;
 
-import io.orderingengine.spring.console.Confirmation.Subject;
+import io.orderingengine.spring.console.PreparedAction.Subject;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -13,46 +13,51 @@ record ActionForm(Message title, PageContext context) {
   private static final String REVIEWED = "reviewed";
 
   /**
-   * Returns whether the entity has changed since the form was rendered, by comparing the field {@code seen} with the current state. If the state has several parts separated by "@", a scripted client may send only the leading parts.
+   * Returns whether the entity has changed since the form was rendered, by comparing the field
+   * {@code seen} with the current state. If the state has several parts separated by "@", a
+   * scripted client may send only the leading parts.
    */
-  boolean isStale(Confirmation now) {
+  boolean isStale(PreparedAction action) {
     String seen = context.parameter(SEEN);
-    return !seen.isEmpty() && !(now.subject().seen() + "@").startsWith(seen + "@");
+    return !seen.isEmpty() && !(action.subject().seen() + "@").startsWith(seen + "@");
   }
 
   /**
-   * Returns whether the action requires a click on its submit button, and the form was posted without that click.
+   * Returns whether the action requires a click on its submit button, and the form was posted
+   * without that click.
    */
-  boolean lacksButton() {
+  boolean isMissingButtonClick() {
     return !context.parameter(SEEN).isEmpty() && !LocalizedHtml.isConfirmed(title, context);
   }
 
   /**
-   * Returns whether the operator has not yet seen the effect of the entered values, and must therefore confirm the form again.
+   * Returns whether the operator has not yet seen the effect of the entered values, and must
+   * therefore confirm the form again.
    */
-  boolean lacksReview(Confirmation now) {
+  boolean needsReview(PreparedAction action) {
     return !context.parameter(SEEN).isEmpty()
-        && !now.review().isEmpty()
-        && !context.parameter(REVIEWED).equals(now.review());
+        && !action.review().isEmpty()
+        && !context.parameter(REVIEWED).equals(action.review());
   }
 
-  Html of(Confirmation now) {
-    if (now.inputs() == null) {
-      return withoutForm(now.subject(), Html.note("review", context.say(Message.NOT_POSSIBLE)));
+  Html render(PreparedAction action) {
+    if (action.inputs() == null) {
+      return withoutForm(
+          action.subject(), Html.note("review", context.translate(Message.NOT_POSSIBLE)));
     }
     var html = new LocalizedHtml(context);
-    Subject subject = now.subject();
+    Subject subject = action.subject();
     Map<String, Object> fields =
         new TreeMap<>(
             context.parameters(
                 "do", "id", "on", "repayment", "subject", "event", "shipment", "list"));
     fields.put(SEEN, subject.seen());
-    fields.put(REVIEWED, now.review());
+    fields.put(REVIEWED, action.review());
     Html buttons =
-        html.buttons(title, context.say(title), html.link(subject.address(), Message.BACK));
+        html.buttons(title, context.translate(title), html.link(subject.address(), Message.BACK));
     return tag(
         "div",
-        html.section(title, html.form("act", fields, subject.facts(), now.inputs(), buttons)),
+        html.section(title, html.form("act", fields, subject.facts(), action.inputs(), buttons)),
         subject.history());
   }
 
@@ -65,21 +70,22 @@ record ActionForm(Message title, PageContext context) {
   }
 
   /**
-   * Renders the submitted form for a retry, with the same values and idempotency key. Does not read the database.
+   * Renders the submitted form for a retry, with the same values and idempotency key. Does not read
+   * the database.
    */
-  Html again() {
+  Html renderRetry() {
     var html = new LocalizedHtml(context);
     long id = context.number("id");
     Html subject =
         id > 0
-            ? tag("a", Map.of("href", "find?q=" + id), context.say(Message.OPEN_HISTORY))
+            ? tag("a", Map.of("href", "find?q=" + id), context.translate(Message.OPEN_HISTORY))
             : Html.NOTHING;
     return html.section(
         title,
-        tag("p", context.say(Message.HOW_TO_FIND_OUT)),
+        tag("p", context.translate(Message.HOW_TO_FIND_OUT)),
         html.form(
             "act",
             context.parameters(),
-            html.buttons(Message.SUBMIT_AGAIN, context.say(Message.SUBMIT_AGAIN), subject)));
+            html.buttons(Message.SUBMIT_AGAIN, context.translate(Message.SUBMIT_AGAIN), subject)));
   }
 }

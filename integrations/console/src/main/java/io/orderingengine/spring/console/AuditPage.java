@@ -5,27 +5,25 @@ import static io.orderingengine.spring.console.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.audit.Drift;
-import io.orderingengine.spring.console.Audits.Ended;
-import io.orderingengine.spring.console.Audits.Failed;
+import io.orderingengine.spring.console.AuditRunner.CompletedAudit;
+import io.orderingengine.spring.console.AuditRunner.FailedAudit;
 import io.orderingengine.user.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The page that starts audits, and shows the last audit report and the time of the next audit.
- */
+/** The page that starts audits, and shows the last audit report and the time of the next audit. */
 final class AuditPage implements FormPage {
-  /** The maximum number of drifts in an audit report. */
+  /** The maximum number of inconsistencies that an audit report lists. */
   private static final int MAX_DRIFTS = 1_000;
 
   private final OrderingEngine engine;
-  private final BoundedReads reads;
+  private final PageReadLimiter reads;
   private final NightlyAudit nightly;
-  private final Audits audits;
+  private final AuditRunner audits;
 
-  AuditPage(OrderingEngine engine, BoundedReads reads, NightlyAudit nightly) {
+  AuditPage(OrderingEngine engine, PageReadLimiter reads, NightlyAudit nightly) {
     this.engine = engine;
     this.reads = reads;
     this.nightly = nightly;
@@ -39,9 +37,9 @@ final class AuditPage implements FormPage {
 
   /** Starts an audit, unless one is running. */
   @Override
-  public Reply submit(PageContext context) {
+  public PageResponse submit(PageContext context) {
     audits.start();
-    return Reply.redirect("audit");
+    return PageResponse.redirect("audit");
   }
 
   @Override
@@ -49,30 +47,33 @@ final class AuditPage implements FormPage {
     // Read the running flag before the report, so that an audit that finishes between the two reads
     // is shown with its report.
     boolean isRunning = audits.isRunning();
-    Ended last = audits.report();
-    Failed failure = audits.failure();
+    CompletedAudit last = audits.report();
+    FailedAudit failure = audits.failure();
     return new LocalizedHtml(context)
         .section(
             Message.AUDIT,
-            reads.read(this::touch, context),
-            Html.note("hint", context.say(Message.AUDIT_HINT)),
+            reads.read(this::pingDatabase, context),
+            Html.note("hint", context.translate(Message.AUDIT_HINT)),
             next(context),
             isRunning ? progress(context) : start(context),
             failure == null ? null : failed(context, failure),
-            last == null ? tag("p", context.say(Message.NO_AUDIT_YET)) : result(context, last));
+            last == null
+                ? tag("p", context.translate(Message.NO_AUDIT_YET))
+                : result(context, last));
   }
 
   private static @Nullable Html start(PageContext context) {
     return context.mayAct()
         ? new LocalizedHtml(context)
-            .form("audit", Map.of(), tag("button", context.say(Message.START)))
+            .form("audit", Map.of(), tag("button", context.translate(Message.START)))
         : null;
   }
 
   /**
-   * Reads one row to check that the database responds, because an audit would take much longer to detect an outage.
+   * Reads one row to check that the database responds, because an audit would take much longer to
+   * detect an outage.
    */
-  private Html touch() {
+  private Html pingDatabase() {
     var unused = engine.users().find(UserId.of(1));
     return Html.NOTHING;
   }
@@ -80,43 +81,43 @@ final class AuditPage implements FormPage {
   private Html next(PageContext context) {
     Instant next = nightly.next();
     return next == null
-        ? Html.note("hint", context.say(Message.NO_NEXT_AUDIT))
-        : tag("p", context.say(Message.NEXT_AUDIT), " ", LocalizedHtml.time(next));
+        ? Html.note("hint", context.translate(Message.NO_NEXT_AUDIT))
+        : tag("p", context.translate(Message.NEXT_AUDIT), " ", LocalizedHtml.time(next));
   }
 
   private Html progress(PageContext context) {
-    double done = audits.done();
+    double done = audits.progress();
     return tag(
         "p",
         tag("progress", Map.of("value", done)),
         " ",
-        context.say(Message.RUNNING, Math.round(100 * done)));
+        context.translate(Message.RUNNING, Math.round(100 * done)));
   }
 
-  private static Html failed(PageContext context, Failed failure) {
+  private static Html failed(PageContext context, FailedAudit failure) {
     return tag(
         "div",
-        tag("p", context.say(Message.AUDIT_FAILED), " ", LocalizedHtml.time(failure.at())),
-        Html.note("problem", context.say(failure.reason())));
+        tag("p", context.translate(Message.AUDIT_FAILED), " ", LocalizedHtml.time(failure.at())),
+        Html.note("problem", context.describe(failure.reason())));
   }
 
-  private static Html result(PageContext context, Ended last) {
+  private static Html result(PageContext context, CompletedAudit last) {
     AuditReport report = last.report();
-    Html at = tag("p", context.say(Message.LAST_AUDIT), " ", LocalizedHtml.time(last.at()));
+    Html at = tag("p", context.translate(Message.LAST_AUDIT), " ", LocalizedHtml.time(last.at()));
     if (report.isClean()) {
-      return tag("div", at, Html.note("good", context.say(Message.CLEAN, report.rows())));
+      return tag("div", at, Html.note("good", context.translate(Message.CLEAN, report.rows())));
     }
     return tag(
         "div",
         at,
-        Html.note("problem", context.say(Message.DRIFTS, count(report))),
+        Html.note("problem", context.translate(Message.DRIFTS, driftCount(report))),
         new LocalizedHtml(context)
             .table(
                 List.of(Message.SUBJECT, Message.ID, Message.IS, Message.SHOULD_BE),
                 report.drifts().stream().map(AuditPage::row).toList()));
   }
 
-  static String count(AuditReport report) {
+  static String driftCount(AuditReport report) {
     int drifts = report.drifts().size();
     return drifts + (drifts == MAX_DRIFTS ? "+" : "");
   }

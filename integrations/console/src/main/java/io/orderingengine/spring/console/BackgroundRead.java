@@ -11,8 +11,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a read on a background thread, so that callers can time out if the database does not respond. Only one read runs at a time, and concurrent callers share its result. Thread-safe.
- * 
+ * Runs a read on a background thread, so that callers can time out if the database does not
+ * respond. Only one read runs at a time, and concurrent callers share its result. Thread-safe.
+ *
  * <p>This class is public only because the starter uses it for health checks and metrics.
  */
 public final class BackgroundRead<T> {
@@ -20,9 +21,7 @@ public final class BackgroundRead<T> {
   private final Supplier<T> read;
   private @Nullable CompletableFuture<T> last;
 
-  /**
-   * Creates a reader that runs {@code read} on a daemon thread named {@code thread}.
-   */
+  /** Creates a reader that runs {@code read} on a daemon thread named {@code thread}. */
   public BackgroundRead(String thread, Supplier<T> read) {
     this.thread = thread;
     this.read = read;
@@ -30,26 +29,25 @@ public final class BackgroundRead<T> {
 
   /**
    * Starts a read or joins the running read, and waits for its result.
-   * 
-   * @throws CompletionException if the read fails, or with a {@link TimeoutException} as its cause if the timeout elapses
+   *
+   * @throws CompletionException if the read fails, or with a {@link TimeoutException} as its cause
+   *     if the timeout elapses
    */
-  public T get(Duration patience) {
+  public T get(Duration timeout) {
     try {
-      return start().get(patience.toMillis(), MILLISECONDS);
+      return start().get(timeout.toMillis(), MILLISECONDS);
     } catch (ExecutionException e) {
       throw new CompletionException(e.getCause());
     } catch (TimeoutException e) {
       throw new CompletionException(
-          "the database has not responded for " + patience.toMillis() / 1_000.0 + " s", e);
+          "the database has not responded for " + timeout.toMillis() / 1_000.0 + " s", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CompletionException(e);
     }
   }
 
-  /**
-   * Starts a read unless one is already running, and returns the running read's future.
-   */
+  /** Starts a read unless one is already running, and returns the running read's future. */
   synchronized CompletableFuture<T> start() {
     if (last == null || last.isDone()) {
       last = CompletableFuture.supplyAsync(read, this::run);

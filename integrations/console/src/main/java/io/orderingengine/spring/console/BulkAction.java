@@ -5,7 +5,7 @@ import static io.orderingengine.spring.console.Html.tag;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.spring.console.OrderFilter.Found;
+import io.orderingengine.spring.console.OrderListFilter.OrderSearchResult;
 import io.orderingengine.value.Money;
 import java.time.Clock;
 import java.time.Duration;
@@ -21,79 +21,92 @@ import org.springframework.http.HttpStatus;
 
 /**
  * Cancels, refunds or ships exactly the orders that the confirmation page showed.
- * 
- * <p>The order filter is used only to build the confirmation page. The page's form carries each order's id, version and refund amount, and an order that has changed since then is skipped. Each request processes one batch and responds with a form for the remaining orders, so any process can continue the action. Each order's idempotency key is derived from the form's key, so a resubmitted batch changes nothing and reports the original result.
+ *
+ * <p>The order filter is used only to build the confirmation page. The page's form carries each
+ * order's id, version and refund amount, and an order that has changed since then is skipped. Each
+ * request processes one batch and responds with a form for the remaining orders, so any process can
+ * continue the action. Each order's idempotency key is derived from the form's key, so a
+ * resubmitted batch changes nothing and reports the original result.
  */
 record BulkAction(
-    BulkCommand command, OrderingEngine engine, BoundedReads reads, Journal journal, Clock clock)
+    BulkCommand command,
+    OrderingEngine engine,
+    PageReadLimiter reads,
+    ActionLog actionLog,
+    Clock clock)
     implements FormPage {
   /**
-   * The maximum number of orders per action. Keeps the form below 1 MB, nginx's default limit for a request body.
+   * The maximum number of orders per action. Keeps the form below 1 MB, nginx's default limit for a
+   * request body.
    */
   static final int MAX_ORDERS = 25_000;
 
-  private static final int LISTED = 50;
+  private static final int MAX_LISTED = 50;
   private static final int MAX_LOOKUPS = 200;
-  private static final Duration SEARCH = Duration.ofSeconds(20);
+  private static final Duration SEARCH_TIME_LIMIT = Duration.ofSeconds(20);
 
   /**
-   * The duration of a batch requested by console.js, short so that the page can show progress. Other clients get {@link #BATCH}, which is still below a typical proxy timeout.
+   * The duration of a batch requested by console.js, short so that the page can show progress.
+   * Other clients get {@link #BATCH_TIME}, which is still below a typical proxy timeout.
    */
-  private static final Duration BRIEF_BATCH = Duration.ofSeconds(1);
+  private static final Duration SHORT_BATCH_TIME = Duration.ofSeconds(1);
 
-  private static final Duration BATCH = Duration.ofSeconds(30);
+  private static final Duration BATCH_TIME = Duration.ofSeconds(30);
 
   @Override
   public Html content(PageContext context) {
     return reads.read(
-        () -> confirmation(context), UnaryOperator.identity(), SEARCH.multipliedBy(2), context);
+        () -> confirmation(context),
+        UnaryOperator.identity(),
+        SEARCH_TIME_LIMIT.multipliedBy(2),
+        context);
   }
 
   private Html confirmation(PageContext context) {
     var html = new LocalizedHtml(context);
-    Found found = find(context);
-    List<ShownOrder> shown = found.orders().stream().map(command::show).toList();
+    OrderSearchResult found = find(context);
+    List<DisplayedOrder> shown = found.orders().stream().map(command::toDisplayed).toList();
     Html rest =
         found.next() == null
             ? null
             : tag(
                 "p",
                 Map.of("class", "review"),
-                context.say(Message.MORE_ORDERS),
+                context.translate(Message.MORE_ORDERS),
                 " ",
                 html.link(
-                    LocalizedHtml.address(
-                            "act", context.parameters(OrderFilter.FIELDS), "do", command.code)
+                    LocalizedHtml.url(
+                            "act", context.parameters(OrderListFilter.FIELDS), "do", command.code)
                         + "&from="
                         + found.next().token(),
                     Message.MORE));
     if (shown.isEmpty()) {
       return html.section(
-          command.title, tag("p", context.say(Message.NO_ORDERS)), rest, back(html));
+          command.title, tag("p", context.translate(Message.NO_ORDERS)), rest, back(html));
     }
     return html.section(
         command.title,
-        OrdersPage.about(html),
-        html.facts(
-            Message.ORDERS, shown.size(), Message.TOTAL_REFUND, refund(ShownOrder.sum(shown))),
+        OrdersPage.filterSubject(html),
+        html.definitionList(
+            Message.ORDERS, shown.size(), Message.TOTAL_REFUND, refund(DisplayedOrder.sum(shown))),
         html.hint(command.hint),
         rest,
-        form(html, Map.of("orders", ShownOrder.encode(shown)), command.button, shown.size()),
-        table(html, found.orders().stream().limit(LISTED)),
-        shown.size() > LISTED ? html.hint(Message.AND_MORE, shown.size() - LISTED) : null);
+        form(html, Map.of("orders", DisplayedOrder.encode(shown)), command.button, shown.size()),
+        table(html, found.orders().stream().limit(MAX_LISTED)),
+        shown.size() > MAX_LISTED ? html.hint(Message.AND_MORE, shown.size() - MAX_LISTED) : null);
   }
 
-  private Found find(PageContext context) {
+  private OrderSearchResult find(PageContext context) {
     if (command == BulkCommand.SHIP) {
-      return new Found(
+      return new OrderSearchResult(
           ShippingList.selected(engine, context).stream().filter(command::appliesTo).toList(),
           null);
     }
-    var filter = new OrderFilter(engine, context, clock);
+    var filter = new OrderListFilter(engine, context, clock);
     if (!filter.isNarrow()) {
-      throw new InvalidInput(context.say(Message.NO_SUBJECT));
+      throw new InvalidInputException(context.translate(Message.NO_SUBJECT));
     }
-    return filter.find(command.states(), command::appliesTo, MAX_ORDERS, SEARCH);
+    return filter.find(command.states(), command::appliesTo, MAX_ORDERS, SEARCH_TIME_LIMIT);
   }
 
   private @Nullable Money refund(Money total) {
@@ -114,31 +127,33 @@ record BulkAction(
                             link(order.id()),
                             order.state(),
                             OrdersPage.items(order),
-                            command.show(order).refund()))
+                            command.toDisplayed(order).refund()))
                 .toList());
   }
 
   private Html form(LocalizedHtml html, Map<String, Object> state, Message button, int orders) {
     PageContext context = html.context();
-    Map<String, Object> fields = new TreeMap<>(context.parameters(OrderFilter.FIELDS));
+    Map<String, Object> fields = new TreeMap<>(context.parameters(OrderListFilter.FIELDS));
     fields.putAll(state);
     fields.put("do", command.code);
     String count =
-        orders == 1 ? context.say(Message.ONE_ORDER) : context.say(Message.ORDER_COUNT, orders);
+        orders == 1
+            ? context.translate(Message.ONE_ORDER)
+            : context.translate(Message.ORDER_COUNT, orders);
     return html.form(
         "act",
         fields,
-        Map.of("data-interrupted", context.say(Message.INTERRUPTED)),
-        button == Message.CANCEL_COUNT ? Restocking.choice(html) : Html.NOTHING,
-        html.buttons(command.title, context.say(button, count), back(html)));
+        Map.of("data-interrupted", context.translate(Message.INTERRUPTED)),
+        button == Message.CANCEL_COUNT ? RestockField.render(html) : Html.NOTHING,
+        html.buttons(command.title, context.translate(button, count), back(html)));
   }
 
   private Html back(LocalizedHtml html) {
     return html.link(
         command == BulkCommand.SHIP
-            ? ShippingList.ADDRESS
-            : LocalizedHtml.address(
-                "orders", html.context().parameters(OrderFilter.FIELDS), "from", ""),
+            ? ShippingList.URL
+            : LocalizedHtml.url(
+                "orders", html.context().parameters(OrderListFilter.FIELDS), "from", ""),
         Message.BACK);
   }
 
@@ -147,36 +162,38 @@ record BulkAction(
   }
 
   @Override
-  public Reply submit(PageContext context) {
-    var run = new BulkRun(command, engine, context);
+  public PageResponse submit(PageContext context) {
+    var run = new BulkActionProgress(command, engine, context);
     if (run.remaining.isEmpty() || !LocalizedHtml.isConfirmed(command.title, context)) {
-      return Reply.page(
-          HttpStatus.CONFLICT, Html.alert("notice", context.say(Message.REVIEW)), content(context));
+      return PageResponse.page(
+          HttpStatus.CONFLICT,
+          Html.alert("notice", context.translate(Message.REVIEW)),
+          content(context));
     }
-    run.runBatch(context.parameter("brief").isEmpty() ? BATCH : BRIEF_BATCH);
+    run.runBatch(context.parameter("brief").isEmpty() ? BATCH_TIME : SHORT_BATCH_TIME);
     var html = new LocalizedHtml(context);
     String summary =
-        context.say(
+        context.translate(
             Message.BULK_SUMMARY,
             run.done,
-            context.text(run.refunded),
+            context.format(run.refunded),
             run.doneBefore,
             run.skipped.size(),
             run.remaining.size());
-    journal.add(
+    actionLog.add(
         context,
         command.title,
-        tag("span", context.parameters(OrderFilter.FIELDS).toString()),
+        tag("span", context.parameters(OrderListFilter.FIELDS).toString()),
         run.failure == null ? summary : summary + ". " + run.failure);
     return run.failure == null
-        ? Reply.page(HttpStatus.OK, progress(html, run))
-        : Reply.page(
+        ? PageResponse.page(HttpStatus.OK, progress(html, run))
+        : PageResponse.page(
             HttpStatus.SERVICE_UNAVAILABLE,
-            Html.alert("problem", context.say(Message.INTERRUPTED)),
+            Html.alert("problem", context.translate(Message.INTERRUPTED)),
             progress(html, run));
   }
 
-  private Html progress(LocalizedHtml html, BulkRun run) {
+  private Html progress(LocalizedHtml html, BulkActionProgress run) {
     int remaining = run.remaining.size();
     return tag(
         "div",
@@ -184,17 +201,18 @@ record BulkAction(
             command.title,
             remaining == 0
                 ? Html.alert(
-                    run.skipped.isEmpty() ? "good" : "notice", html.context().say(Message.FINISHED))
+                    run.skipped.isEmpty() ? "good" : "notice",
+                    html.context().translate(Message.FINISHED))
                 : tag(
                     "progress",
                     Map.of("value", run.processed(), "max", run.processed() + remaining)),
-            html.facts(
+            html.definitionList(
                 command.target(),
                 run.done,
                 Message.TOTAL_REFUND,
                 refund(run.refunded),
                 Message.ALREADY_RETURNED,
-                OrderDetails.ifAny(run.alreadyReturned),
+                OrderDetails.nullIfZero(run.alreadyReturned),
                 Message.DONE_BEFORE,
                 run.doneBefore == 0 ? null : run.doneBefore,
                 Message.SKIPPED,
@@ -215,11 +233,12 @@ record BulkAction(
   }
 
   /**
-   * Renders the list of skipped orders. After the last batch, also shows the current state of the first {@link #MAX_LOOKUPS} orders.
+   * Renders the list of skipped orders. After the last batch, also shows the current state of the
+   * first {@link #MAX_LOOKUPS} orders.
    */
-  private Html skipped(LocalizedHtml html, BulkRun run) {
+  private Html skipped(LocalizedHtml html, BulkActionProgress run) {
     List<List<Object>> rows = new ArrayList<>();
-    for (ShownOrder order : run.skipped) {
+    for (DisplayedOrder order : run.skipped) {
       Optional<Order> now =
           run.remaining.isEmpty() && rows.size() < MAX_LOOKUPS
               ? engine.orders().find(order.id())

@@ -29,7 +29,8 @@ enum BulkCommand {
   }
 
   /**
-   * Returns the order states to which this command can apply, so that the query can exclude all other orders.
+   * Returns the order states to which this command can apply, so that the query can exclude all
+   * other orders.
    */
   Set<OrderState> states() {
     return switch (this) {
@@ -54,9 +55,7 @@ enum BulkCommand {
         };
   }
 
-  /**
-   * Returns the state of an order after this command.
-   */
+  /** Returns the state of an order after this command. */
   OrderState target() {
     return switch (this) {
       case CANCEL -> OrderState.CANCELLED;
@@ -65,23 +64,22 @@ enum BulkCommand {
     };
   }
 
-  /**
-   * Returns the order's id and version, with the amount that this command would refund.
-   */
-  ShownOrder show(Order order) {
+  /** Returns the order's id and version, with the amount that this command would refund. */
+  DisplayedOrder toDisplayed(Order order) {
     Money refund =
         switch (this) {
-          case CANCEL -> OrderActions.held(order);
+          case CANCEL -> OrderActions.refundOnCancel(order);
           case REFUND -> order.refundableAmount();
           case SHIP -> Money.ZERO;
         };
-    return new ShownOrder(order.id(), order.version(), refund);
+    return new DisplayedOrder(order.id(), order.version(), refund);
   }
 
   /**
-   * Returns whether the order is already in the state that this command produces, for example because another operator submitted the same action first.
+   * Returns whether the order is already in the state that this command produces, for example
+   * because another operator submitted the same action first.
    */
-  boolean isDone(Order order) {
+  boolean isAlreadyApplied(Order order) {
     boolean isCancelled = order.status() == OrderStatus.CANCELLED;
     return switch (this) {
       case CANCEL -> isCancelled;
@@ -91,17 +89,19 @@ enum BulkCommand {
   }
 
   /**
-   * Runs this command if the order still has the displayed version. If the idempotency key was already used, returns the original result.
+   * Runs this command if the order still has the displayed version. If the idempotency key was
+   * already used, returns the original result.
    */
-  Outcome<Done> run(Orders view, ShownOrder shown, String key, boolean tracksRefunds) {
+  Outcome<ActionResult> run(Orders view, DisplayedOrder shown, String key, boolean tracksRefunds) {
     Orders orders = view.ifVersion(shown.version());
     return switch (this) {
-      case CANCEL -> orders.cancel(shown.id(), key).map(order -> Done.of(order, tracksRefunds));
+      case CANCEL ->
+          orders.cancel(shown.id(), key).map(order -> ActionResult.of(order, tracksRefunds));
       case REFUND ->
           orders
               .refund(shown.id(), shown.refund(), key)
-              .map(refund -> Done.of(refund, tracksRefunds));
-      case SHIP -> orders.ship(shown.id(), NewShipment.ofRest(), key).map(Done::of);
+              .map(refund -> ActionResult.of(refund, tracksRefunds));
+      case SHIP -> orders.ship(shown.id(), NewShipment.ofRest(), key).map(ActionResult::of);
     };
   }
 }

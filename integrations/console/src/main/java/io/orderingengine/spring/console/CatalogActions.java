@@ -9,46 +9,46 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
-import io.orderingengine.spring.console.Confirmation.Subject;
+import io.orderingengine.spring.console.PreparedAction.Subject;
 import io.orderingengine.value.Outcome;
 import java.util.List;
 
-/**
- * Prepares the operator actions on product options and coupons.
- */
+/** Prepares the operator actions on product options and coupons. */
 record CatalogActions(OrderingEngine engine) {
 
-  private static final Outcome<Done> UNCHANGED = Outcome.accepted(Done.of(Result.UNCHANGED));
+  private static final Outcome<ActionResult> UNCHANGED =
+      Outcome.accepted(ActionResult.of(ActionResultType.UNCHANGED));
 
   static boolean isOn(PageContext context) {
     return context.parameter("on").equals("true");
   }
 
   /**
-   * Prepares the action that stops a coupon. The command runs even if the coupon is already stopped, because an earlier attempt may have failed halfway.
+   * Prepares the action that stops a coupon. The command runs even if the coupon is already
+   * stopped, because an earlier attempt may have failed halfway.
    */
-  Confirmation stopCoupon(PageContext context) {
-    Coupon coupon = context.found(engine.coupons().find(CouponId.of(context.id("id"))));
+  PreparedAction stopCoupon(PageContext context) {
+    Coupon coupon = context.require(engine.coupons().find(CouponId.of(context.id("id"))));
     var html = new LocalizedHtml(context);
     Html facts =
-        html.facts(
-            Message.COUPON, Details.name(coupon),
+        html.definitionList(
+            Message.COUPON, EntityDetails.name(coupon),
             Message.ISSUED, coupon.openingQuantity() - coupon.remaining(),
-            Message.LEFT, Details.left(coupon),
+            Message.LEFT, EntityDetails.remainingQuantity(coupon),
             Message.EXPIRES, coupon.usableUntil());
-    String address = EntityType.COUPON.address(coupon.id().value());
-    return new Confirmation(
-        new Subject(address, Details.name(coupon), coupon.id(), facts, Html.NOTHING),
+    String address = EntityType.COUPON.url(coupon.id().value());
+    return new PreparedAction(
+        new Subject(address, EntityDetails.name(coupon), coupon.id(), facts, Html.NOTHING),
         html.hint(Message.STOP_COUPON_HINT),
         () ->
-            Confirmation.inSteps(() -> engine.coupons().stop(coupon.id()))
-                .map(stopped -> Done.of(Result.COUPON_STOPPED)));
+            PreparedAction.runMultiCommit(() -> engine.coupons().stop(coupon.id()))
+                .map(stopped -> ActionResult.of(ActionResultType.COUPON_STOPPED)));
   }
 
-  Confirmation changeSale(PageContext context) {
+  PreparedAction changeSale(PageContext context) {
     ProductOption option = option(context);
     boolean isOn = isOn(context);
-    return new Confirmation(
+    return new PreparedAction(
         subject(context, option, option.forSale()),
         new LocalizedHtml(context)
             .hint(isOn ? Message.PUT_ON_SALE_HINT : Message.TAKE_OFF_SALE_HINT),
@@ -58,25 +58,27 @@ record CatalogActions(OrderingEngine engine) {
                 : engine
                     .catalog()
                     .setForSale(option.id(), isOn)
-                    .map(changed -> Done.of(Result.SAVED)));
+                    .map(changed -> ActionResult.of(ActionResultType.SAVED)));
   }
 
   /**
-   * Prepares a price change. The operator must confirm the old and the new price in a second step, because customers could immediately buy at a mistyped price.
+   * Prepares a price change. The operator must confirm the old and the new price in a second step,
+   * because customers could immediately buy at a mistyped price.
    */
-  Confirmation changePrice(PageContext context) {
+  PreparedAction changePrice(PageContext context) {
     ProductOption option = option(context);
     var html = new LocalizedHtml(context);
     String change =
         context
             .money()
-            .read(context.parameter("price"))
+            .parse(context.parameter("price"))
             .filter(price -> !price.equals(option.price()))
             .map(
                 price ->
-                    context.say(Message.FROM_TO, context.text(option.price()), context.text(price)))
+                    context.translate(
+                        Message.FROM_TO, context.format(option.price()), context.format(price)))
             .orElse("");
-    return new Confirmation(
+    return new PreparedAction(
             subject(context, option, option.price().amount()),
             tag(
                 "div",
@@ -88,27 +90,28 @@ record CatalogActions(OrderingEngine engine) {
                     : engine
                         .catalog()
                         .compareAndSetPrice(option.id(), option.price(), context.amount("price"))
-                        .map(changed -> Done.of(Result.SAVED).withDetail(change)))
+                        .map(changed -> ActionResult.of(ActionResultType.SAVED).withDetail(change)))
         .withReview(change);
   }
 
   /**
-   * Prepares a stock correction. The form sets the units on hand. A scripted client can send the field {@code stock} instead, which sets the available units.
+   * Prepares a stock correction. The form sets the units on hand. A scripted client can send the
+   * field {@code stock} instead, which sets the available units.
    */
-  Confirmation changeStock(PageContext context) {
+  PreparedAction changeStock(PageContext context) {
     ProductOption option = option(context);
-    StockLevel level = context.found(engine.catalog().stockLevel(option.id()));
+    StockLevel level = context.require(engine.catalog().stockLevel(option.id()));
     var html = new LocalizedHtml(context);
     // The available stock alone cannot detect a stale form: sales can bring it back to an earlier
     // value, and shipments change only the units on hand.
     String seen = option.stock() + "@" + option.modifiedAt() + "@" + level.onHand();
-    Subject subject = subject(context, option, seen, Details.stock(html, level));
+    Subject subject = subject(context, option, seen, EntityDetails.stock(html, level));
     return context.parameters().containsKey("stock")
-        ? new Confirmation(
+        ? new PreparedAction(
             subject,
             html.field("stock", Message.AVAILABLE, "" + option.stock()),
             () -> setAvailable(context, option))
-        : new Confirmation(
+        : new PreparedAction(
             subject,
             tag(
                 "div",
@@ -117,16 +120,16 @@ record CatalogActions(OrderingEngine engine) {
             () -> setOnHand(context, level));
   }
 
-  private Outcome<Done> setOnHand(PageContext context, StockLevel level) {
+  private Outcome<ActionResult> setOnHand(PageContext context, StockLevel level) {
     long units = context.quantity("onHand");
     Catalog catalog = engine.catalog().withReason(context.reason());
     return units == level.onHand()
         ? UNCHANGED
-        : Confirmation.inSteps(() -> catalog.setStockOnHand(level.optionId(), units))
+        : PreparedAction.runMultiCommit(() -> catalog.setStockOnHand(level.optionId(), units))
             .map(counted -> stockChange(context, level.onHand(), units));
   }
 
-  private Outcome<Done> setAvailable(PageContext context, ProductOption option) {
+  private Outcome<ActionResult> setAvailable(PageContext context, ProductOption option) {
     long units = context.quantity("stock");
     return units == option.stock()
         ? UNCHANGED
@@ -137,23 +140,24 @@ record CatalogActions(OrderingEngine engine) {
             .map(changed -> stockChange(context, option.stock(), changed.stock()));
   }
 
-  private static Done stockChange(PageContext context, long before, long after) {
-    return Done.of(Result.SAVED).withDetail(context.say(Message.FROM_TO, before, after));
+  private static ActionResult stockChange(PageContext context, long before, long after) {
+    return ActionResult.of(ActionResultType.SAVED)
+        .withDetail(context.translate(Message.FROM_TO, before, after));
   }
 
   private ProductOption option(PageContext context) {
-    return context.found(engine.catalog().findOption(ProductOptionId.of(context.id("id"))));
+    return context.require(engine.catalog().findOption(ProductOptionId.of(context.id("id"))));
   }
 
   private Subject subject(PageContext context, ProductOption option, Object seen, Html... more) {
-    String name = Details.name(engine, option);
+    String name = EntityDetails.name(engine, option);
     Html facts =
         new LocalizedHtml(context)
-            .facts(
+            .definitionList(
                 Message.OPTION, name,
                 Message.PRICE, option.price(),
                 Message.FOR_SALE, option.forSale());
-    String address = EntityType.OPTION.address(option.id().value());
+    String address = EntityType.OPTION.url(option.id().value());
     return new Subject(address, name, seen, tag("div", facts, List.of(more)), Html.NOTHING);
   }
 }

@@ -33,7 +33,7 @@ class ConsoleAutoConfiguration {
       OrderingEngine engine, ConsoleProperties properties, ObjectProvider<Clock> clocks) {
     Clock clock = clocks.getIfUnique(Clock::systemUTC);
     return new NightlyAudit(
-        new Audits(engine, clock), clock, properties.zone(), properties.auditHour());
+        new AuditRunner(engine, clock), clock, properties.zone(), properties.auditHour());
   }
 
   @Bean
@@ -44,13 +44,13 @@ class ConsoleAutoConfiguration {
       ObjectProvider<Clock> clocks,
       ConsoleProperties properties,
       ObjectProvider<RepaymentAttempts> attempts,
-      ObjectProvider<Access> secured) {
-    Access access =
+      ObjectProvider<AccessPolicy> secured) {
+    AccessPolicy access =
         secured.getIfAvailable(
-            () -> new Access(properties.consoleRole(), properties.operatorRole()));
+            () -> new AccessPolicy(properties.consoleRole(), properties.operatorRole()));
     Clock clock = clocks.getIfUnique(Clock::systemUTC);
     var money = new MoneyFormat(properties.consoleCurrency());
-    return new Console(
+    return new ConsoleRoutes(
             engine,
             recent,
             access,
@@ -66,17 +66,17 @@ class ConsoleAutoConfiguration {
   @ConditionalOnClass(GrantedAuthorityDefaults.class)
   static class SpringSecurity {
     @Bean
-    Access orderingEngineConsoleAccess(
+    AccessPolicy orderingEngineConsoleAccess(
         ConsoleProperties properties,
         ObjectProvider<RoleHierarchy> hierarchy,
         ObjectProvider<GrantedAuthorityDefaults> defaults) {
       String prefix =
           defaults.getIfUnique(() -> new GrantedAuthorityDefaults("ROLE_")).getRolePrefix();
       RoleHierarchy roles = hierarchy.getIfUnique(NullRoleHierarchy::new);
-      return new Access(
+      return new AccessPolicy(
           properties.consoleRole(),
-          new SecuredRole(properties.consoleRole(), prefix, roles),
-          new SecuredRole(properties.operatorRole(), prefix, roles));
+          new SpringSecurityRoleCheck(properties.consoleRole(), prefix, roles),
+          new SpringSecurityRoleCheck(properties.operatorRole(), prefix, roles));
     }
   }
 }

@@ -10,16 +10,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the coupons by name. */
-record CouponsPage(OrderingEngine engine, BoundedReads reads, Clock clock) implements ConsolePage {
+record CouponsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
+    implements ConsolePage {
   private static final List<Message> COLUMNS =
       List.of(Message.COUPON, Message.STATUS, Message.DISCOUNT, Message.LEFT, Message.EXPIRES);
 
   @Override
   public Html content(PageContext context) {
-    var list = new NamedList<Coupon>("coupons", engine.coupons()::page, Details::name);
+    var list = new NameSortedList<Coupon>("coupons", engine.coupons()::page, EntityDetails::name);
     return reads.read(
         () -> list.html(context, Message.COUPONS, COLUMNS, coupon -> row(coupon, context)),
-        BoundedReads.SCAN,
+        PageReadLimiter.SCAN_TIMEOUT,
         context);
   }
 
@@ -29,19 +30,19 @@ record CouponsPage(OrderingEngine engine, BoundedReads reads, Clock clock) imple
         LocalizedHtml.link(coupon),
         status(coupon, context),
         terms.percent() > 0 ? terms.percent() + " %" : terms.amount(),
-        Details.left(coupon),
+        EntityDetails.remainingQuantity(coupon),
         coupon.usableUntil());
   }
 
   private Html status(Coupon coupon, PageContext context) {
     if (hasPassed(coupon.usableUntil())) {
-      return Badge.CLOSED.of(Message.COUPON_ENDED, context);
+      return StatusBadge.CLOSED.of(Message.COUPON_ENDED, context);
     } else if (coupon.remaining() == 0 || hasPassed(coupon.issueUntil())) {
-      return Badge.NOTICE.of(Message.COUPON_CLOSED, context);
+      return StatusBadge.NOTICE.of(Message.COUPON_CLOSED, context);
     }
     return coupon.issueFrom() == null || hasPassed(coupon.issueFrom())
-        ? Badge.GOOD.of(Message.COUPON_ACTIVE, context)
-        : Badge.OPEN.of(Message.COUPON_SCHEDULED, context);
+        ? StatusBadge.GOOD.of(Message.COUPON_ACTIVE, context)
+        : StatusBadge.OPEN.of(Message.COUPON_SCHEDULED, context);
   }
 
   private boolean hasPassed(@Nullable Instant time) {

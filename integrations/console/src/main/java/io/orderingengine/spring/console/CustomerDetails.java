@@ -18,20 +18,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Renders a customer with their orders, balance history and coupons.
- */
+/** Renders a customer with their orders, balance history and coupons. */
 record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
   /** A small page size, so that the balance history below is easy to reach on a phone. */
   private static final PageRequest NEWEST = PageRequest.newestFirst(8);
 
   Html of(User user) {
-    String here = EntityType.CUSTOMER.address(user.id().value());
+    String here = EntityType.CUSTOMER.url(user.id().value());
     return tag(
         "div",
         html.section(
             Message.CUSTOMER,
-            html.facts(
+            html.definitionList(
                 Message.ID, "" + user.id(),
                 Message.NAME, user.name(),
                 Message.EMAIL, user.email(),
@@ -49,7 +47,9 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
 
   private Html orders(User user, String more) {
     Page<Order> orders =
-        engine.orders().page(OrderQuery.all().ofUser(user.id()), html.request("orders", NEWEST));
+        engine
+            .orders()
+            .page(OrderQuery.all().ofUser(user.id()), html.pageRequest("orders", NEWEST));
     return html.section(
         Message.ORDERS,
         html.table(
@@ -61,7 +61,7 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
                 Message.REFUND_PENDING,
                 Message.CREATED),
             orders.items().stream().map(this::row).toList()),
-        html.more(more, orders));
+        html.nextPageLink(more, orders));
   }
 
   private List<@Nullable Object> row(Order order) {
@@ -69,9 +69,9 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
         LocalizedHtml.link(EntityType.ORDER, order.id().value()),
         order.state(),
         order.paymentAmount(),
-        OrderDetails.ifAny(order.refundedAmount()),
+        OrderDetails.nullIfZero(order.refundedAmount()),
         RefundsPage.pending(engine, order).stream()
-            .map(refund -> html.context().text(refund.amount()))
+            .map(refund -> html.context().format(refund.amount()))
             .collect(Collectors.joining(" + ")),
         order.createdAt());
   }
@@ -80,7 +80,7 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
     Page<StatementLine> lines =
         engine
             .balances()
-            .statement(user.id(), html.request("history", PageRequest.newestFirst(20)));
+            .statement(user.id(), html.pageRequest("history", PageRequest.newestFirst(20)));
     return html.section(
         Message.HISTORY,
         html.table(
@@ -91,7 +91,7 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
                 Message.BALANCE_AFTER,
                 Message.REASON),
             lines.items().stream().map(CustomerDetails::lineRow).toList()),
-        html.more(more, lines));
+        html.nextPageLink(more, lines));
   }
 
   private static List<@Nullable Object> lineRow(StatementLine line) {
@@ -108,13 +108,13 @@ record CustomerDetails(OrderingEngine engine, LocalizedHtml html) {
 
   private Html coupons(User user, String more) {
     Page<IssuedCoupon> coupons =
-        engine.coupons().issuedTo(user.id(), html.request("coupons", NEWEST));
+        engine.coupons().issuedTo(user.id(), html.pageRequest("coupons", NEWEST));
     return html.section(
         Message.COUPONS,
         html.table(
             List.of(Message.COUPON, Message.STATUS, Message.EXPIRES, Message.CREATED),
             coupons.items().stream().map(CustomerDetails::couponRow).toList()),
-        html.more(more, coupons));
+        html.nextPageLink(more, coupons));
   }
 
   private static List<@Nullable Object> couponRow(IssuedCoupon coupon) {

@@ -15,10 +15,8 @@ enum EntityType {
     this.code = code;
   }
 
-  /**
-   * Returns the URL of an entity's details page.
-   */
-  String address(long id) {
+  /** Returns the URL of an entity's details page. */
+  String url(long id) {
     return "find?of=" + code + "&q=" + id;
   }
 }

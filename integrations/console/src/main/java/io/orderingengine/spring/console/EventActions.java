@@ -2,44 +2,45 @@ package io.orderingengine.spring.console;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.event.DelayedEvents;
-import io.orderingengine.spring.console.Confirmation.Subject;
+import io.orderingengine.spring.console.PreparedAction.Subject;
 import io.orderingengine.value.Outcome;
 import java.time.Instant;
 import java.util.function.IntSupplier;
 
 /**
- * Prepares retries of failed event deliveries. These forms are never stale, because a retry changes no shop data and is safe to repeat.
+ * Prepares retries of failed event deliveries. These forms are never stale, because a retry changes
+ * no shop data and is safe to repeat.
  */
 record EventActions(OrderingEngine engine) {
-  Confirmation retry(PageContext context) {
+  PreparedAction retry(PageContext context) {
     long subject = context.number("subject");
     var chosen =
         new DelayedEvents(subject, context.number("event"), 0, null, null, Instant.EPOCH, null);
     return of(
         "" + subject,
-        new LocalizedHtml(context).facts(Message.SUBJECT, LocalizedHtml.link(subject)),
+        new LocalizedHtml(context).definitionList(Message.SUBJECT, LocalizedHtml.link(subject)),
         context,
         () -> engine.events().retry(chosen) ? 1 : 0);
   }
 
-  Confirmation retryAll(PageContext context) {
+  PreparedAction retryAll(PageContext context) {
     return of(
-        context.say(Message.FAILED_DELIVERIES),
+        context.translate(Message.FAILED_DELIVERIES),
         new LocalizedHtml(context).hint(Message.RETRY_ALL_HINT),
         context,
         () -> engine.events().retryAll());
   }
 
-  private static Confirmation of(
+  private static PreparedAction of(
       String name, Html content, PageContext context, IntSupplier retry) {
-    return new Confirmation(
+    return new PreparedAction(
         new Subject("events", name, "", Html.NOTHING, Html.NOTHING),
         content,
         () -> {
-          int count = Confirmation.inSteps(retry::getAsInt);
+          int count = PreparedAction.runMultiCommit(retry::getAsInt);
           return Outcome.accepted(
-              Done.of(count == 0 ? Result.UNCHANGED : Result.SAVED)
-                  .withDetail(context.say(Message.RETRIED, count)));
+              ActionResult.of(count == 0 ? ActionResultType.UNCHANGED : ActionResultType.SAVED)
+                  .withDetail(context.translate(Message.RETRIED, count)));
         });
   }
 }

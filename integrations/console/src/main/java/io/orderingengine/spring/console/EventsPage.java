@@ -15,12 +15,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Shows the number of undelivered events, and the failed deliveries grouped by cause.
- */
-record EventsPage(OrderingEngine engine, BoundedReads reads, Journal journal) implements FormPage {
+/** Shows the number of undelivered events, and the failed deliveries grouped by cause. */
+record EventsPage(OrderingEngine engine, PageReadLimiter reads, ActionLog actionLog)
+    implements FormPage {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(PageRequest.MAX_SIZE);
-  private static final int MOST = 2_000;
+  private static final int MAX_FAILURES = 2_000;
   private static final int EXAMPLES = 3;
 
   /** Refreshes often, so that the operator sees events disappear after a retry. */
@@ -38,24 +37,25 @@ record EventsPage(OrderingEngine engine, BoundedReads reads, Journal journal) im
     Events events;
     try {
       events = engine.events();
-    } catch (IllegalStateException writesNone) {
-      return tag("p", context.say(Message.EVENTS_OFF));
+    } catch (IllegalStateException eventsDisabled) {
+      return tag("p", context.translate(Message.EVENTS_OFF));
     }
     var html = new LocalizedHtml(context);
     WaitingEvents waiting = events.waiting();
     String more = waiting.count() == WaitingEvents.MAX_COUNT ? "+" : "";
-    List<DelayedEvents> delayed = Page.stream(OLDEST, events::delayed).limit(MOST).toList();
+    List<DelayedEvents> delayed = Page.stream(OLDEST, events::delayed).limit(MAX_FAILURES).toList();
     return tag(
         "div",
         html.section(
             Message.EVENTS,
-            html.facts(Message.WAITING, waiting.count() + more, Message.OLDEST, waiting.since())),
+            html.definitionList(
+                Message.WAITING, waiting.count() + more, Message.OLDEST, waiting.since())),
         html.section(
             Message.FAILED_DELIVERIES,
             causes(html, delayed),
             delayed.isEmpty()
                 ? null
-                : html.ask(
+                : html.inlineAction(
                     "retry-events",
                     Message.RETRY_ALL,
                     Map.of(),
@@ -63,7 +63,7 @@ record EventsPage(OrderingEngine engine, BoundedReads reads, Journal journal) im
   }
 
   private static Html causes(LocalizedHtml html, List<DelayedEvents> delayed) {
-    String more = delayed.size() == MOST ? "+" : "";
+    String more = delayed.size() == MAX_FAILURES ? "+" : "";
     return html.table(
         List.of(
             Message.REASON,
@@ -72,15 +72,16 @@ record EventsPage(OrderingEngine engine, BoundedReads reads, Journal journal) im
             Message.AGE,
             Message.NEXT_ATTEMPT,
             Message.EXAMPLES),
-        DelayCause.of(delayed).stream().map(cause -> row(html, cause, more)).toList());
+        DeliveryFailureGroup.of(delayed).stream().map(cause -> row(html, cause, more)).toList());
   }
 
-  private static List<@Nullable Object> row(LocalizedHtml html, DelayCause cause, String more) {
+  private static List<@Nullable Object> row(
+      LocalizedHtml html, DeliveryFailureGroup cause, String more) {
     return Arrays.asList(
         cause.reason(),
         cause.types(html.context()),
         cause.events().size() + more,
-        html.context().say(Duration.between(cause.since(), Instant.now())),
+        html.context().describe(Duration.between(cause.since(), Instant.now())),
         next(cause.retryAt()),
         tag(
             "span",
@@ -92,7 +93,7 @@ record EventsPage(OrderingEngine engine, BoundedReads reads, Journal journal) im
                             "span",
                             LocalizedHtml.link(each.subjectId()),
                             " ",
-                            html.act(
+                            html.actionLink(
                                 "retry-event",
                                 Message.RETRY_ONE,
                                 Map.of("subject", each.subjectId(), "event", each.eventId()))))
@@ -106,19 +107,17 @@ record EventsPage(OrderingEngine engine, BoundedReads reads, Journal journal) im
     return retryAt.isAfter(Instant.now()) ? retryAt : Message.NOW;
   }
 
-  /**
-   * Handles the retry form of older console versions, which scripted clients may still post.
-   */
+  /** Handles the retry form of older console versions, which scripted clients may still post. */
   @Override
-  public Reply submit(PageContext context) {
+  public PageResponse submit(PageContext context) {
     boolean isAll = !context.parameter("all").isEmpty();
     var actions = new EventActions(engine);
-    Confirmation retry = isAll ? actions.retryAll(context) : actions.retry(context);
-    journal.add(
+    PreparedAction retry = isAll ? actions.retryAll(context) : actions.retry(context);
+    actionLog.add(
         context,
         isAll ? Message.RETRY_ALL : Message.RETRY_ONE,
         retry.subject().link(),
         retry.command().get().orElseThrow().detail());
-    return Reply.redirect("events");
+    return PageResponse.redirect("events");
   }
 }

@@ -1,9 +1,7 @@
 package io.orderingengine.spring.console;
 
-/**
- * A console page that also handles form submissions.
- */
+/** A console page that also handles form submissions. */
 interface FormPage extends ConsolePage {
   /** Handles the submitted form. The caller has checked that the user is an operator. */
-  Reply submit(PageContext context);
+  PageResponse submit(PageContext context);
 }

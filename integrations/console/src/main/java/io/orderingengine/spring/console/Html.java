@@ -7,15 +7,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.HtmlUtils;
 
 /** An HTML fragment. Only this class writes markup; all other values are escaped as text. */
-record Html(String code) {
-  private static final Set<String> EMPTY = Set.of("meta", "link", "input", "base");
+record Html(String markup) {
+  private static final Set<String> VOID_ELEMENTS = Set.of("meta", "link", "input", "base");
 
   static final Html NOTHING = new Html("");
 
   /**
    * Renders an element.
-   * 
-   * @param parts the attributes and content. A map supplies attributes, an {@code Html} is inserted as is, a list is flattened, null is skipped, and any other value is escaped as text.
+   *
+   * @param parts the attributes and content. A map supplies attributes, an {@code Html} is inserted
+   *     as is, a list is flattened, null is skipped, and any other value is escaped as text.
    */
   static Html tag(String name, @Nullable Object... parts) {
     var attributes = new StringBuilder();
@@ -29,29 +30,26 @@ record Html(String code) {
         add(part, content);
       }
     }
-    String end = EMPTY.contains(name) ? "" : "</" + name + ">";
+    String end = VOID_ELEMENTS.contains(name) ? "" : "</" + name + ">";
     return new Html("<" + name + attributes + ">" + content + end);
   }
 
   /**
    * Renders a paragraph with a CSS class.
-   * 
-   * @param kind the CSS class: {@code hint}, {@code review}, {@code notice}, {@code good} or {@code problem}
+   *
+   * @param kind the CSS class: {@code hint}, {@code review}, {@code notice}, {@code good} or {@code
+   *     problem}
    */
   static Html note(String kind, Object content) {
     return tag("p", Map.of("class", kind), content);
   }
 
-  /**
-   * Renders a banner with the result of a request. Screen readers announce the banner.
-   */
+  /** Renders a banner with the result of a request. Screen readers announce the banner. */
   static Html alert(String kind, String text) {
     return tag("p", Map.of("class", "banner " + kind, "role", "alert"), text);
   }
 
-  /**
-   * Renders hidden form fields.
-   */
+  /** Renders hidden form fields. */
   static List<Html> hidden(Map<String, ?> fields) {
     return fields.entrySet().stream()
         .map(
@@ -64,7 +62,7 @@ record Html(String code) {
 
   private static void add(@Nullable Object part, StringBuilder content) {
     if (part instanceof Html html) {
-      content.append(html.code);
+      content.append(html.markup);
     } else if (part instanceof Iterable<?> parts) {
       parts.forEach(each -> add(each, content));
     } else if (part != null) {

@@ -24,9 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/**
- * Renders tables, forms, links and other page components in the language of the request.
- */
+/** Renders tables, forms, links and other page components in the language of the request. */
 record LocalizedHtml(PageContext context) {
   /**
    * The destructive actions, such as cancellations and refunds. Their buttons have a warning style.
@@ -45,7 +43,9 @@ record LocalizedHtml(PageContext context) {
           Message.TAKE_OFF_SALE);
 
   /**
-   * The actions that require the field {@code confirmed}, which only a click on the submit button sends. This prevents a script that posts every form with its default values from shipping an order or voiding a shipment.
+   * The actions that require the field {@code confirmed}, which only a click on the submit button
+   * sends. This prevents a script that posts every form with its default values from shipping an
+   * order or voiding a shipment.
    */
   private static final Set<Message> CONFIRMED_BY_BUTTON =
       Set.of(Message.SHIP, Message.SHIP_ORDERS, Message.VOID_SHIPMENT);
@@ -56,64 +56,60 @@ record LocalizedHtml(PageContext context) {
     return !CONFIRMED_BY_BUTTON.contains(action) || context.parameter(CONFIRMED).equals("true");
   }
 
-  /**
-   * Formats a value for a table cell or a definition list. Returns null for a null value.
-   */
-  private @Nullable Object shown(@Nullable Object value) {
+  /** Formats a value for a table cell or a definition list. Returns null for a null value. */
+  private @Nullable Object format(@Nullable Object value) {
     if (value instanceof Enum<?> constant) {
-      return Badge.orLabel(constant, context);
+      return StatusBadge.orLabel(constant, context);
     } else if (value instanceof Boolean is) {
-      return context.say(is ? Message.YES : Message.NO);
+      return context.translate(is ? Message.YES : Message.NO);
     } else if (value instanceof Instant time) {
       return time(time);
     } else if (value instanceof Money money) {
-      return context.text(money);
+      return context.format(money);
     } else if (value instanceof Number number) {
       return String.format(Locale.ENGLISH, "%,d", number.longValue());
     }
     return value;
   }
 
-  /**
-   * Renders a time in UTC, which console.js converts to the browser's time zone.
-   */
+  /** Renders a time in UTC, which console.js converts to the browser's time zone. */
   static Html time(Instant time) {
     return tag("time", Map.of("datetime", time), time.truncatedTo(ChronoUnit.SECONDS));
   }
 
-  /**
-   * Renders a section with a heading.
-   */
+  /** Renders a section with a heading. */
   Html section(Message title, @Nullable Object... content) {
-    return tag("section", tag("h2", context.say(title)), Arrays.asList(content));
+    return tag("section", tag("h2", context.translate(title)), Arrays.asList(content));
   }
 
   /**
    * Renders a definition list from alternating terms and values. Omits terms whose value is null.
    */
-  Html facts(@Nullable Object... termsAndValues) {
+  Html definitionList(@Nullable Object... termsAndValues) {
     List<Html> facts = new ArrayList<>();
     for (int i = 0; i < termsAndValues.length; i += 2) {
-      Object value = shown(termsAndValues[i + 1]);
+      Object value = format(termsAndValues[i + 1]);
       if (value != null) {
-        facts.add(tag("div", tag("dt", shown(termsAndValues[i])), tag("dd", value)));
+        facts.add(tag("div", tag("dt", format(termsAndValues[i])), tag("dd", value)));
       }
     }
     return tag("dl", facts);
   }
 
   /**
-   * Renders a table. Each cell carries its column's name, so that the stylesheet can stack the cells on a narrow screen.
+   * Renders a table. Each cell carries its column's name, so that the stylesheet can stack the
+   * cells on a narrow screen.
    */
   Html table(List<Message> columns, List<? extends List<? extends @Nullable Object>> rows) {
     if (rows.isEmpty()) {
-      return tag("p", context.say(Message.EMPTY));
+      return tag("p", context.translate(Message.EMPTY));
     }
     List<String> styles =
         IntStream.range(0, columns.size()).mapToObj(i -> alignment(rows, i)).toList();
     List<Html> head =
         IntStream.range(0, columns.size())
-            .mapToObj(i -> tag("th", Map.of("class", styles.get(i)), context.say(columns.get(i))))
+            .mapToObj(
+                i -> tag("th", Map.of("class", styles.get(i)), context.translate(columns.get(i))))
             .toList();
     return tag(
         "table",
@@ -121,9 +117,7 @@ record LocalizedHtml(PageContext context) {
         tag("tbody", rows.stream().map(row -> tag("tr", cells(columns, styles, row))).toList()));
   }
 
-  /**
-   * Returns the CSS class of a column, which right-aligns the column if it contains numbers.
-   */
+  /** Returns the CSS class of a column, which right-aligns the column if it contains numbers. */
   private static String alignment(
       List<? extends List<? extends @Nullable Object>> rows, int column) {
     return rows.stream()
@@ -140,30 +134,28 @@ record LocalizedHtml(PageContext context) {
             i ->
                 tag(
                     "td",
-                    Map.of("data-label", context.say(columns.get(i)), "class", styles.get(i)),
-                    shown(row.get(i))))
+                    Map.of("data-label", context.translate(columns.get(i)), "class", styles.get(i)),
+                    format(row.get(i))))
         .toList();
   }
 
   /**
    * Renders a labelled text field.
-   * 
-   * @param usual the value to show if the request has no value for this field
+   *
+   * @param defaultValue the value to show if the request has no value for this field
    */
-  Html field(String name, Message label, String usual) {
+  Html field(String name, Message label, String defaultValue) {
     String given = context.parameter(name);
-    String value = given.isEmpty() ? usual : given;
+    String value = given.isEmpty() ? defaultValue : given;
     return tag(
         "label",
-        context.say(label),
+        context.translate(label),
         tag("input", Map.of("name", name, "value", value, "size", 12)));
   }
 
-  /**
-   * Renders a quantity input for a table row.
-   */
-  Html units(String name, String label, long usual, long most) {
-    Object value = context.parameters().containsKey(name) ? context.parameter(name) : usual;
+  /** Renders a quantity input for a table row. */
+  Html units(String name, String label, long defaultValue, long max) {
+    Object value = context.parameters().containsKey(name) ? context.parameter(name) : defaultValue;
     return tag(
         "input",
         Map.of(
@@ -176,19 +168,17 @@ record LocalizedHtml(PageContext context) {
             "min",
             0,
             "max",
-            most,
+            max,
             "aria-label",
             label));
   }
 
-  /**
-   * Renders the input for the operator's note, which {@link PageContext#note} reads.
-   */
+  /** Renders the input for the operator's note, which {@link PageContext#note} reads. */
   Html note() {
     return tag(
         "label",
         Map.of("class", "wide"),
-        context.say(Message.NOTE),
+        context.translate(Message.NOTE),
         tag(
             "input",
             Map.of(
@@ -200,13 +190,11 @@ record LocalizedHtml(PageContext context) {
                 PageContext.MAX_NOTE)));
   }
 
-  /**
-   * Renders a drop-down list from a map of values to labels.
-   */
-  Html choice(String name, Message label, Map<String, ?> options, String chosen) {
+  /** Renders a drop-down list from a map of values to labels. */
+  Html dropDown(String name, Message label, Map<String, ?> options, String chosen) {
     return tag(
         "label",
-        context.say(label),
+        context.translate(label),
         tag(
             "select",
             Map.of("name", name),
@@ -224,25 +212,27 @@ record LocalizedHtml(PageContext context) {
   }
 
   Html hint(Message text, Object... values) {
-    return Html.note("hint", context.say(text, values));
+    return Html.note("hint", context.translate(text, values));
   }
 
   /**
-   * Renders a link to an action's confirmation page, or returns null if the user is not an operator.
+   * Renders a link to an action's confirmation page, or returns null if the user is not an
+   * operator.
    */
-  @Nullable Html act(String code, Message text, Map<String, ?> parameters) {
+  @Nullable Html actionLink(String code, Message text, Map<String, ?> parameters) {
     return context.mayAct()
         ? tag(
             "a",
-            Map.of("class", "act " + style(text), "href", address("act", parameters, "do", code)),
-            context.say(text))
+            Map.of("class", "act " + style(text), "href", url("act", parameters, "do", code)),
+            context.translate(text))
         : null;
   }
 
   /**
-   * Renders an action whose confirmation form expands within the current page, or returns null if the user is not an operator.
+   * Renders an action whose confirmation form expands within the current page, or returns null if
+   * the user is not an operator.
    */
-  @Nullable Html ask(
+  @Nullable Html inlineAction(
       String code, Message action, Map<String, ?> parameters, @Nullable Html... question) {
     if (!context.mayAct()) {
       return null;
@@ -251,12 +241,12 @@ record LocalizedHtml(PageContext context) {
     fields.put("do", code);
     return tag(
         "details",
-        tag("summary", Map.of("class", "act " + style(action)), context.say(action)),
+        tag("summary", Map.of("class", "act " + style(action)), context.translate(action)),
         form(
             "act",
             fields,
             Arrays.asList(question),
-            buttons(action, context.say(action), Html.NOTHING)));
+            buttons(action, context.translate(action), Html.NOTHING)));
   }
 
   private static String style(Message action) {
@@ -264,20 +254,19 @@ record LocalizedHtml(PageContext context) {
   }
 
   /**
-   * Renders a POST form with hidden fields. Adds a new idempotency key unless the fields contain a key.
+   * Renders a POST form with hidden fields. Adds a new idempotency key unless the fields contain a
+   * key.
    */
   Html form(String page, Map<String, ?> fields, Object... content) {
     Map<String, Object> hidden = new TreeMap<>(fields);
     hidden.putIfAbsent(PageContext.KEY, UUID.randomUUID());
     Object[] parts = {
-      Map.of("method", "post", "action", page), context.token(), Html.hidden(hidden)
+      Map.of("method", "post", "action", page), context.csrfField(), Html.hidden(hidden)
     };
     return tag("form", Stream.concat(Stream.of(parts), Stream.of(content)).toArray());
   }
 
-  /**
-   * Renders an action's submit button, followed by the back link.
-   */
+  /** Renders an action's submit button, followed by the back link. */
   Html buttons(Message action, String text, Html back) {
     return tag(
         "p",
@@ -291,60 +280,58 @@ record LocalizedHtml(PageContext context) {
   }
 
   /**
-   * Builds a URL from the given query parameters, with the parameter {@code name} set to {@code value}.
+   * Builds a URL from the given query parameters, with the parameter {@code name} set to {@code
+   * value}.
    */
-  static String address(String page, Map<String, ?> parameters, String name, String value) {
+  static String url(String page, Map<String, ?> parameters, String name, String value) {
     Map<String, Object> values = new LinkedHashMap<>(Map.of(name, value));
     parameters.forEach(values::putIfAbsent);
-    return address(page, values);
+    return url(page, values);
   }
 
-  static String address(String page, Map<String, ?> parameters) {
-    var address = UriComponentsBuilder.fromPath(page);
-    parameters.keySet().forEach(each -> address.queryParam(each, "{" + each + "}"));
-    return address.encode().buildAndExpand(parameters).toUriString();
+  static String url(String page, Map<String, ?> parameters) {
+    var url = UriComponentsBuilder.fromPath(page);
+    parameters.keySet().forEach(each -> url.queryParam(each, "{" + each + "}"));
+    return url.encode().buildAndExpand(parameters).toUriString();
   }
 
   /** Renders the link to a CSV file. */
   Html export(String file, Map<String, ?> parameters) {
-    String href = address(file, parameters);
-    return tag("a", Map.of("class", "act", "href", href), context.say(Message.EXPORT));
+    String href = url(file, parameters);
+    return tag("a", Map.of("class", "act", "href", href), context.translate(Message.EXPORT));
   }
 
-  Html link(String address, Message text) {
-    return tag("a", Map.of("href", address), context.say(text));
+  Html link(String url, Message text) {
+    return tag("a", Map.of("href", url), context.translate(text));
   }
 
   static Html link(Product product) {
-    return link(EntityType.PRODUCT, product.id().value(), Details.name(product));
+    return link(EntityType.PRODUCT, product.id().value(), EntityDetails.name(product));
   }
 
   static Html link(Coupon coupon) {
-    return link(EntityType.COUPON, coupon.id().value(), Details.name(coupon));
+    return link(EntityType.COUPON, coupon.id().value(), EntityDetails.name(coupon));
   }
 
-  /**
-   * Renders a link that searches all entity types for an id.
-   */
+  /** Renders a link that searches all entity types for an id. */
   static Html link(long id) {
     return tag("a", Map.of("href", "find?q=" + id), id);
   }
 
-  /**
-   * Renders a link to an entity's details page.
-   */
+  /** Renders a link to an entity's details page. */
   static Html link(EntityType type, long id) {
     return link(type, id, "" + id);
   }
 
   static Html link(EntityType type, long id, String text) {
-    return tag("a", Map.of("href", type.address(id)), text);
+    return tag("a", Map.of("href", type.url(id)), text);
   }
 
   /**
-   * Parses the page token in a request parameter. Returns {@code first} if the token is missing or invalid.
+   * Parses the page token in a request parameter. Returns {@code first} if the token is missing or
+   * invalid.
    */
-  PageRequest request(String parameter, PageRequest first) {
+  PageRequest pageRequest(String parameter, PageRequest first) {
     String token = context.parameter(parameter);
     try {
       return token.isEmpty() ? first : PageRequest.of(token);
@@ -353,10 +340,8 @@ record LocalizedHtml(PageContext context) {
     }
   }
 
-  /**
-   * Renders the link to the next page of a list, or nothing on the last page.
-   */
-  List<Html> more(String address, Page<?> page) {
-    return page.next().stream().map(next -> link(address + next.token(), Message.MORE)).toList();
+  /** Renders the link to the next page of a list, or nothing on the last page. */
+  List<Html> nextPageLink(String url, Page<?> page) {
+    return page.next().stream().map(next -> link(url + next.token(), Message.MORE)).toList();
   }
 }

@@ -16,22 +16,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formats and parses amounts in the shop's currency. Without a currency, amounts are whole numbers of the smallest unit.
- * 
+ * Formats and parses amounts in the shop's currency. Without a currency, amounts are whole numbers
+ * of the smallest unit.
+ *
  * @param currency the shop's currency, or null if the application has not configured one
  */
 record MoneyFormat(@Nullable Currency currency) {
   private static final int MAX_LENGTH = 50;
 
   /**
-   * Matches a number with an optional thousands separator and an optional fraction. The thousands separator must differ from the decimal separator.
+   * Matches a number with an optional thousands separator and an optional fraction. The thousands
+   * separator must differ from the decimal separator.
    */
   private static final Pattern NUMBER =
       Pattern.compile(
           "(?<whole>\\d*|[1-9]\\d{0,2}(?<group>[,. '’])\\d{3}(?:\\k<group>\\d{3})*)(?:(?!\\k<group>)[.,](?<fraction>\\d+))?");
 
   /**
-   * Matches numbers such as 1.200 and 1,200, where the separator means thousands in some locales and a decimal point in others.
+   * Matches numbers such as 1.200 and 1,200, where the separator means thousands in some locales
+   * and a decimal point in others.
    */
   private static final Pattern AMBIGUOUS = Pattern.compile("\\d*[.,]\\d{3}");
 
@@ -41,7 +44,7 @@ record MoneyFormat(@Nullable Currency currency) {
     return currency == null ? 0 : Math.max(0, currency.getDefaultFractionDigits());
   }
 
-  String text(Money amount, Locale language) {
+  String format(Money amount, Locale language) {
     if (currency == null) {
       return String.format(Locale.ENGLISH, "%,d", amount.amount());
     }
@@ -53,20 +56,22 @@ record MoneyFormat(@Nullable Currency currency) {
     return format.format(BigDecimal.valueOf(amount.amount(), digits()));
   }
 
-  /** Formats an amount in a form that {@link #read} accepts. */
+  /** Formats an amount in a form that {@link #parse} accepts. */
   String plain(Money amount) {
     return BigDecimal.valueOf(amount.amount(), digits()).toPlainString();
   }
 
   /**
-   * Parses an amount such as {@code 38}, {@code $38.50}, {@code 38,50} or {@code 1.200,00}. Accepts full-width characters. Returns empty if the text is ambiguous, has too many decimals, or names another currency.
+   * Parses an amount such as {@code 38}, {@code $38.50}, {@code 38,50} or {@code 1.200,00}. Accepts
+   * full-width characters. Returns empty if the text is ambiguous, has too many decimals, or names
+   * another currency.
    */
-  Optional<Money> read(String written) {
-    if (written.length() > MAX_LENGTH
-        || written.chars().anyMatch(each -> Character.getType(each) == Character.OTHER_NUMBER)) {
+  Optional<Money> parse(String input) {
+    if (input.length() > MAX_LENGTH
+        || input.chars().anyMatch(each -> Character.getType(each) == Character.OTHER_NUMBER)) {
       return Optional.empty(); // normalization would turn superscripts into digits
     }
-    String text = withoutCurrency(Normalizer.normalize(written, Normalizer.Form.NFKC).strip());
+    String text = withoutCurrency(Normalizer.normalize(input, Normalizer.Form.NFKC).strip());
     if (AMBIGUOUS.matcher(text).matches()) {
       // Accept only the notation that the console itself displays: 1.200 for currencies with three
       // or more decimals, such as dinars, and 1,200 for all other currencies.

@@ -17,22 +17,22 @@ final class NightlyAudit implements AutoCloseable {
   private static final int PER_MINUTE_OR_HOUR = 60;
 
   private final ThreadPoolTaskScheduler timer = new ThreadPoolTaskScheduler();
-  private final Audits audits;
+  private final AuditRunner audits;
   private final Clock clock;
-  private final @Nullable CronTrigger nightly;
+  private final @Nullable CronTrigger trigger;
 
   /**
    * Creates the schedule, which stays inactive until {@link #open} is called.
-   * 
+   *
    * @param hour the hour of the day in which the audit starts, or null to disable the nightly audit
    */
-  NightlyAudit(Audits audits, Clock clock, ZoneId zone, @Nullable Integer hour) {
+  NightlyAudit(AuditRunner audits, Clock clock, ZoneId zone, @Nullable Integer hour) {
     this.audits = audits;
     this.clock = clock;
     ThreadLocalRandom random = ThreadLocalRandom.current();
     int second = random.nextInt(PER_MINUTE_OR_HOUR);
     int minute = random.nextInt(PER_MINUTE_OR_HOUR);
-    nightly =
+    trigger =
         hour == null
             ? null
             : new CronTrigger("%d %d %d * * *".formatted(second, minute, hour), zone);
@@ -41,24 +41,20 @@ final class NightlyAudit implements AutoCloseable {
     timer.setClock(clock);
   }
 
-  /**
-   * Returns the audit runner, which also serves manually started audits.
-   */
-  Audits audits() {
+  /** Returns the audit runner, which also serves manually started audits. */
+  AuditRunner audits() {
     return audits;
   }
 
-  /**
-   * Returns the start time of the next audit, or null if the nightly audit is disabled.
-   */
+  /** Returns the start time of the next audit, or null if the nightly audit is disabled. */
   @Nullable Instant next() {
-    return nightly == null ? null : nightly.nextExecution(new SimpleTriggerContext(clock));
+    return trigger == null ? null : trigger.nextExecution(new SimpleTriggerContext(clock));
   }
 
   void open() {
-    if (nightly != null) {
+    if (trigger != null) {
       timer.initialize();
-      var unused = timer.schedule(audits::start, nightly);
+      var unused = timer.schedule(audits::start, trigger);
     }
   }
 

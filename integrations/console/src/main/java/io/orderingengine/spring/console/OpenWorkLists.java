@@ -13,14 +13,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pages that list reversed orders, overdue orders and stock shortages, oldest first. Stuck refunds and dead letters have their own page classes.
+ * The pages that list reversed orders, overdue orders and stock shortages, oldest first. Stuck
+ * refunds and dead letters have their own page classes.
  */
-record OpenWorkLists(OrderingEngine engine, BoundedReads reads) {
+record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(50);
 
   /**
    * The title, hint and query of one list page.
-   * 
+   *
    * @param path the URL of the page
    */
   private record Listing<T>(
@@ -83,12 +84,12 @@ record OpenWorkLists(OrderingEngine engine, BoundedReads reads) {
     var html = new LocalizedHtml(context);
     return reads.read(
         () -> {
-          Page<T> page = list.source.apply(engine.reports(), html.request("from", OLDEST));
+          Page<T> page = list.source.apply(engine.reports(), html.pageRequest("from", OLDEST));
           return html.section(
               list.title,
               html.hint(list.hint),
               html.table(columns, page.items().stream().map(row).toList()),
-              html.more(list.path + "?from=", page));
+              html.nextPageLink(list.path + "?from=", page));
         },
         context);
   }

@@ -12,7 +12,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renders the overview's warnings, and the counts of items that need an operator, such as stuck refunds. Each count links to its list.
+ * Renders the overview's warnings, and the counts of items that need an operator, such as stuck
+ * refunds. Each count links to its list.
  */
 record OpenWorkSection(OrderingEngine engine, PageContext context) {
   private static final int MAX_TO_SHIP = 1_000;
@@ -27,19 +28,20 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
       tiles.add(problem(Message.SHORTAGES, work.shortages(), "shortages"));
       tiles.add(problem(Message.DEAD_LETTERS, work.deadLetters(), "events"));
     }
-    boolean isCalm = warnings.isEmpty() && new OpenWork(0, 0, 0, 0, 0).equals(work);
+    boolean isAllClear = warnings.isEmpty() && new OpenWork(0, 0, 0, 0, 0).equals(work);
     return new LocalizedHtml(context)
         .section(
             Message.OPEN_WORK,
-            Tile.row(tiles),
-            work == null ? Html.note("notice", context.say(Message.NO_REPORTS)) : null,
+            DashboardTile.row(tiles),
+            work == null ? Html.note("notice", context.translate(Message.NO_REPORTS)) : null,
             warnings.isEmpty() ? null : tag("div", Map.of("class", "warnings"), warnings),
-            isCalm ? Html.note("hint", context.say(Message.NO_WARNINGS)) : null,
+            isAllClear ? Html.note("hint", context.translate(Message.NO_WARNINGS)) : null,
             lastAudit);
   }
 
   /**
-   * Returns the counts, or null if the engine is an application's wrapper that does not implement {@code reports()}.
+   * Returns the counts, or null if the engine is an application's wrapper that does not implement
+   * {@code reports()}.
    */
   private @Nullable OpenWork read() {
     try {
@@ -52,12 +54,12 @@ record OpenWorkSection(OrderingEngine engine, PageContext context) {
   private Html toShip() {
     OrderState state = OrderState.AWAITING_SHIPMENT;
     int count = engine.orders().count(OrderQuery.all().inState(state), MAX_TO_SHIP);
-    return Tile.of(context.label(state), count, MAX_TO_SHIP)
-        .link(ShippingList.ADDRESS, count == 0 ? "is-closed" : "is-open");
+    return DashboardTile.of(context.label(state), count, MAX_TO_SHIP)
+        .link(ShippingList.URL, count == 0 ? "is-closed" : "is-open");
   }
 
   private Html problem(Message label, int count, String list) {
-    return Tile.of(context.say(label), count, OpenWork.MAX_COUNT)
+    return DashboardTile.of(context.translate(label), count, OpenWork.MAX_COUNT)
         .link(list, count == 0 ? "is-closed" : "is-problem");
   }
 }

@@ -11,9 +11,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.function.Supplier;
 
-/**
- * Prepares the actions that cancel an order, or allow an unpaid order to be shipped.
- */
+/** Prepares the actions that cancel an order, or allow an unpaid order to be shipped. */
 record OrderActions(OrderingEngine engine) {
 
   static boolean canCancel(Order order) {
@@ -31,56 +29,62 @@ record OrderActions(OrderingEngine engine) {
   }
 
   /**
-   * Returns the amount that cancelling the order would refund. A negative provider amount counts as zero, because the engine does not deduct that debt from the refund to the balance.
+   * Returns the amount that cancelling the order would refund. A negative provider amount counts as
+   * zero, because the engine does not deduct that debt from the refund to the balance.
    */
-  static Money held(Order order) {
+  static Money refundOnCancel(Order order) {
     Money providers = order.heldFromProviders();
     return order.heldFromBalance().plus(providers.isPositive() ? providers : Money.ZERO);
   }
 
-  Confirmation cancel(PageContext context) {
+  PreparedAction cancel(PageContext context) {
     var form = OrderForm.read(engine, context);
     OrderId id = form.order().id();
     return cancellation(
             form,
             canCancel(form.order()),
-            () -> Restocking.apply(context, form.keyedOrders()).cancel(id, context.keyOrNew()))
-        .keyed();
+            () -> RestockField.apply(context, form.keyedOrders()).cancel(id, context.keyOrNew()))
+        .withEngineReplay();
   }
 
-  Confirmation returnUnpaid(PageContext context) {
+  PreparedAction returnUnpaid(PageContext context) {
     var form = OrderForm.read(engine, context);
     return cancellation(
         form,
         canReturn(form.order()),
-        () -> Restocking.apply(context, form.orders()).returnUnpaid(form.order().id()));
+        () -> RestockField.apply(context, form.orders()).returnUnpaid(form.order().id()));
   }
 
-  private Confirmation cancellation(
+  private PreparedAction cancellation(
       OrderForm form, boolean isPossible, Supplier<Outcome<Order>> command) {
     PageContext context = form.context();
-    String refund = context.text(held(form.order()));
+    String refund = context.format(refundOnCancel(form.order()));
     boolean tracksRefunds = engine.payments().tracksRefunds();
     Html inputs =
         tag(
             "div",
             form.items(),
-            Html.note("review", context.say(Message.CANCEL_HINT, refund)),
-            Restocking.choice(form.html()));
-    return new Confirmation(
+            Html.note("review", context.translate(Message.CANCEL_HINT, refund)),
+            RestockField.render(form.html()));
+    return new PreparedAction(
         form.subject(),
         isPossible ? inputs : null,
-        () -> Done.from(command.get(), order -> Done.of(order, tracksRefunds).withDetail(refund)));
+        () ->
+            ActionResult.from(
+                command.get(), order -> ActionResult.of(order, tracksRefunds).withDetail(refund)));
   }
 
-  Confirmation acceptUnpaid(PageContext context) {
+  PreparedAction acceptUnpaid(PageContext context) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
-    return new Confirmation(
+    return new PreparedAction(
         form.subject(),
         canAccept(order)
             ? tag("div", form.items(), form.html().hint(Message.ACCEPT_UNPAID_HINT))
             : null,
-        () -> form.orders().acceptUnpaid(order.id()).map(after -> Done.comparing(order, after)));
+        () ->
+            form.orders()
+                .acceptUnpaid(order.id())
+                .map(after -> ActionResult.fromVersions(order, after)));
   }
 }

@@ -24,7 +24,7 @@ record OrderDetails(
     return new OrderDetails(engine, html, order, RefundsPage.pending(engine, order));
   }
 
-  static @Nullable Money ifAny(Money money) {
+  static @Nullable Money nullIfZero(Money money) {
     return money.equals(Money.ZERO) ? null : money;
   }
 
@@ -38,59 +38,60 @@ record OrderDetails(
   }
 
   Html history() {
-    return new HistoryTable(engine, html, order, pending).section();
+    return new OrderHistoryTable(engine, html, order, pending).section();
   }
 
   Html facts() {
-    return html.facts(
+    return html.definitionList(
         Message.ID, "" + order.id(),
         Message.STATUS, order.state(),
         Message.CUSTOMER, customer(engine, order),
         Message.EXTERNAL_ID, order.externalId(),
         Message.COUPON, order.issuedCouponId() == null ? null : coupon(order.issuedCouponId()),
         Message.TOTAL, order.paymentAmount(),
-        Message.AMOUNT_DUE, ifAny(order.toPay()),
-        Message.REFUNDED, ifAny(order.refundedAmount()),
+        Message.AMOUNT_DUE, nullIfZero(order.toPay()),
+        Message.REFUNDED, nullIfZero(order.refundedAmount()),
         Message.PAYMENT, pending.isEmpty() ? order.payment().status() : Message.REFUND_PENDING,
-        Message.HELD_FROM_BALANCE, ifAny(order.heldFromBalance()),
-        Message.HELD_FROM_PROVIDERS, ifAny(order.heldFromProviders()));
+        Message.HELD_FROM_BALANCE, nullIfZero(order.heldFromBalance()),
+        Message.HELD_FROM_PROVIDERS, nullIfZero(order.heldFromProviders()));
   }
 
-  /**
-   * Renders links to the actions that the order's current state allows.
-   */
+  /** Renders links to the actions that the order's current state allows. */
   private Html actions() {
     Map<String, Object> id = Map.of("id", order.id());
     boolean expectsPayment = order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED;
     return tag(
         "p",
         Map.of("class", "links"),
-        ShipmentActions.canShip(order) ? html.act("ship", Message.SHIP, id) : null,
-        expectsPayment ? html.act("confirm", Message.RECORD_PAYMENT, id) : null,
-        OrderActions.canAccept(order) ? html.act("accept", Message.ACCEPT_UNPAID, id) : null,
-        OrderActions.canCancel(order) ? html.act("cancel", Message.CANCEL_ORDER, id) : null,
-        OrderActions.canReturn(order) ? html.act("take-back", Message.RETURN_UNPAID, id) : null,
+        ShipmentActions.canShip(order) ? html.actionLink("ship", Message.SHIP, id) : null,
+        expectsPayment ? html.actionLink("confirm", Message.RECORD_PAYMENT, id) : null,
+        OrderActions.canAccept(order) ? html.actionLink("accept", Message.ACCEPT_UNPAID, id) : null,
+        OrderActions.canCancel(order) ? html.actionLink("cancel", Message.CANCEL_ORDER, id) : null,
+        OrderActions.canReturn(order)
+            ? html.actionLink("take-back", Message.RETURN_UNPAID, id)
+            : null,
         RefundActions.canRefund(order)
-            ? html.act(
+            ? html.actionLink(
                 "refund",
                 Message.REFUND_ORDER,
                 Map.of("id", order.id(), ActionForm.SEEN, order.version()))
             : null,
         RefundActions.canRefundItems(order)
-            ? html.act("refund-items", Message.REFUND_ITEMS, id)
+            ? html.actionLink("refund-items", Message.REFUND_ITEMS, id)
             : null);
   }
 
   private Html amounts() {
-    return html.facts(
+    return html.definitionList(
         Message.SUBTOTAL, order.totalAmount(),
-        Message.FEE, ifAny(order.feeAmount()),
-        Message.DISCOUNT, ifAny(order.discountAmount()),
-        Message.WITHOUT_UNITS, ifAny(order.otherRefunds()));
+        Message.FEE, nullIfZero(order.feeAmount()),
+        Message.DISCOUNT, nullIfZero(order.discountAmount()),
+        Message.WITHOUT_UNITS, nullIfZero(order.otherRefunds()));
   }
 
   /**
-   * Renders a link to the order's customer. The link text is the customer's name, or the id if the name has been erased.
+   * Renders a link to the order's customer. The link text is the customer's name, or the id if the
+   * name has been erased.
    */
   static Html customer(OrderingEngine engine, Order order) {
     String name = engine.users().find(order.userId()).map(User::name).orElse("");
@@ -127,14 +128,15 @@ record OrderDetails(
         LocalizedHtml.link(EntityType.OPTION, item.optionId().value()),
         item.unitPrice(),
         item.quantity(),
-        ifAny(item.discountShare()),
-        ifAny(item.charge()),
+        nullIfZero(item.discountShare()),
+        nullIfZero(item.charge()),
         item.shipped(),
         item.refunded());
   }
 
   /**
-   * Returns an item's name. Falls back to the option id for orders from engine versions that stored no item names.
+   * Returns an item's name. Falls back to the option id for orders from engine versions that stored
+   * no item names.
    */
   static String name(OrderItem item) {
     return Objects.requireNonNullElse(item.name(), "" + item.optionId());
@@ -158,7 +160,7 @@ record OrderDetails(
         ShipmentActions.items(order, shipment),
         shipment.voidedAt() == null ? shipment.reference() : Message.VOIDED,
         ShipmentActions.canVoid(order, shipment)
-            ? html.act("void-shipment", Message.VOID_SHIPMENT, ids)
+            ? html.actionLink("void-shipment", Message.VOID_SHIPMENT, ids)
             : null);
   }
 }

@@ -16,9 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Exports the orders that match the order list's filter as CSV, one order per row.
- */
+/** Exports the orders that match the order list's filter as CSV, one order per row. */
 record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
   /** A format that Excel reads as a time in every locale. */
   private static final DateTimeFormatter TIME =
@@ -45,9 +43,10 @@ record OrderExport(OrderingEngine engine, Clock clock, ZoneId zone) {
         COLUMNS.stream()
             .map(
                 column ->
-                    context.say(column) + (column == Message.CREATED ? " (" + zone + ")" : ""))
+                    context.translate(column)
+                        + (column == Message.CREATED ? " (" + zone + ")" : ""))
             .toList(),
-        new OrderFilter(engine, context, clock).batches().flatMap(this::rows));
+        new OrderListFilter(engine, context, clock).batches().flatMap(this::rows));
   }
 
   private Stream<List<@Nullable Object>> rows(List<Order> batch) {

@@ -7,16 +7,17 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.Payments;
-import io.orderingengine.spring.console.Confirmation.Subject;
+import io.orderingengine.spring.console.PreparedAction.Subject;
 
 /**
- * The order that an action form refers to, in its current state. Provides engine views that apply the form's version check and record the operator.
+ * The order that an action form refers to, in its current state. Provides engine views that apply
+ * the form's version check and record the operator.
  */
 record OrderForm(OrderingEngine engine, PageContext context, Order order) {
 
   static OrderForm read(OrderingEngine engine, PageContext context) {
     return new OrderForm(
-        engine, context, context.found(engine.orders().find(OrderId.of(context.id("id")))));
+        engine, context, context.require(engine.orders().find(OrderId.of(context.id("id")))));
   }
 
   LocalizedHtml html() {
@@ -24,28 +25,31 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
   }
 
   /**
-   * Returns the order version that the form displayed, or the current version if a scripted client sent no version.
+   * Returns the order version that the form displayed, or the current version if a scripted client
+   * sent no version.
    */
   private long version() {
-    return isFromProgram() ? order.version() : context.number(ActionForm.SEEN);
+    return isScripted() ? order.version() : context.number(ActionForm.SEEN);
   }
 
-  private boolean isFromProgram() {
+  private boolean isScripted() {
     return context.parameter(ActionForm.SEEN).isEmpty();
   }
 
   /**
-   * Returns an {@code Orders} view that requires the displayed version, and records the operator as the reason.
+   * Returns an {@code Orders} view that requires the displayed version, and records the operator as
+   * the reason.
    */
   Orders orders() {
     return engine.orders().ifVersion(version()).withReason(context.reason());
   }
 
   /**
-   * Returns the {@code Orders} view for a command with an idempotency key. Omits the version check if a scripted client sent a key but no version.
+   * Returns the {@code Orders} view for a command with an idempotency key. Omits the version check
+   * if a scripted client sent a key but no version.
    */
   Orders keyedOrders() {
-    return isFromProgram() && !context.key().isEmpty()
+    return isScripted() && !context.key().isEmpty()
         ? engine.orders().withReason(context.reason())
         : orders();
   }
@@ -55,17 +59,18 @@ record OrderForm(OrderingEngine engine, PageContext context, Order order) {
   }
 
   Subject subject() {
-    return subject(EntityType.ORDER.address(order.id().value()));
+    return subject(EntityType.ORDER.url(order.id().value()));
   }
 
   /**
-   * Describes the order for the confirmation page. Includes the order's history, so that the operator sees earlier payments and refunds.
+   * Describes the order for the confirmation page. Includes the order's history, so that the
+   * operator sees earlier payments and refunds.
    */
   Subject subject(String address) {
     var details = OrderDetails.of(engine, html(), order);
     return new Subject(
         address,
-        context.say(Message.ORDER) + " " + order.id(),
+        context.translate(Message.ORDER) + " " + order.id(),
         order.version(),
         details.facts(),
         details.history());

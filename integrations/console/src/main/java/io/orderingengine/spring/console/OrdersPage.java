@@ -6,7 +6,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderState;
-import io.orderingengine.spring.console.OrderFilter.Found;
+import io.orderingengine.spring.console.OrderListFilter.OrderSearchResult;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -16,43 +16,44 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lists orders, newest first, with links to the bulk actions.
- */
-record OrdersPage(OrderingEngine engine, BoundedReads reads, Clock clock) implements ConsolePage {
-  private static final int SHOWN = 50;
+/** Lists orders, newest first, with links to the bulk actions. */
+record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
+    implements ConsolePage {
+  private static final int PAGE_SIZE = 50;
 
   /**
-   * The time limit of a search, after which the page shows the orders found so far and a link to continue.
+   * The time limit of a search, after which the page shows the orders found so far and a link to
+   * continue.
    */
-  private static final Duration SEARCH = Duration.ofSeconds(1);
+  private static final Duration SEARCH_TIME_LIMIT = Duration.ofSeconds(1);
 
   @Override
   public Html content(PageContext context) {
-    var filter = new OrderFilter(engine, context, clock);
+    var filter = new OrderListFilter(engine, context, clock);
     return reads.read(() -> orders(filter, context), filter.timeout(), context);
   }
 
-  private Html orders(OrderFilter filter, PageContext context) {
+  private Html orders(OrderListFilter filter, PageContext context) {
     var html = new LocalizedHtml(context);
-    Found found;
+    OrderSearchResult found;
     try {
-      found = filter.find(EnumSet.allOf(OrderState.class), order -> true, SHOWN, SEARCH);
-    } catch (InvalidInput invalid) {
+      found =
+          filter.find(EnumSet.allOf(OrderState.class), order -> true, PAGE_SIZE, SEARCH_TIME_LIMIT);
+    } catch (InvalidInputException invalid) {
       return html.section(
-          Message.ORDERS, Html.alert("problem", context.say(invalid)), filter.form(html));
+          Message.ORDERS, Html.alert("problem", context.describe(invalid)), filter.form(html));
     }
-    Map<String, String> parameters = context.parameters(OrderFilter.FIELDS);
+    Map<String, String> parameters = context.parameters(OrderListFilter.FIELDS);
     return html.section(
         Message.ORDERS,
-        about(html),
+        filterSubject(html),
         filter.form(html),
         tag(
             "p",
             Map.of("class", "links"),
             Stream.of(BulkCommand.CANCEL, BulkCommand.REFUND)
                 .filter(command -> filter.isNarrow())
-                .map(command -> html.act(command.code, command.title, parameters))
+                .map(command -> html.actionLink(command.code, command.title, parameters))
                 .toList(),
             html.export("orders.csv", parameters)),
         filter.isToShip()
@@ -61,36 +62,41 @@ record OrdersPage(OrderingEngine engine, BoundedReads reads, Clock clock) implem
                 List.of(
                     Message.ORDER, Message.CREATED, Message.STATUS, Message.ITEMS, Message.TOTAL),
                 found.orders().stream().map(OrdersPage::row).toList()),
-        found.next() != null && found.orders().size() < SHOWN
-            ? Html.note("notice", context.say(Message.SEARCH_UNFINISHED))
+        found.next() != null && found.orders().size() < PAGE_SIZE
+            ? Html.note("notice", context.translate(Message.SEARCH_UNFINISHED))
             : null,
         found.next() == null
             ? null
             : html.link(
-                LocalizedHtml.address("orders", parameters, "from", found.next().token()),
+                LocalizedHtml.url("orders", parameters, "from", found.next().token()),
                 Message.MORE));
   }
 
   /**
-   * Returns the matching orders of all pages, for the total count. The search is limited in size and time, so the result may be incomplete.
+   * Returns the matching orders of all pages, for the total count. The search is limited in size
+   * and time, so the result may be incomplete.
    */
-  private Found all(PageContext context, Found page) {
+  private OrderSearchResult all(PageContext context, OrderSearchResult page) {
     return page.next() == null && context.parameter("from").isEmpty()
         ? page
-        : new OrderFilter(engine, context.without("from"), clock)
-            .find(EnumSet.allOf(OrderState.class), order -> true, 1_000, SEARCH.dividedBy(4));
+        : new OrderListFilter(engine, context.without("from"), clock)
+            .find(
+                EnumSet.allOf(OrderState.class),
+                order -> true,
+                1_000,
+                SEARCH_TIME_LIMIT.dividedBy(4));
   }
 
   /** Shows the option, product or coupon that the list is filtered by. */
-  static Html about(LocalizedHtml html) {
+  static Html filterSubject(LocalizedHtml html) {
     PageContext context = html.context();
-    return html.facts(
-        Message.OPTION, about(EntityType.OPTION, context),
-        Message.PRODUCT, about(EntityType.PRODUCT, context),
-        Message.COUPON, about(EntityType.COUPON, context));
+    return html.definitionList(
+        Message.OPTION, filterSubject(EntityType.OPTION, context),
+        Message.PRODUCT, filterSubject(EntityType.PRODUCT, context),
+        Message.COUPON, filterSubject(EntityType.COUPON, context));
   }
 
-  private static @Nullable Html about(EntityType type, PageContext context) {
+  private static @Nullable Html filterSubject(EntityType type, PageContext context) {
     long id = context.number(type.code);
     return id == 0 ? null : LocalizedHtml.link(type, id);
   }

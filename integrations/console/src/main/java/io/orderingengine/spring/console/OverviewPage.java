@@ -5,14 +5,15 @@ import static io.orderingengine.spring.console.Html.tag;
 import io.orderingengine.OrderingEngine;
 
 /**
- * The console's home page. Shows today's sales, the items that need an operator, the best sellers and low stock.
+ * The console's home page. Shows today's sales, the items that need an operator, the best sellers
+ * and low stock.
  */
 record OverviewPage(
     OrderingEngine engine,
-    BoundedReads reads,
-    TodaysSales today,
-    Warnings warnings,
-    LatestOrders latest)
+    PageReadLimiter reads,
+    TodaysSalesSection today,
+    OverviewWarnings warnings,
+    RecentOrderAnalyzer latest)
     implements ConsolePage {
   @Override
   public int refreshSeconds() {
@@ -26,13 +27,13 @@ record OverviewPage(
         today.html(context),
         reads.read(
             () -> work(context),
-            problem -> warnings.unread(problem, context),
-            BoundedReads.LONGEST,
+            problem -> warnings.withReadError(problem, context),
+            PageReadLimiter.DEFAULT_TIMEOUT,
             context));
   }
 
   private Html work(PageContext context) {
-    LatestOrders.State orders = latest.read();
+    RecentOrderAnalyzer.OrderTrends orders = latest.read();
     return tag(
         "div",
         new OpenWorkSection(engine, context)

@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a request that a page's content depends on.
- * 
- * @param token the hidden form field with the application's CSRF token
+ *
+ * @param csrfField the hidden form field with the application's CSRF token
  * @param money formats and parses amounts
  * @param operator the user's name, or null if the user has read-only access
  */
 record PageContext(
     Locale language,
     Map<String, String> parameters,
-    Html token,
+    Html csrfField,
     MoneyFormat money,
     @Nullable String operator) {
   private static final Money EXAMPLE = Money.of(120_000);
@@ -39,13 +39,11 @@ record PageContext(
     return operator != null;
   }
 
-  String text(Money amount) {
-    return money.text(amount, language);
+  String format(Money amount) {
+    return money.format(amount, language);
   }
 
-  /**
-   * Returns a request parameter, or an empty string if the parameter is missing.
-   */
+  /** Returns a request parameter, or an empty string if the parameter is missing. */
   String parameter(String name) {
     return parameters.getOrDefault(name, "").strip();
   }
@@ -59,9 +57,7 @@ record PageContext(
     }
   }
 
-  /**
-   * Returns the named request parameters, omitting missing and empty parameters.
-   */
+  /** Returns the named request parameters, omitting missing and empty parameters. */
   Map<String, String> parameters(String... names) {
     Map<String, String> given = new TreeMap<>();
     Stream.of(names)
@@ -72,27 +68,27 @@ record PageContext(
 
   /** Returns a parameter that must be a positive number. */
   long id(String name) {
-    return found(Optional.of(number(name)).filter(id -> id > 0));
+    return require(Optional.of(number(name)).filter(id -> id > 0));
   }
 
-  <T> T found(Optional<T> entity) {
-    return entity.orElseThrow(() -> new InvalidInput(say(Message.NOTHING_FOUND)));
+  <T> T require(Optional<T> entity) {
+    return entity.orElseThrow(() -> new InvalidInputException(translate(Message.NOTHING_FOUND)));
   }
 
   /** Returns a parameter that must be an amount of money. */
   Money amount(String name) {
     return money
-        .read(parameter(name))
+        .parse(parameter(name))
         .orElseThrow(
             () ->
-                new InvalidInput(
-                    say(Message.INVALID_AMOUNT, parameter(name), money.plain(EXAMPLE))));
+                new InvalidInputException(
+                    translate(Message.INVALID_AMOUNT, parameter(name), money.plain(EXAMPLE))));
   }
 
   Money positiveAmount(String name) {
     Money amount = amount(name);
     if (!amount.isPositive()) {
-      throw new InvalidInput(say(Message.ZERO_AMOUNT));
+      throw new InvalidInputException(translate(Message.ZERO_AMOUNT));
     }
     return amount;
   }
@@ -100,14 +96,13 @@ record PageContext(
   /** Returns a parameter that must be a whole number, zero or more. */
   long quantity(String name) {
     return new MoneyFormat(null)
-        .read(parameter(name))
-        .orElseThrow(() -> new InvalidInput(say(Message.INVALID_QUANTITY, parameter(name))))
+        .parse(parameter(name))
+        .orElseThrow(
+            () -> new InvalidInputException(translate(Message.INVALID_QUANTITY, parameter(name))))
         .amount();
   }
 
-  /**
-   * Returns a quantity parameter, or 0 if the field was left empty.
-   */
+  /** Returns a quantity parameter, or 0 if the field was left empty. */
   long quantityOrZero(String name) {
     return parameter(name).isEmpty() ? 0 : quantity(name);
   }
@@ -126,13 +121,14 @@ record PageContext(
   /** Returns the operator's note, which may be empty. */
   String note() {
     if (parameter("note").length() > MAX_NOTE) {
-      throw new InvalidInput(say(Message.NOTE_TOO_LONG, MAX_NOTE));
+      throw new InvalidInputException(translate(Message.NOTE_TOO_LONG, MAX_NOTE));
     }
     return parameter("note");
   }
 
   /**
-   * Returns the reason to store with a change, which consists of the operator's name. A long name is truncated.
+   * Returns the reason to store with a change, which consists of the operator's name. A long name
+   * is truncated.
    */
   String reason() {
     return reason("");
@@ -145,60 +141,61 @@ record PageContext(
     return (name.substring(0, length) + rest).replaceAll("[\\p{Cntrl}\\p{Cs}]", " ");
   }
 
-  /**
-   * Returns a copy without the named request parameter.
-   */
+  /** Returns a copy without the named request parameter. */
   PageContext without(String name) {
     Map<String, String> others = new HashMap<>(parameters);
     others.remove(name);
-    return new PageContext(language, others, token, money, operator);
+    return new PageContext(language, others, csrfField, money, operator);
   }
 
   /**
-   * Returns the localized label of a {@link Message} or an engine enum constant, such as an order state.
+   * Returns the localized label of a {@link Message} or an engine enum constant, such as an order
+   * state.
    */
   String label(Enum<?> constant) {
     return constant instanceof Message message
-        ? say(message)
+        ? translate(message)
         : Message.label(constant.getDeclaringClass().getSimpleName(), constant.name(), language);
   }
 
   /**
-   * Returns a localized description of a rejection. The rejection's own message is unsuitable, because it is in English and shows amounts in the smallest unit.
+   * Returns a localized description of a rejection. The rejection's own message is unsuitable,
+   * because it is in English and shows amounts in the smallest unit.
    */
-  String say(Rejection rejection) {
+  String describe(Rejection rejection) {
     if (rejection instanceof TooMuchRefunded refund) {
-      return say(Message.TOO_MUCH_REFUNDED, text(refund.requested()), text(refund.refundable()));
+      return translate(
+          Message.TOO_MUCH_REFUNDED, format(refund.requested()), format(refund.refundable()));
     }
     return Message.label("Result", rejection.code(), language) + ".";
   }
 
   /**
-   * Returns a localized description of an exception. Only a {@link StoreException} is described as a database error.
+   * Returns a localized description of an exception. Only a {@link StoreException} is described as
+   * a database error.
    */
-  String say(Throwable failure) {
+  String describe(Throwable failure) {
     String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-    if (failure instanceof InvalidInput) {
+    if (failure instanceof InvalidInputException) {
       return message;
     } else if (failure instanceof OutcomeUnknownException) {
-      return say(Message.OUTCOME_UNKNOWN);
+      return translate(Message.OUTCOME_UNKNOWN);
     }
-    return say(failure instanceof StoreException ? Message.DATABASE_ERROR : Message.ERROR, message);
+    return translate(
+        failure instanceof StoreException ? Message.DATABASE_ERROR : Message.ERROR, message);
   }
 
-  String say(Message words, Object... values) {
-    return words.in(language, values);
+  String translate(Message message, Object... values) {
+    return message.in(language, values);
   }
 
-  /**
-   * Formats a duration, for example as "40 s", "90 min" or "3 h".
-   */
-  String say(Duration time) {
+  /** Formats a duration, for example as "40 s", "90 min" or "3 h". */
+  String describe(Duration time) {
     if (time.toMinutes() == 0) {
-      return say(Message.SECONDS, time.toSeconds());
+      return translate(Message.SECONDS, time.toSeconds());
     }
     return time.toHours() < 2
-        ? say(Message.MINUTES, time.toMinutes())
-        : say(Message.HOURS, time.toHours());
+        ? translate(Message.MINUTES, time.toMinutes())
+        : translate(Message.HOURS, time.toHours());
   }
 }

@@ -9,7 +9,7 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RecordedPaymentEvent;
-import io.orderingengine.spring.console.Confirmation.Subject;
+import io.orderingengine.spring.console.PreparedAction.Subject;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.ArrayList;
@@ -21,39 +21,42 @@ import java.util.StringJoiner;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Prepares the actions that record a provider payment, or resolve a pending refund.
- */
+/** Prepares the actions that record a provider payment, or resolve a pending refund. */
 record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempts) {
 
   /**
-   * Prepares the action that records a provider payment. If the amount differs from the amount due, the operator must confirm a second time, because the engine refunds any excess. The payment reference serves as the idempotency key.
+   * Prepares the action that records a provider payment. If the amount differs from the amount due,
+   * the operator must confirm a second time, because the engine refunds any excess. The payment
+   * reference serves as the idempotency key.
    */
-  Confirmation recordPayment(PageContext context) {
+  PreparedAction recordPayment(PageContext context) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
     String reference = context.parameter("reference");
     Map<String, Money> earlier = received(order);
-    Money known = earlier.getOrDefault(reference, Money.ZERO);
+    Money alreadyRecorded = earlier.getOrDefault(reference, Money.ZERO);
     boolean isTracked = engine.payments().tracksRefunds();
     Optional<Money> typed =
-        context.money().read(context.parameter("amount")).filter(Money::isPositive);
+        context.money().parse(context.parameter("amount")).filter(Money::isPositive);
     String difference =
         typed
-            .filter(amount -> isTracked && !reference.isEmpty() && amount.compareTo(known) > 0)
-            .map(amount -> difference(context, order, known, amount))
+            .filter(
+                amount ->
+                    isTracked && !reference.isEmpty() && amount.compareTo(alreadyRecorded) > 0)
+            .map(amount -> difference(context, order, alreadyRecorded, amount))
             .orElse("");
-    Done repeat = Done.of(Result.PAYMENT_KNOWN, known.amount());
-    return new Confirmation(
+    ActionResult repeat = ActionResult.of(ActionResultType.PAYMENT_KNOWN, alreadyRecorded.amount());
+    return new PreparedAction(
             form.subject(),
             paymentInputs(form, earlier, isTracked, difference),
             () -> record(form, isTracked, repeat))
         .withReview(difference)
-        .withReplay(() -> typed.filter(known::equals).map(amount -> repeat));
+        .withReplay(() -> typed.filter(alreadyRecorded::equals).map(amount -> repeat));
   }
 
   /**
-   * Returns the total received for each of the order's provider payments, keyed by payment reference.
+   * Returns the total received for each of the order's provider payments, keyed by payment
+   * reference.
    */
   private Map<String, Money> received(Order order) {
     Map<String, Money> totals = new LinkedHashMap<>();
@@ -74,11 +77,11 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
             notes.add(
                 Html.note(
                     "review",
-                    context.say(Message.OTHER_PAYMENT, context.text(amount), reference))));
+                    context.translate(Message.OTHER_PAYMENT, context.format(amount), reference))));
     return tag(
         "div",
         notes,
-        isTracked ? null : Html.note("review", context.say(Message.EXACT_PAYMENT_ONLY)),
+        isTracked ? null : Html.note("review", context.translate(Message.EXACT_PAYMENT_ONLY)),
         form.html().field("reference", Message.REFERENCE, ""),
         form.html()
             .field("amount", Message.AMOUNT, due.isPositive() ? context.money().plain(due) : ""),
@@ -86,58 +89,62 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
   }
 
   /**
-   * Describes how the entered amount differs from the amount due. The entered amount is the new total for its payment reference, so it includes the amount already recorded for that reference.
+   * Describes how the entered amount differs from the amount due. The entered amount is the new
+   * total for its payment reference, so it includes the amount already recorded for that reference.
    */
-  private static String difference(PageContext context, Order order, Money known, Money amount) {
-    Money added = amount.minus(known);
+  private static String difference(
+      PageContext context, Order order, Money alreadyRecorded, Money amount) {
+    Money added = amount.minus(alreadyRecorded);
     Money excess = added.minus(order.toPay());
     var text = new StringJoiner(" ");
-    if (known.isPositive()) {
-      text.add(context.say(Message.PAYMENT_REPLACES, context.text(known)));
+    if (alreadyRecorded.isPositive()) {
+      text.add(context.translate(Message.PAYMENT_REPLACES, context.format(alreadyRecorded)));
     }
     if (excess.isPositive()) {
-      text.add(context.say(Message.PAYMENT_EXCESS, context.text(added), context.text(excess)));
+      text.add(
+          context.translate(Message.PAYMENT_EXCESS, context.format(added), context.format(excess)));
     } else if (excess.isNegative()) {
       text.add(
-          context.say(
+          context.translate(
               Message.PAYMENT_SHORT,
-              context.text(added),
-              context.text(order.toPay().minus(added))));
+              context.format(added),
+              context.format(order.toPay().minus(added))));
     }
     return text.toString();
   }
 
-  private static Outcome<Done> record(OrderForm form, boolean isTracked, Done repeat) {
+  private static Outcome<ActionResult> record(
+      OrderForm form, boolean isTracked, ActionResult repeat) {
     PageContext context = form.context();
     Order order = form.order();
     Money amount = context.positiveAmount("amount");
     String reference = context.parameter("reference");
     if (reference.isEmpty()) {
-      throw new InvalidInput(context.say(Message.REFERENCE_MISSING));
+      throw new InvalidInputException(context.translate(Message.REFERENCE_MISSING));
     }
     if (!isTracked && (order.status() != OrderStatus.PLACED || !amount.equals(order.toPay()))) {
-      throw new InvalidInput(context.say(Message.EXACT_PAYMENT_ONLY));
+      throw new InvalidInputException(context.translate(Message.EXACT_PAYMENT_ONLY));
     }
     PaymentEvent payment = PaymentEvent.received(reference, amount);
     Outcome<Order> outcome =
         isTracked
             ? form.payments().record(order.id(), payment)
             : DeprecatedPayments.confirm(form.orders(), order, payment);
-    Done recorded = Done.of(Result.PAYMENT_RECORDED, amount.amount());
+    ActionResult recorded = ActionResult.of(ActionResultType.PAYMENT_RECORDED, amount.amount());
     return outcome.map(
         after -> (after.version() == order.version() ? repeat : recorded).withDetail(reference));
   }
 
-  Confirmation markRefunded(PageContext context) {
+  PreparedAction markRefunded(PageContext context) {
     return onRefund(
-        context, Message.MARK_REFUNDED_HINT, Result.SAVED, Payments::recordManualRefund);
+        context, Message.MARK_REFUNDED_HINT, ActionResultType.SAVED, Payments::recordManualRefund);
   }
 
-  Confirmation retryRefund(PageContext context) {
+  PreparedAction retryRefund(PageContext context) {
     return onRefund(
         context,
         Message.RETRY_REFUND_HINT,
-        Result.RETRY_SCHEDULED,
+        ActionResultType.RETRY_SCHEDULED,
         (payments, id) -> {
           Outcome<Order> outcome = payments.retryRefund(id);
           if (attempts != null && outcome.isAccepted()) {
@@ -148,12 +155,14 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
   }
 
   /**
-   * Prepares an action on a pending refund. Every attempt to send the refund changes the order's version, so the version check ensures that the operator has seen every attempt that may have moved money.
+   * Prepares an action on a pending refund. Every attempt to send the refund changes the order's
+   * version, so the version check ensures that the operator has seen every attempt that may have
+   * moved money.
    */
-  private Confirmation onRefund(
+  private PreparedAction onRefund(
       PageContext context,
       Message hint,
-      Result result,
+      ActionResultType result,
       BiFunction<Payments, Long, Outcome<Order>> command) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
@@ -161,25 +170,28 @@ record PaymentActions(OrderingEngine engine, @Nullable RepaymentAttempts attempt
         RefundsPage.pending(engine, order).stream()
             .filter(each -> each.id() == context.number("repayment"))
             .findAny()
-            .orElseThrow(() -> new InvalidInput(context.say(Message.NOT_PENDING, order.id())));
+            .orElseThrow(
+                () ->
+                    new InvalidInputException(context.translate(Message.NOT_PENDING, order.id())));
     var html = new LocalizedHtml(context);
     String error = RefundsPage.lastError(refund, attempts);
     Html facts =
-        html.facts(
+        html.definitionList(
             Message.ORDER, LocalizedHtml.link(EntityType.ORDER, order.id().value()),
             Message.AMOUNT, refund.amount(),
             Message.REFERENCE, refund.paymentId(),
             Message.STATUS, refund.status(),
             Message.LAST_ERROR, error);
-    String name = context.say(Message.ORDER) + " " + order.id();
-    Done done =
-        Done.of(result).withDetail(context.text(refund.amount()) + ", " + refund.paymentId());
-    return new Confirmation(
+    String name = context.translate(Message.ORDER) + " " + order.id();
+    ActionResult done =
+        ActionResult.of(result)
+            .withDetail(context.format(refund.amount()) + ", " + refund.paymentId());
+    return new PreparedAction(
         new Subject("repayments", name, order.version(), facts, Html.NOTHING),
         tag(
             "div",
-            error == null ? null : Html.note("review", context.say(Message.CHECK_PROVIDER)),
-            tag("p", context.say(hint, context.text(refund.amount())))),
+            error == null ? null : Html.note("review", context.translate(Message.CHECK_PROVIDER)),
+            tag("p", context.translate(hint, context.format(refund.amount())))),
         () -> command.apply(form.payments(), refund.id()).map(changed -> done));
   }
 }

@@ -9,16 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the products by name. */
-record ProductsPage(OrderingEngine engine, BoundedReads reads) implements ConsolePage {
+record ProductsPage(OrderingEngine engine, PageReadLimiter reads) implements ConsolePage {
   private static final List<Message> COLUMNS =
       List.of(Message.PRODUCT, Message.STATUS, Message.PRICE, Message.OPTIONS, Message.STOCK);
 
   @Override
   public Html content(PageContext context) {
-    var list = new NamedList<Product>("products", engine.catalog()::page, Details::name);
+    var list = new NameSortedList<Product>("products", engine.catalog()::page, EntityDetails::name);
     return reads.read(
         () -> list.html(context, Message.PRODUCTS, COLUMNS, product -> row(product, context)),
-        BoundedReads.SCAN,
+        PageReadLimiter.SCAN_TIMEOUT,
         context);
   }
 
@@ -34,21 +34,19 @@ record ProductsPage(OrderingEngine engine, BoundedReads reads) implements Consol
 
   private static Html status(List<ProductOption> forSale, PageContext context) {
     if (forSale.isEmpty()) {
-      return Badge.CLOSED.of(Message.OFF_SALE, context);
+      return StatusBadge.CLOSED.of(Message.OFF_SALE, context);
     }
     return forSale.stream().allMatch(option -> option.stock() == 0)
-        ? Badge.PROBLEM.of(Message.SOLD_OUT, context)
-        : Badge.GOOD.of(Message.FOR_SALE, context);
+        ? StatusBadge.PROBLEM.of(Message.SOLD_OUT, context)
+        : StatusBadge.GOOD.of(Message.FOR_SALE, context);
   }
 
-  /**
-   * Returns the price if all options cost the same, and otherwise the price range.
-   */
+  /** Returns the price if all options cost the same, and otherwise the price range. */
   private static @Nullable Object prices(List<Money> ascending, PageContext context) {
     return ascending.size() < 2
         ? ascending.stream().findFirst().orElse(null)
-        : context.text(ascending.get(0))
+        : context.format(ascending.get(0))
             + " – "
-            + context.text(ascending.get(ascending.size() - 1));
+            + context.format(ascending.get(ascending.size() - 1));
   }
 }

@@ -15,27 +15,24 @@ import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects statistics on this process's commands during the last ten minutes. Thread-safe.
- */
+/** Collects statistics on this process's commands during the last ten minutes. Thread-safe. */
 final class RecentActivity implements EngineListener {
-  /**
-   * The time between two data points of the charts.
-   */
+  /** The time between two data points of the charts. */
   static final Duration INTERVAL = Duration.ofSeconds(10);
 
   static final int INTERVALS = 60;
 
-  private static final int OF_A_MINUTE = (int) Duration.ofMinutes(1).dividedBy(INTERVAL);
+  private static final int INTERVALS_PER_MINUTE = (int) Duration.ofMinutes(1).dividedBy(INTERVAL);
 
   private final LongSupplier nanoTime;
   private final long start;
 
   /**
-   * A ring buffer of counters. Holds one extra minute, because each data point aggregates the preceding minute and the current interval also needs a slot.
+   * A ring buffer of counters. Holds one extra minute, because each data point aggregates the
+   * preceding minute and the current interval also needs a slot.
    */
   private final AtomicReferenceArray<@Nullable Interval> intervals =
-      new AtomicReferenceArray<>(INTERVALS + OF_A_MINUTE);
+      new AtomicReferenceArray<>(INTERVALS + INTERVALS_PER_MINUTE);
 
   RecentActivity(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
@@ -51,14 +48,14 @@ final class RecentActivity implements EngineListener {
     final LongAdder waitedNanos = new LongAdder();
     final LongAdder groups = new LongAdder();
     final LongAdder grouped = new LongAdder();
-    private final Map<String, RefusedCommands> refused = new ConcurrentHashMap<>();
+    private final Map<String, RejectionCounter> rejected = new ConcurrentHashMap<>();
 
     private Interval(long number) {
       this.number = number;
     }
 
-    long refused() {
-      return refused.values().stream().mapToLong(RefusedCommands::times).sum();
+    long rejected() {
+      return rejected.values().stream().mapToLong(RejectionCounter::count).sum();
     }
   }
 
@@ -81,7 +78,10 @@ final class RecentActivity implements EngineListener {
     Interval interval = interval(now());
     interval.waitedNanos.add(command.waited().toNanos());
     if (command.rejection() != null || command.failure() != null) {
-      interval.refused.computeIfAbsent(command.result(), any -> new RefusedCommands()).add(command);
+      interval
+          .rejected
+          .computeIfAbsent(command.result(), any -> new RejectionCounter())
+          .add(command);
       return;
     }
     switch (command.kind()) {
@@ -103,12 +103,13 @@ final class RecentActivity implements EngineListener {
   }
 
   /**
-   * Returns one data point per completed interval, oldest first. Each data point aggregates the minute that ends with its interval.
+   * Returns one data point per completed interval, oldest first. Each data point aggregates the
+   * minute that ends with its interval.
    */
-  List<RecentMinute> minutes() {
+  List<MinuteStatistics> minutes() {
     long now = now();
     return LongStream.rangeClosed(Math.max(0, now - INTERVALS) + 1, now)
-        .mapToObj(end -> new RecentMinute(ended(end - OF_A_MINUTE, end)))
+        .mapToObj(end -> new MinuteStatistics(ended(end - INTERVALS_PER_MINUTE, end)))
         .toList();
   }
 
@@ -123,36 +124,34 @@ final class RecentActivity implements EngineListener {
 
   /**
    * A summary of the commands that were rejected or failed for the same reason.
-   * 
+   *
    * @param reason the rejection code, or the name of the exception
    * @param samples the last few such commands of each interval, newest first
    */
-  record Refusal(String reason, long times, List<EndedCommand> samples) {
-    private Refusal plus(Refusal older) {
+  record RejectionSummary(String reason, long count, List<EndedCommand> samples) {
+    private RejectionSummary plus(RejectionSummary older) {
       List<EndedCommand> all = new ArrayList<>(samples);
       all.addAll(older.samples);
-      return new Refusal(reason, times + older.times, all);
+      return new RejectionSummary(reason, count + older.count, all);
     }
   }
 
-  /**
-   * Returns the rejected and failed commands grouped by reason, most frequent reason first.
-   */
-  List<Refusal> refusals() {
+  /** Returns the rejected and failed commands grouped by reason, most frequent reason first. */
+  List<RejectionSummary> rejections() {
     long now = now();
-    Map<String, Refusal> all = new HashMap<>();
+    Map<String, RejectionSummary> all = new HashMap<>();
     for (long number = now - 1; number >= Math.max(0, now - INTERVALS); number--) {
       ended(number)
-          .refused
+          .rejected
           .forEach(
               (reason, commands) ->
                   all.merge(
                       reason,
-                      new Refusal(reason, commands.times(), commands.last()),
-                      Refusal::plus));
+                      new RejectionSummary(reason, commands.count(), commands.samples()),
+                      RejectionSummary::plus));
     }
     return all.values().stream()
-        .sorted(Comparator.comparingLong(Refusal::times).reversed())
+        .sorted(Comparator.comparingLong(RejectionSummary::count).reversed())
         .toList();
   }
 }

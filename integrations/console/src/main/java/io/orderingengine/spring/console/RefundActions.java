@@ -17,9 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Prepares the actions that refund an amount, or refund specific items of an order.
- */
+/** Prepares the actions that refund an amount, or refund specific items of an order. */
 record RefundActions(OrderingEngine engine) {
 
   static boolean canRefund(Order order) {
@@ -33,7 +31,7 @@ record RefundActions(OrderingEngine engine) {
         && order.items().stream().anyMatch(item -> item.refunded() < item.quantity());
   }
 
-  Confirmation refund(PageContext context) {
+  PreparedAction refund(PageContext context) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
     Html inputs =
@@ -52,7 +50,7 @@ record RefundActions(OrderingEngine engine) {
                 .refund(order.id(), context.positiveAmount("amount"), context.keyOrNew()));
   }
 
-  Confirmation refundItems(PageContext context) {
+  PreparedAction refundItems(PageContext context) {
     var form = OrderForm.read(engine, context);
     LocalizedHtml html = form.html();
     Html inputs =
@@ -64,7 +62,7 @@ record RefundActions(OrderingEngine engine) {
                 form.order().items().stream().flatMap(item -> rows(html, item)).toList()),
             html.hint(Message.REFUND_ITEMS_HINT),
             warning(form),
-            Restocking.choice(html),
+            RestockField.render(html),
             html.note());
     return confirmation(
         form,
@@ -75,14 +73,15 @@ record RefundActions(OrderingEngine engine) {
                 .refundItems(form.order().id(), entered(form), context.keyOrNew()));
   }
 
-  private Confirmation confirmation(
+  private PreparedAction confirmation(
       OrderForm form, @Nullable Html inputs, Supplier<Outcome<Refund>> command) {
     boolean tracksRefunds = engine.payments().tracksRefunds();
-    return new Confirmation(
+    return new PreparedAction(
             form.subject(),
             inputs,
-            () -> Done.from(command.get(), refund -> Done.of(refund, tracksRefunds)))
-        .keyed();
+            () ->
+                ActionResult.from(command.get(), refund -> ActionResult.of(refund, tracksRefunds)))
+        .withEngineReplay();
   }
 
   /**
@@ -93,16 +92,18 @@ record RefundActions(OrderingEngine engine) {
     Order order = form.order();
     if (order.toPay().isPositive()) {
       return Html.note(
-          "review", context.say(Message.REFUND_LOWERS_DUE, context.text(order.toPay())));
+          "review", context.translate(Message.REFUND_LOWERS_DUE, context.format(order.toPay())));
     }
-    Money held = OrderActions.held(order);
+    Money held = OrderActions.refundOnCancel(order);
     return held.compareTo(order.refundableAmount()) < 0
-        ? Html.note("review", context.say(Message.REFUND_COVERS_RETURNED, context.text(held)))
+        ? Html.note(
+            "review", context.translate(Message.REFUND_COVERS_RETURNED, context.format(held)))
         : null;
   }
 
   /**
-   * Returns the form rows for an item. A partly shipped item has one row for shipped units and one for unshipped units, because the refund must specify which units it covers.
+   * Returns the form rows for an item. A partly shipped item has one row for shipped units and one
+   * for unshipped units, because the refund must specify which units it covers.
    */
   private static Stream<List<Object>> rows(LocalizedHtml html, OrderItem item) {
     return Stream.of(Origin.values())
@@ -111,7 +112,7 @@ record RefundActions(OrderingEngine engine) {
             origin -> {
               String name =
                   html.context()
-                      .say(
+                      .translate(
                           origin == Origin.FROM_CUSTOMER
                               ? Message.ITEM_SHIPPED
                               : Message.ITEM_NOT_SHIPPED,
@@ -141,12 +142,12 @@ record RefundActions(OrderingEngine engine) {
         if (units > 0) {
           items.add(
               new ReturnedItem(
-                  item.optionId(), units, Restocking.isChosen(context), Money.ZERO, origin));
+                  item.optionId(), units, RestockField.isChosen(context), Money.ZERO, origin));
         }
       }
     }
     if (items.isEmpty()) {
-      throw new InvalidInput(context.say(Message.NO_UNITS));
+      throw new InvalidInputException(context.translate(Message.NO_UNITS));
     }
     return items;
   }

@@ -16,15 +16,13 @@ import org.jspecify.annotations.Nullable;
 /** Lists the pending provider refunds. */
 record RefundsPage(
     OrderingEngine engine,
-    BoundedReads reads,
+    PageReadLimiter reads,
     @Nullable RepaymentAttempts attempts,
-    Journal journal)
+    ActionLog actionLog)
     implements FormPage {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(50);
 
-  /**
-   * Returns an order's pending refunds, or an empty list if the shop does not track refunds.
-   */
+  /** Returns an order's pending refunds, or an empty list if the shop does not track refunds. */
   static List<PendingRefund> pending(OrderingEngine engine, Order order) {
     return engine.payments().tracksRefunds()
         ? engine.payments().pendingRefunds(order.id())
@@ -41,7 +39,8 @@ record RefundsPage(
   }
 
   /**
-   * Refreshes the page, so that an operator does not manually send a refund that has been sent since the page was loaded.
+   * Refreshes the page, so that an operator does not manually send a refund that has been sent
+   * since the page was loaded.
    */
   @Override
   public int refreshSeconds() {
@@ -54,13 +53,13 @@ record RefundsPage(
         () ->
             engine.payments().tracksRefunds()
                 ? list(new LocalizedHtml(context))
-                : tag("p", context.say(Message.REFUNDS_OFF)),
+                : tag("p", context.translate(Message.REFUNDS_OFF)),
         context);
   }
 
   private Html list(LocalizedHtml html) {
     boolean onlyStuck = !html.context().parameter("stuck").isEmpty();
-    PageRequest request = html.request("from", OLDEST);
+    PageRequest request = html.pageRequest("from", OLDEST);
     Page<PendingRefund> pending =
         onlyStuck
             ? engine.reports().stuckRefunds(request)
@@ -78,7 +77,7 @@ record RefundsPage(
                 Message.LAST_ERROR,
                 Message.CHANGE),
             pending.items().stream().map(refund -> row(html, refund)).toList()),
-        html.more(onlyStuck ? "repayments?stuck=true&from=" : "repayments?from=", pending));
+        html.nextPageLink(onlyStuck ? "repayments?stuck=true&from=" : "repayments?from=", pending));
   }
 
   private List<@Nullable Object> row(LocalizedHtml html, PendingRefund refund) {
@@ -98,37 +97,43 @@ record RefundsPage(
                 "div",
                 Map.of("class", "links"),
                 markRefunded(html, refund, error != null),
-                error == null ? null : html.act("try-again", Message.RETRY_REFUND, ids)));
+                error == null ? null : html.actionLink("try-again", Message.RETRY_REFUND, ids)));
   }
 
   /**
-   * Renders the form that marks a refund as sent manually. Returns null if the refund has changed since the list was read, because the form would then carry a newer order version than the row displays.
+   * Renders the form that marks a refund as sent manually. Returns null if the refund has changed
+   * since the list was read, because the form would then carry a newer order version than the row
+   * displays.
    */
   private @Nullable Html markRefunded(LocalizedHtml html, PendingRefund refund, boolean hasFailed) {
     Order order = engine.orders().find(refund.orderId()).orElseThrow();
     if (!pending(engine, order).contains(refund)) {
       return null;
     }
-    return html.ask(
+    return html.inlineAction(
         "returned",
         Message.MARK_REFUNDED,
         Map.of("id", order.id(), "repayment", refund.id(), ActionForm.SEEN, order.version()),
-        hasFailed ? Html.note("review", html.context().say(Message.CHECK_PROVIDER)) : null,
-        html.hint(Message.MARK_REFUNDED_HINT, html.context().text(refund.amount())));
+        hasFailed ? Html.note("review", html.context().translate(Message.CHECK_PROVIDER)) : null,
+        html.hint(Message.MARK_REFUNDED_HINT, html.context().format(refund.amount())));
   }
 
   /**
-   * Handles the manual refund form of older console versions, which scripted clients may still post.
+   * Handles the manual refund form of older console versions, which scripted clients may still
+   * post.
    */
   @Override
-  public Reply submit(PageContext context) {
+  public PageResponse submit(PageContext context) {
     long id = context.number("repayment");
     if (id > 0) {
       Outcome<Order> outcome =
           engine.payments().withReason(context.reason()).recordManualRefund(id);
-      journal.add(
-          context, Message.MARK_REFUNDED, tag("span", id), outcome.fold(order -> "", context::say));
+      actionLog.add(
+          context,
+          Message.MARK_REFUNDED,
+          tag("span", id),
+          outcome.fold(order -> "", context::describe));
     }
-    return Reply.redirect("repayments");
+    return PageResponse.redirect("repayments");
   }
 }

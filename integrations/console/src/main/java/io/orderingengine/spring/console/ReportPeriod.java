@@ -7,15 +7,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * The date range of a report. Both ends are inclusive.
- */
+/** The date range of a report. Both ends are inclusive. */
 record ReportPeriod(LocalDate first, LocalDate last) {
   private static final int DEFAULT_DAYS = 30;
 
-  /**
-   * Parses the period from the request parameters. Defaults to the 30 days that end today.
-   */
+  /** Parses the period from the request parameters. Defaults to the 30 days that end today. */
   static ReportPeriod of(PageContext context, LocalDate today) {
     LocalDate last = date(context, "last", today);
     LocalDate first = date(context, "first", last.minusDays(DEFAULT_DAYS - 1));
@@ -25,20 +21,21 @@ record ReportPeriod(LocalDate first, LocalDate last) {
     return new ReportPeriod(first, last);
   }
 
-  private static LocalDate date(PageContext context, String name, LocalDate usual) {
+  private static LocalDate date(PageContext context, String name, LocalDate defaultValue) {
     String given = context.parameter(name);
     if (given.length() > "2026-03-31".length()) {
       throw invalid(context);
     }
     try {
-      return given.isEmpty() ? usual : LocalDate.parse(given);
+      return given.isEmpty() ? defaultValue : LocalDate.parse(given);
     } catch (DateTimeParseException unreadable) {
       throw invalid(context);
     }
   }
 
-  private static InvalidInput invalid(PageContext context) {
-    return new InvalidInput(context.say(Message.INVALID_PERIOD, PeriodTotals.MAX_DAYS));
+  private static InvalidInputException invalid(PageContext context) {
+    return new InvalidInputException(
+        context.translate(Message.INVALID_PERIOD, PeriodTotals.MAX_DAYS));
   }
 
   Map<String, String> parameters() {

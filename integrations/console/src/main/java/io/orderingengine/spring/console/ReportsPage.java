@@ -18,22 +18,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Shows and exports the totals of a period. */
-record ReportsPage(OrderingEngine engine, BoundedReads reads, Clock clock, ZoneId zone)
+record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, ZoneId zone)
     implements ConsolePage {
   private static final List<TotalsColumn> FIGURES = List.of(TotalsColumn.values());
   private static final List<Message> PARTS = List.of(Message.BALANCE, Message.PROVIDERS);
 
-  /**
-   * Returns the tiles for the headline figures, such as sales and refunds.
-   */
-  static List<Tile> tiles(Totals totals, PageContext context) {
+  /** Returns the tiles for the headline figures, such as sales and refunds. */
+  static List<DashboardTile> tiles(Totals totals, PageContext context) {
     return List.of(
-        Tile.of(context, Message.SALES, totals.sales().total()),
-        Tile.of(context.say(Message.PAID_ORDERS), totals.orders(), Long.MAX_VALUE),
-        Tile.of(context, Message.REFUNDS, totals.refunds().total()),
-        Tile.of(context, Message.CHARGEBACKS, totals.chargebacks()),
-        Tile.of(context, Message.RECOVERED, totals.recovered().total()),
-        Tile.of(context, Message.NET_SALES, totals.net().total()));
+        DashboardTile.of(context, Message.SALES, totals.sales().total()),
+        DashboardTile.of(context.translate(Message.PAID_ORDERS), totals.orders(), Long.MAX_VALUE),
+        DashboardTile.of(context, Message.REFUNDS, totals.refunds().total()),
+        DashboardTile.of(context, Message.CHARGEBACKS, totals.chargebacks()),
+        DashboardTile.of(context, Message.RECOVERED, totals.recovered().total()),
+        DashboardTile.of(context, Message.NET_SALES, totals.net().total()));
   }
 
   @Override
@@ -42,17 +40,17 @@ record ReportsPage(OrderingEngine engine, BoundedReads reads, Clock clock, ZoneI
     ReportPeriod period;
     try {
       period = period(context);
-    } catch (InvalidInput invalid) {
+    } catch (InvalidInputException invalid) {
       return html.section(
           Message.REPORTS,
-          Html.alert("problem", context.say(invalid)),
+          Html.alert("problem", context.describe(invalid)),
           form(context.parameters("first", "last"), html));
     }
     Html form = form(period.parameters(), html);
     return reads.read(
         () -> report(totals(period), form, html),
         problem -> html.section(Message.REPORTS, form, problem),
-        BoundedReads.SCAN,
+        PageReadLimiter.SCAN_TIMEOUT,
         context);
   }
 
@@ -69,10 +67,10 @@ record ReportsPage(OrderingEngine engine, BoundedReads reads, Clock clock, ZoneI
     return tag(
         "form",
         Map.of("action", "reports", "class", "filter"),
-        dateField("first", context.say(Message.FIRST_DAY), days),
-        dateField("last", context.say(Message.LAST_DATE), days),
-        tag("button", context.say(Message.SHOW)),
-        tag("button", Map.of("formaction", "reports.csv"), context.say(Message.EXPORT)));
+        dateField("first", context.translate(Message.FIRST_DAY), days),
+        dateField("last", context.translate(Message.LAST_DATE), days),
+        tag("button", context.translate(Message.SHOW)),
+        tag("button", Map.of("formaction", "reports.csv"), context.translate(Message.EXPORT)));
   }
 
   private static Html dateField(String name, String label, Map<String, String> days) {
@@ -89,15 +87,17 @@ record ReportsPage(OrderingEngine engine, BoundedReads reads, Clock clock, ZoneI
         html.section(
             Message.REPORTS,
             form,
-            Tile.row(tiles(totals.total(), context).stream().map(Tile::html).toList()),
-            totals.days().size() == 1 ? null : SalesChart.of(totals.days(), context),
+            DashboardTile.row(
+                tiles(totals.total(), context).stream().map(DashboardTile::html).toList()),
+            totals.days().size() == 1 ? null : DailySalesChart.of(totals.days(), context),
             split(totals.total(), html),
             html.hint(Message.REPORT_HINT, zone)),
         html.section(Message.BY_DAY, byDay(totals, html)));
   }
 
   /**
-   * Renders a table that splits each figure into customer balances and payment providers. Chargebacks occur only at providers.
+   * Renders a table that splits each figure into customer balances and payment providers.
+   * Chargebacks occur only at providers.
    */
   private static Html split(Totals totals, LocalizedHtml html) {
     List<List<Object>> rows = new ArrayList<>();
@@ -111,13 +111,11 @@ record ReportsPage(OrderingEngine engine, BoundedReads reads, Clock clock, ZoneI
     return wide(html.table(join(Message.TYPE, PARTS.stream()), rows));
   }
 
-  /**
-   * Renders a table with the period's total, followed by one row per day, newest first.
-   */
+  /** Renders a table with the period's total, followed by one row per day, newest first. */
   private static Html byDay(PeriodTotals totals, LocalizedHtml html) {
     List<List<Object>> rows = new ArrayList<>();
     totals.days().forEach(day -> rows.add(row(day.date(), day.totals())));
-    rows.add(row(tag("b", html.context().say(Message.ALL)), totals.total()));
+    rows.add(row(tag("b", html.context().translate(Message.ALL)), totals.total()));
     Collections.reverse(rows);
     return wide(html.table(join(Message.DATE, FIGURES.stream().map(figure -> figure.title)), rows));
   }
@@ -127,7 +125,8 @@ record ReportsPage(OrderingEngine engine, BoundedReads reads, Clock clock, ZoneI
   }
 
   /**
-   * Wraps a table so that it scrolls horizontally on a narrow screen, instead of stacking its cells.
+   * Wraps a table so that it scrolls horizontally on a narrow screen, instead of stacking its
+   * cells.
    */
   private static Html wide(Html table) {
     return tag("div", Map.of("class", "wide", "tabindex", 0), table);
@@ -140,12 +139,13 @@ record ReportsPage(OrderingEngine engine, BoundedReads reads, Clock clock, ZoneI
   /** Exports one row per day. There is no row of totals, so that each column can be summed. */
   CsvFile file(PageContext context) {
     ReportPeriod period = period(context);
-    List<String> columns = new ArrayList<>(List.of(context.say(Message.DATE) + " (" + zone + ")"));
+    List<String> columns =
+        new ArrayList<>(List.of(context.translate(Message.DATE) + " (" + zone + ")"));
     for (TotalsColumn figure : FIGURES) {
-      String title = context.say(figure.title);
+      String title = context.translate(figure.title);
       columns.add(title);
       if (figure.isSplit()) {
-        PARTS.forEach(part -> columns.add(title + " (" + context.say(part) + ")"));
+        PARTS.forEach(part -> columns.add(title + " (" + context.translate(part) + ")"));
       }
     }
     return new CsvFile(

@@ -15,55 +15,57 @@ import java.util.stream.Collectors;
 
 /**
  * Shows the best sellers, and the options that will run out of stock next.
- * 
- * <p>The engine counts sales per product, not per option. An option cannot sell faster than its product, so the product's sales rate gives a lower bound on how long the option's stock lasts.
+ *
+ * <p>The engine counts sales per product, not per option. An option cannot sell faster than its
+ * product, so the product's sales rate gives a lower bound on how long the option's stock lasts.
  */
-record SalesSection(OrderingEngine engine, PageContext context, LatestOrders.State latest) {
+record SalesSection(
+    OrderingEngine engine, PageContext context, RecentOrderAnalyzer.OrderTrends latest) {
   private static final Duration DAY = Duration.ofDays(1);
   private static final Duration HOUR = Duration.ofHours(1);
   private static final int MAX_PRODUCTS = 100;
-  private static final int SHOWN = 10;
+  private static final int MAX_ROWS = 10;
   private static final int MAX_SOLD_OUT = 3;
 
   /**
    * An estimate of when an option will run out of stock.
-   * 
+   *
    * @param unitsOfProduct the units sold in the last 24 hours, over all of the product's options
-   * @param lasts how long the stock lasts if all of the product's sales go to this option, at the highest sales rate of the last day, hour or few minutes
+   * @param lasts how long the stock lasts if all of the product's sales go to this option, at the
+   *     highest sales rate of the last day, hour or few minutes
    */
-  private record Ending(
+  private record StockOutEstimate(
       Product product, ProductOption option, long unitsOfProduct, Duration lasts) {
-    static Ending of(BestSeller seller, ProductOption option, double latestUnitsAnHour) {
-      double unitsAnHour = Math.max((double) seller.units() / DAY.toHours(), latestUnitsAnHour);
-      var lasts = Duration.ofSeconds((long) (option.stock() / unitsAnHour * HOUR.toSeconds()));
-      return new Ending(seller.product(), option, seller.units(), lasts);
+    static StockOutEstimate of(BestSeller seller, ProductOption option, double latestUnitsPerHour) {
+      double unitsPerHour = Math.max((double) seller.units() / DAY.toHours(), latestUnitsPerHour);
+      var lasts = Duration.ofSeconds((long) (option.stock() / unitsPerHour * HOUR.toSeconds()));
+      return new StockOutEstimate(seller.product(), option, seller.units(), lasts);
     }
   }
 
-  /**
-   * Reads the best sellers, and renders the section.
-   */
+  /** Reads the best sellers, and renders the section. */
   Html html() {
-    List<BestSeller> ofDay;
-    Map<ProductId, Long> ofHour;
+    List<BestSeller> lastDay;
+    Map<ProductId, Long> lastHour;
     try {
-      ofDay = engine.catalog().bestSellers(DAY, MAX_PRODUCTS);
-      ofHour =
+      lastDay = engine.catalog().bestSellers(DAY, MAX_PRODUCTS);
+      lastHour =
           engine.catalog().bestSellers(HOUR, MAX_PRODUCTS).stream()
               .collect(Collectors.toMap(each -> each.product().id(), BestSeller::units));
     } catch (IllegalStateException notCounted) {
-      return Html.note("hint", context.say(Message.TURN_ON_SALES));
+      return Html.note("hint", context.translate(Message.TURN_ON_SALES));
     }
-    return tag("div", Map.of("class", "columns"), bestSellers(ofDay), ending(ofDay, ofHour));
+    return tag(
+        "div", Map.of("class", "columns"), bestSellers(lastDay), lowStock(lastDay, lastHour));
   }
 
-  private Html bestSellers(List<BestSeller> ofDay) {
+  private Html bestSellers(List<BestSeller> lastDay) {
     var html = new LocalizedHtml(context);
     return html.section(
         Message.BEST_SELLERS,
         html.table(
             List.of(Message.PRODUCT, Message.SOLD, Message.STOCK, Message.SOLD_OUT),
-            ofDay.stream().limit(SHOWN).map(SalesSection::row).toList()));
+            lastDay.stream().limit(MAX_ROWS).map(SalesSection::row).toList()));
   }
 
   private static List<Object> row(BestSeller seller) {
@@ -77,9 +79,7 @@ record SalesSection(OrderingEngine engine, PageContext context, LatestOrders.Sta
         soldOut(product, options.stream().filter(option -> option.stock() == 0).toList()));
   }
 
-  /**
-   * Renders links to the first few sold-out options, followed by the number of omitted options.
-   */
+  /** Renders links to the first few sold-out options, followed by the number of omitted options. */
   private static Object soldOut(Product product, List<ProductOption> options) {
     if (options.isEmpty()) {
       return "";
@@ -95,41 +95,41 @@ record SalesSection(OrderingEngine engine, PageContext context, LatestOrders.Sta
         more > 0 ? "+" + more : null);
   }
 
-  private Html ending(List<BestSeller> ofDay, Map<ProductId, Long> ofHour) {
+  private Html lowStock(List<BestSeller> lastDay, Map<ProductId, Long> lastHour) {
     var html = new LocalizedHtml(context);
-    List<Ending> ending =
-        ofDay.stream()
+    List<StockOutEstimate> estimate =
+        lastDay.stream()
             .flatMap(
                 seller ->
                     seller.product().options().stream()
                         .filter(option -> option.forSale() && option.stock() > 0)
                         .map(
                             option ->
-                                Ending.of(
+                                StockOutEstimate.of(
                                     seller,
                                     option,
                                     Math.max(
-                                        ofHour.getOrDefault(seller.product().id(), 0L),
-                                        latest.unitsAnHour(option.id())))))
-            .sorted(Comparator.comparing(Ending::lasts))
-            .limit(SHOWN)
+                                        lastHour.getOrDefault(seller.product().id(), 0L),
+                                        latest.unitsPerHour(option.id())))))
+            .sorted(Comparator.comparing(StockOutEstimate::lasts))
+            .limit(MAX_ROWS)
             .toList();
     return html.section(
         Message.RUNS_OUT_NEXT,
         html.table(
             List.of(Message.OPTION, Message.STOCK, Message.SOLD_OF_PRODUCT, Message.LASTS_AT_LEAST),
-            ending.stream().map(this::row).toList()),
-        ending.isEmpty() ? null : Html.note("hint", context.say(Message.LASTS_HINT)));
+            estimate.stream().map(this::row).toList()),
+        estimate.isEmpty() ? null : Html.note("hint", context.translate(Message.LASTS_HINT)));
   }
 
-  private List<Object> row(Ending ending) {
-    String product = Details.name(ending.product);
-    String value = ending.option.value();
+  private List<Object> row(StockOutEstimate estimate) {
+    String product = EntityDetails.name(estimate.product);
+    String value = estimate.option.value();
     return List.of(
-        link(ending.option, value.isEmpty() ? product : product + ", " + value),
-        ending.option.stock(),
-        ending.unitsOfProduct,
-        context.say(ending.lasts));
+        link(estimate.option, value.isEmpty() ? product : product + ", " + value),
+        estimate.option.stock(),
+        estimate.unitsOfProduct,
+        context.describe(estimate.lasts));
   }
 
   private static Html link(ProductOption option, String name) {

@@ -15,15 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * Prepares the actions that ship an order or void a shipment.
- */
+/** Prepares the actions that ship an order or void a shipment. */
 record ShipmentActions(OrderingEngine engine) {
 
   private static final String UNITS = "units-";
 
   /**
-   * Returns whether the order has units to ship. An order that was refunded by amount can still be shipped, because its units remain reserved.
+   * Returns whether the order has units to ship. An order that was refunded by amount can still be
+   * shipped, because its units remain reserved.
    */
   static boolean canShip(Order order) {
     return (order.state() == OrderState.AWAITING_SHIPMENT || order.state() == OrderState.REFUNDED)
@@ -34,7 +33,7 @@ record ShipmentActions(OrderingEngine engine) {
     return shipment.voidedAt() == null && order.status() != OrderStatus.CANCELLED;
   }
 
-  Confirmation ship(PageContext context) {
+  PreparedAction ship(PageContext context) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
     LocalizedHtml html = form.html();
@@ -48,16 +47,14 @@ record ShipmentActions(OrderingEngine engine) {
                     .map(item -> row(html, item))
                     .toList()),
             html.hint(Message.SHIP_HINT));
-    return new Confirmation(
-            context.parameter("list").isEmpty()
-                ? form.subject()
-                : form.subject(ShippingList.ADDRESS),
+    return new PreparedAction(
+            context.parameter("list").isEmpty() ? form.subject() : form.subject(ShippingList.URL),
             canShip(order) ? inputs : null,
             () ->
-                Done.from(
+                ActionResult.from(
                     form.keyedOrders().ship(order.id(), entered(form), context.keyOrNew()),
-                    Done::of))
-        .keyed();
+                    ActionResult::of))
+        .withEngineReplay();
   }
 
   private static List<Object> row(LocalizedHtml html, OrderItem item) {
@@ -67,7 +64,8 @@ record ShipmentActions(OrderingEngine engine) {
   }
 
   /**
-   * Returns the shipment entered in the form. A request without any quantity fields ships all remaining units.
+   * Returns the shipment entered in the form. A request without any quantity fields ships all
+   * remaining units.
    */
   private static NewShipment entered(OrderForm form) {
     PageContext context = form.context();
@@ -78,29 +76,29 @@ record ShipmentActions(OrderingEngine engine) {
     }
     if (shipment.items().isEmpty()
         && context.parameters().keySet().stream().anyMatch(name -> name.startsWith(UNITS))) {
-      throw new InvalidInput(context.say(Message.NO_UNITS));
+      throw new InvalidInputException(context.translate(Message.NO_UNITS));
     }
     return shipment;
   }
 
-  Confirmation voidShipment(PageContext context) {
+  PreparedAction voidShipment(PageContext context) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
     Shipment shipment =
-        context.found(
+        context.require(
             engine.orders().shipments(order.id()).stream()
                 .filter(each -> each.id() == context.number("shipment"))
                 .findAny());
     String items = items(order, shipment);
     Html inputs =
         tag("div", Html.note("review", items), form.html().hint(Message.VOID_SHIPMENT_HINT));
-    return new Confirmation(
+    return new PreparedAction(
         form.subject(),
         canVoid(order, shipment) ? inputs : null,
         () ->
             form.orders()
                 .voidShipment(order.id(), shipment.id())
-                .map(after -> Done.comparing(order, after)));
+                .map(after -> ActionResult.fromVersions(order, after)));
   }
 
   static String items(Order order, Shipment shipment) {

@@ -6,7 +6,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
-import io.orderingengine.spring.console.OrderFilter.Found;
+import io.orderingengine.spring.console.OrderListFilter.OrderSearchResult;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +15,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the orders awaiting shipment, with checkboxes for a bulk shipment. Submitting the selection changes no data: it is a GET request that opens a confirmation page.
+ * Lists the orders awaiting shipment, with checkboxes for a bulk shipment. Submitting the selection
+ * changes no data: it is a GET request that opens a confirmation page.
  */
 record ShippingList(OrderingEngine engine, LocalizedHtml html) {
 
-  static final String ADDRESS = "orders?state=" + OrderState.AWAITING_SHIPMENT;
+  static final String URL = "orders?state=" + OrderState.AWAITING_SHIPMENT;
 
   private static final String SELECTED = "order-";
   private static final String PAGE = "page";
@@ -43,7 +44,7 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
     try {
       return OrderId.of(Long.parseLong(text));
     } catch (NumberFormatException damaged) {
-      throw new InvalidInput(context.say(Message.DAMAGED_FORM));
+      throw new InvalidInputException(context.translate(Message.DAMAGED_FORM));
     }
   }
 
@@ -59,12 +60,12 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
 
   /**
    * Renders one page of the list.
-   * 
+   *
    * @param all the orders of all pages, for the total count; may be incomplete
    */
-  Html of(List<Order> orders, Found all) {
+  Html of(List<Order> orders, OrderSearchResult all) {
     PageContext context = html.context();
-    String count = context.say(Message.TO_SHIP_COUNT, all.orders().size());
+    String count = context.translate(Message.TO_SHIP_COUNT, all.orders().size());
     return tag(
         "form",
         Map.of("action", "act"),
@@ -91,7 +92,7 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
                 "name",
                 SELECTED + order.id(),
                 "aria-label",
-                html.context().say(Message.SELECT_ORDER, order.id())));
+                html.context().translate(Message.SELECT_ORDER, order.id())));
     return Arrays.asList(
         tag(
             "span",
@@ -101,7 +102,7 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
         order.createdAt(),
         OrderDetails.customer(engine, order),
         items(order),
-        html.act("ship", Message.SHIP, Map.of("id", order.id(), "list", true)));
+        html.actionLink("ship", Message.SHIP, Map.of("id", order.id(), "list", true)));
   }
 
   private Html buttons(List<Order> orders) {
@@ -110,7 +111,7 @@ record ShippingList(OrderingEngine engine, LocalizedHtml html) {
     return tag(
         "p",
         Map.of("class", "buttons"),
-        tag("button", context.say(Message.SHIP_SELECTED)),
-        tag("button", Map.of("name", PAGE, "value", ids), context.say(Message.SHIP_PAGE)));
+        tag("button", context.translate(Message.SHIP_SELECTED)),
+        tag("button", Map.of("name", PAGE, "value", ids), context.translate(Message.SHIP_PAGE)));
   }
 }

@@ -11,20 +11,20 @@ function localize() {
 const controls = () => [...main.querySelectorAll('a, button, summary')];
 const identity = control => control.href ?? control.textContent;
 
-/** Replaces the content. The focus stays on the same control, or moves to the one in its place. */
+/** Replaces the content. Keeps the focus on the same control, or else at the same position. */
 function replace(content) {
   const focused = document.activeElement;
   const index = controls().indexOf(focused);
-  const twins = () => controls().filter(control => identity(control) === identity(focused));
-  const twin = twins().indexOf(focused);
+  const matches = () => controls().filter(control => identity(control) === identity(focused));
+  const matchIndex = matches().indexOf(focused);
   main.replaceChildren(...content.childNodes);
-  if (index >= 0) (twins()[twin] ?? controls()[index] ?? controls().at(-1))?.focus({ preventScroll: true });
+  if (index >= 0) (matches()[matchIndex] ?? controls()[index] ?? controls().at(-1))?.focus({ preventScroll: true });
   localize();
 }
 
 const contentOf = html => new DOMParser().parseFromString(html, 'text/html').querySelector('main[data-refresh]');
 
-/** Shows the newest state of the page, or says why it is outdated, and since when. */
+/** Shows the refreshed page, or the given outdated notice with the time of the last update. */
 function show(html, outdated) {
   if (html) {
     replace(contentOf(html));
@@ -37,19 +37,19 @@ function show(html, outdated) {
   localize();
 }
 
-/** Whether the user has selected text or opened a confirmation, which a refresh would undo. */
+/** Returns whether the user has selected text or opened a confirmation, which a refresh would undo. */
 const isBusy = () => !document.getSelection().isCollapsed || main.querySelector('details[open]');
 
-/** Fetches the newest state, unless the page is hidden or in use. */
+/** Refreshes the content, unless the page is hidden or in use. */
 async function refresh() {
   if (document.hidden || isBusy()) return;
-  // A redirect leads to a login.
-  const wishes = { redirect: 'manual', signal: AbortSignal.timeout(5000) };
-  const response = await fetch(location.href, wishes).catch(() => null);
+  // A redirect means that the session has expired.
+  const options = { redirect: 'manual', signal: AbortSignal.timeout(5000) };
+  const response = await fetch(location.href, options).catch(() => null);
   const html = response?.ok && await response.text().catch(() => null);
   const isSignedOut =
     response?.type === 'opaqueredirect' || response?.status === 401 || response?.status === 403;
-  if (html && isBusy()) return; // since it was asked for
+  if (html && isBusy()) return; // the user became busy during the fetch
   show(html, html ? '' : isSignedOut ? 'signed-out' : 'stopped');
 }
 

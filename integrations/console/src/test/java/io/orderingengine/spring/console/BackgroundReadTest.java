@@ -16,9 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests timeouts and concurrency limits of reads while the database does not respond.
- */
+/** Tests timeouts and concurrency limits of reads while the database does not respond. */
 final class BackgroundReadTest {
   private final CountDownLatch database = new CountDownLatch(1);
 
@@ -54,8 +52,8 @@ final class BackgroundReadTest {
     var context =
         new PageContext(Locale.ENGLISH, Map.of(), Html.NOTHING, new MoneyFormat(null), null);
     var nanos = new AtomicLong();
-    var reads = new BoundedReads(nanos::get);
-    var begun = new CountDownLatch(BoundedReads.MOST);
+    var reads = new PageReadLimiter(nanos::get);
+    var begun = new CountDownLatch(PageReadLimiter.MAX_CONCURRENT_READS);
     Supplier<Html> stuck =
         () -> {
           begun.countDown();
@@ -63,13 +61,13 @@ final class BackgroundReadTest {
           return Html.NOTHING;
         };
     List<CompletableFuture<Html>> pages = new ArrayList<>();
-    for (int i = 0; i < BoundedReads.MOST; i++) {
+    for (int i = 0; i < PageReadLimiter.MAX_CONCURRENT_READS; i++) {
       pages.add(new BackgroundRead<>("browser", () -> reads.read(stuck, context)).start());
     }
     begun.await();
-    assertThat(reads.read(() -> Html.NOTHING, context).code()).contains("Too many pages");
+    assertThat(reads.read(() -> Html.NOTHING, context).markup()).contains("Too many pages");
     nanos.addAndGet(Duration.ofSeconds(47).toNanos());
-    assertThat(reads.read(() -> Html.NOTHING, context).code())
+    assertThat(reads.read(() -> Html.NOTHING, context).markup())
         .contains("The database has not responded for 47 s.");
     database.countDown();
     pages.forEach(CompletableFuture::join);
@@ -87,8 +85,8 @@ final class BackgroundReadTest {
           await();
           return Html.NOTHING;
         };
-    assertThat(BoundedReads.LONGEST).isLessThan(Duration.ofSeconds(2));
-    assertThat(new BoundedReads(() -> 0).read(stuck, context).code())
+    assertThat(PageReadLimiter.DEFAULT_TIMEOUT).isLessThan(Duration.ofSeconds(2));
+    assertThat(new PageReadLimiter(() -> 0).read(stuck, context).markup())
         .contains("The database has not responded for 2 s.");
     database.countDown();
   }

@@ -11,13 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the running balance in a customer's balance history.
- */
+/** Tests the running balance in a customer's balance history. */
 class BalanceHistoryTest {
   private static final Pattern BALANCE = Pattern.compile("Ending balance[^>]*>([\\d,]+)<");
 
-  private final ShopConsole shop = new ShopConsole();
+  private final ConsoleFixture shop = new ConsoleFixture();
 
   private static List<String> balances(String page) {
     Matcher found = BALANCE.matcher(page);
@@ -40,7 +38,7 @@ class BalanceHistoryTest {
     expected.add(0, "1,065");
     String first = shop.page("find?q=" + ada);
     assertThat(balances(first)).isEqualTo(expected.subList(0, 20));
-    String more = ShopConsole.linkOf(first.substring(first.indexOf("Balance history")), "More");
+    String more = ConsoleFixture.linkOf(first.substring(first.indexOf("Balance history")), "More");
     shop.engine.balances().topUp(ada, Money.of(5_000)).orElseThrow();
     assertThat(balances(shop.page(more))).isEqualTo(expected.subList(20, 32));
   }

@@ -1,7 +1,7 @@
 package io.orderingengine.spring.console;
 
-import static io.orderingengine.spring.console.ShopConsole.linkOf;
-import static io.orderingengine.spring.console.ShopConsole.textOf;
+import static io.orderingengine.spring.console.ConsoleFixture.linkOf;
+import static io.orderingengine.spring.console.ConsoleFixture.textOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class BulkActionTest {
-  private final FallibleStore store = new FallibleStore();
-  private final ShopConsole shop = ShopConsole.inDollars(store);
+  private final OutageSimulatingStore store = new OutageSimulatingStore();
+  private final ConsoleFixture shop = ConsoleFixture.inDollars(store);
   private final UserId ada = shop.customer("Ada", 100_000_000);
   private final ProductOptionId mug = shop.mug(100);
   private final String cancelAll = "act?do=cancel-orders&option=" + mug;
@@ -58,9 +58,9 @@ final class BulkActionTest {
         .contains("$2.00", "<button class=\"primary destructive\">Refund 2 orders</button>");
     unpaid.forEach(order -> shop.engine.orders().pay(order.id()).orElseThrow());
 
-    assertThat(textOf(shop.press(form))).contains("|Finished.|Refunded|2|Total refund|$2.00|");
-    assertThat(textOf(shop.press(form))).contains("|Finished.|Refunded|2|Total refund|$2.00|");
-    assertThat(textOf(shop.press(form, "key", "another")))
+    assertThat(textOf(shop.submitForm(form))).contains("|Finished.|Refunded|2|Total refund|$2.00|");
+    assertThat(textOf(shop.submitForm(form))).contains("|Finished.|Refunded|2|Total refund|$2.00|");
+    assertThat(textOf(shop.submitForm(form, "key", "another")))
         .contains("|Refunded|0|", "|Already done|2|");
     assertThat(shown).allMatch(order -> shop.find(order).refundedAmount().equals(Money.of(100)));
     assertThat(count(OrderState.AWAITING_SHIPMENT)).isEqualTo(20);
@@ -75,10 +75,10 @@ final class BulkActionTest {
             .toList();
     String form = shop.page(linkOf(shop.page("orders?state=AWAITING_PAYMENT"), "Cancel orders"));
     OrderId last = unpaid.get(0).id();
-    OrderingEngine other = ShopConsole.inDollars(store).engine;
+    OrderingEngine other = ConsoleFixture.inDollars(store).engine;
     store.beforeNextCommit(() -> other.orders().pay(last).orElseThrow());
 
-    assertThat(textOf(shop.press(form)))
+    assertThat(textOf(shop.submitForm(form)))
         .containsSubsequence("|Cancelled|99|", "|Skipped|1|", "|" + last + "|To ship|");
     assertThat(count(OrderState.AWAITING_SHIPMENT)).isOne();
   }
@@ -97,7 +97,7 @@ final class BulkActionTest {
     buyWith(staff, 5);
 
     String list = shop.page(linkOf(shop.page("find?q=Staff"), "Orders"));
-    assertThat(shop.act(linkOf(list, "Cancel orders"))).contains("|Cancelled|65|");
+    assertThat(shop.performAction(linkOf(list, "Cancel orders"))).contains("|Cancelled|65|");
     assertThat(count(OrderState.AWAITING_SHIPMENT)).isEqualTo(6_000);
     assertThat(shop.text(linkOf(list, "Cancel orders"))).contains("No eligible orders");
   }
@@ -107,14 +107,14 @@ final class BulkActionTest {
     List<Order> orders = buy(203);
     String form = shop.page(cancelAll);
     store.commitsLeft.set(60);
-    String stopped = shop.press(form);
+    String stopped = shop.submitForm(form);
     assertThat(textOf(stopped))
         .contains("was interrupted", "|Cancelled|60|", "Continue with 143 orders");
     store.commitsLeft.set(Integer.MAX_VALUE);
 
-    ShopConsole restarted = ShopConsole.inDollars(store);
+    ConsoleFixture restarted = ConsoleFixture.inDollars(store);
     assertThat(restarted.text(cancelAll)).contains("Cancel 143 orders");
-    assertThat(textOf(restarted.press(stopped)))
+    assertThat(textOf(restarted.submitForm(stopped)))
         .contains("|Finished.|Cancelled|203|Total refund|$203.00|Skipped|0|");
     assertThat(shop.engine.balances().find(ada).orElseThrow().amount())
         .isEqualTo(Money.of(100_000_000));
@@ -128,17 +128,17 @@ final class BulkActionTest {
     String form = shop.page("act?do=refund-orders&option=" + mug);
     assertThat(form).contains("Refund 1 order<");
     shop.engine.orders().refund(order.id(), Money.of(1)).orElseThrow();
-    assertThat(textOf(shop.press(form))).contains("|Refunded|0|", "|Skipped|1|");
+    assertThat(textOf(shop.submitForm(form))).contains("|Refunded|0|", "|Skipped|1|");
   }
 
   @Test
   void emptyOrMalformedOrderListChangesNothing() throws Exception {
     buy(1);
     String form = shop.page(cancelAll);
-    assertThat(textOf(shop.press(form, "orders", "")))
+    assertThat(textOf(shop.submitForm(form, "orders", "")))
         .contains("Nothing was changed yet", "Cancel 1 order");
     for (String damaged : List.of("1", "1.1", "a.b.c", "1.1.1_", "0.1.1", "1.1.-1")) {
-      assertThat(textOf(shop.press(form, "orders", damaged)))
+      assertThat(textOf(shop.submitForm(form, "orders", damaged)))
           .as(damaged)
           .contains("The form is damaged");
     }
@@ -164,8 +164,8 @@ final class BulkActionTest {
 
   @Test
   void largestFormIsSmallerThanOneMegabyte() {
-    var order = new ShownOrder(OrderId.of(Long.MAX_VALUE), 999, Money.of(9_999_999_999L));
-    assertThat(ShownOrder.encode(Collections.nCopies(BulkAction.MAX_ORDERS, order)))
+    var order = new DisplayedOrder(OrderId.of(Long.MAX_VALUE), 999, Money.of(9_999_999_999L));
+    assertThat(DisplayedOrder.encode(Collections.nCopies(BulkAction.MAX_ORDERS, order)))
         .hasSizeLessThan(1_000_000);
   }
 }

@@ -1,7 +1,7 @@
 package io.orderingengine.spring.console;
 
-import static io.orderingengine.spring.console.ShopConsole.linkOf;
-import static io.orderingengine.spring.console.ShopConsole.textOf;
+import static io.orderingengine.spring.console.ConsoleFixture.linkOf;
+import static io.orderingengine.spring.console.ConsoleFixture.textOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 final class CatalogActionsTest {
   private final OrderingStore store = InMemoryStore.create();
-  private final ShopConsole shop = ShopConsole.inDollars(store);
+  private final ConsoleFixture shop = ConsoleFixture.inDollars(store);
   private final UserId ada = shop.customer("Ada", 1_000_000);
   private final ProductOptionId mug = shop.mug(3_800);
 
@@ -35,20 +35,20 @@ final class CatalogActionsTest {
 
   @Test
   void priceChangeRequiresConfirmingOldAndNewPrice() throws Exception {
-    String review = shop.press(form("Change price"), "price", "1,200");
+    String review = shop.submitForm(form("Change price"), "price", "1,200");
     assertThat(textOf(review)).contains("From $38.00 to $1,200.00");
-    String corrected = shop.press(review, "price", "$12");
+    String corrected = shop.submitForm(review, "price", "$12");
     assertThat(textOf(corrected)).contains("From $38.00 to $12.00");
     assertThat(option().price()).isEqualTo(Money.of(3_800));
 
-    assertThat(textOf(shop.press(corrected))).contains("The change was saved.", "$12.00");
+    assertThat(textOf(shop.submitForm(corrected))).contains("The change was saved.", "$12.00");
     assertThat(option().price()).isEqualTo(Money.of(1_200));
     assertThat(shop.text("actions")).contains("|localhost|Change price|Mug|From $38.00 to $12.00|");
   }
 
   @Test
   void ambiguousPriceIsRejectedAndKeptInForm() throws Exception {
-    String page = shop.press(form("Change price"), "price", "1.200");
+    String page = shop.submitForm(form("Change price"), "price", "1.200");
     assertThat(textOf(page)).contains("Nothing was changed", "ambiguous");
     assertThat(page).contains("value=\"1.200\"");
     assertThat(option().price()).isEqualTo(Money.of(3_800));
@@ -56,9 +56,9 @@ final class CatalogActionsTest {
 
   @Test
   void concurrentPriceChangeIsNotOverwritten() throws Exception {
-    String review = shop.press(form("Change price"), "price", "12");
+    String review = shop.submitForm(form("Change price"), "price", "12");
     shop.engine.catalog().changePrice(mug, Money.of(4_000)).orElseThrow();
-    assertThat(textOf(shop.press(review))).contains("out of date", "From $40.00 to $12.00");
+    assertThat(textOf(shop.submitForm(review))).contains("out of date", "From $40.00 to $12.00");
     assertThat(option().price()).isEqualTo(Money.of(4_000));
   }
 
@@ -69,8 +69,9 @@ final class CatalogActionsTest {
     String second = form("Change stock");
     shop.user = "olga";
 
-    assertThat(textOf(shop.press(first, "onHand", "50"))).contains("saved", "|40|olga (console)|");
-    assertThat(textOf(ShopConsole.inDollars(store).press(second, "onHand", "50")))
+    assertThat(textOf(shop.submitForm(first, "onHand", "50")))
+        .contains("saved", "|40|olga (console)|");
+    assertThat(textOf(ConsoleFixture.inDollars(store).submitForm(second, "onHand", "50")))
         .contains("out of date", "|On hand|50|");
     assertThat(option().stock()).isEqualTo(50);
   }
@@ -80,33 +81,33 @@ final class CatalogActionsTest {
     String form = form("Change stock");
     shop.engine.orders().checkout(Checkout.by(ada).item(mug, 1)).orElseThrow();
 
-    String again = shop.press(form, "stock", "0");
+    String again = shop.submitForm(form, "stock", "0");
     assertThat(textOf(again)).contains("out of date", "|Available|999|");
-    shop.press(again);
+    shop.submitForm(again);
     assertThat(option().stock()).isZero();
   }
 
   @Test
   void submittedStockFormStaysStaleWhenStockReturnsToOldValue() throws Exception {
     String form = form("Change stock");
-    shop.pass(Duration.ofSeconds(1));
-    shop.press(form, "stock", "1005");
+    shop.advanceTime(Duration.ofSeconds(1));
+    shop.submitForm(form, "stock", "1005");
     shop.engine.orders().checkout(Checkout.by(ada).item(mug, 5)).orElseThrow();
 
-    assertThat(textOf(ShopConsole.inDollars(store).press(form, "stock", "1005")))
+    assertThat(textOf(ConsoleFixture.inDollars(store).submitForm(form, "stock", "1005")))
         .contains("out of date");
-    shop.press(form, "stock", "7", "seen", "1000"); // a scripted client's request
+    shop.submitForm(form, "stock", "7", "seen", "1000"); // a scripted client's request
     assertThat(option().stock()).isEqualTo(7);
   }
 
   @Test
   void invalidStockIsNotReportedAsDatabaseError() throws Exception {
     for (String stock : List.of("-1", "1.5", "", "9".repeat(18))) {
-      assertThat(textOf(shop.press(form("Change stock"), "onHand", stock)))
+      assertThat(textOf(shop.submitForm(form("Change stock"), "onHand", stock)))
           .contains("Nothing was changed")
           .doesNotContainIgnoringCase("database");
     }
-    shop.press(form("Change stock"), "onHand", "１,２００");
+    shop.submitForm(form("Change stock"), "onHand", "１,２００");
     assertThat(option().stock()).isEqualTo(1_200);
   }
 
@@ -114,9 +115,9 @@ final class CatalogActionsTest {
   void optionCanBeTakenOffSaleAndPutBack() throws Exception {
     String form = form("Take off sale");
     assertThat(form).contains("<button class=\"primary destructive\">Take off sale</button>");
-    shop.press(form);
+    shop.submitForm(form);
     assertThat(option().forSale()).isFalse();
-    shop.press(form("Put on sale"));
+    shop.submitForm(form("Put on sale"));
     assertThat(option().forSale()).isTrue();
   }
 
@@ -128,7 +129,7 @@ final class CatalogActionsTest {
             .create(NewCoupon.of(Money.of(1), 9).named("Staff"))
             .orElseThrow()
             .id();
-    shop.act(linkOf(shop.page("find?q=Staff"), "Stop coupon"));
+    shop.performAction(linkOf(shop.page("find?q=Staff"), "Stop coupon"));
     assertThat(shop.engine.coupons().issue(staff, ada).rejection())
         .containsInstanceOf(CouponNotOpen.class);
   }

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class CatalogListsTest {
-  private final ShopConsole shop = ShopConsole.inDollars(InMemoryStore.create());
+  private final ConsoleFixture shop = ConsoleFixture.inDollars(InMemoryStore.create());
 
   private Product add(NewProduct product) {
     return shop.engine.catalog().add(product).orElseThrow();
@@ -47,13 +47,13 @@ final class CatalogListsTest {
     }
     String first = productsNamed("머그 & cup");
     assertThat(first).contains("Cup 101", "Cup 150").doesNotContain("Cup 151", "Plate");
-    assertThat(shop.text(ShopConsole.linkOf(first, "More")))
+    assertThat(shop.text(ConsoleFixture.linkOf(first, "More")))
         .contains("Cup 151", "Cup 160")
         .doesNotContain("Cup 150", "Plate", "More");
   }
 
   private String productsNamed(String name) throws Exception {
-    return shop.page(LocalizedHtml.address("products", Map.of("name", name)));
+    return shop.page(LocalizedHtml.url("products", Map.of("name", name)));
   }
 
   @Test

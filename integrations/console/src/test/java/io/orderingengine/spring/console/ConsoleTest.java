@@ -39,7 +39,7 @@ class ConsoleTest {
 
   private final AtomicLong nanos = new AtomicLong();
   private final RecentActivity recent = new RecentActivity(nanos::get);
-  private final FallibleStore store = new FallibleStore();
+  private final OutageSimulatingStore store = new OutageSimulatingStore();
   private final OrderingEngine engine =
       OrderingEngine.builder()
           .store(store)
@@ -50,12 +50,12 @@ class ConsoleTest {
           .build();
   private final MockMvc web =
       MockMvcBuilders.routerFunctions(
-              new Console(
+              new ConsoleRoutes(
                       engine,
                       recent,
-                      new Access("ADMIN", "ADMIN"),
+                      new AccessPolicy("ADMIN", "ADMIN"),
                       new NightlyAudit(
-                          new Audits(engine, Clock.systemUTC()),
+                          new AuditRunner(engine, Clock.systemUTC()),
                           Clock.systemUTC(),
                           ZoneOffset.UTC,
                           null),
@@ -79,14 +79,14 @@ class ConsoleTest {
     return engine.orders().checkout(Checkout.by(user.id()).item(mug.id(), 1)).orElseThrow();
   }
 
-  private MockHttpServletResponse answer(MockHttpServletRequestBuilder request) throws Exception {
+  private MockHttpServletResponse send(MockHttpServletRequestBuilder request) throws Exception {
     MockHttpServletResponse response = web.perform(request).andReturn().getResponse();
     response.setCharacterEncoding("UTF-8");
     return response;
   }
 
   private String page(String path) throws Exception {
-    MockHttpServletResponse response = answer(get("/ordering-engine" + path));
+    MockHttpServletResponse response = send(get("/ordering-engine" + path));
     assertThat(response.getStatus()).as(response.getContentAsString()).isEqualTo(200);
     return response.getContentAsString();
   }
@@ -139,7 +139,7 @@ class ConsoleTest {
     assertThat(page("/find?q=" + user.id()))
         .contains("&lt;script&gt;alert(&#39;1&#39;)&lt;/script&gt; &amp; &quot;O&#39;Neil&quot;")
         .doesNotContain("<script>alert");
-    assertThat(answer(get("/ordering-engine/find").param("q", BAD_NAME)).getContentAsString())
+    assertThat(send(get("/ordering-engine/find").param("q", BAD_NAME)).getContentAsString())
         .doesNotContain("<script>alert");
   }
 
@@ -159,11 +159,11 @@ class ConsoleTest {
     long subject = engine.events().delayed(DELAYED).items().get(0).subjectId();
     MockHttpServletRequestBuilder retry =
         post("/ordering-engine/events").param("subject", "" + subject).param("event", "" + event);
-    assertThat(answer(retry.header("Sec-Fetch-Site", "cross-site")).getStatus()).isEqualTo(403);
+    assertThat(send(retry.header("Sec-Fetch-Site", "cross-site")).getStatus()).isEqualTo(403);
     assertThat(engine.events().delayed(DELAYED).items()).allMatch(delayed -> delayed.isSetAside());
     MockHttpServletRequestBuilder own =
         post("/ordering-engine/events").param("subject", "" + subject).param("event", "" + event);
-    assertThat(answer(own.header("Sec-Fetch-Site", "same-origin")).getRedirectedUrl())
+    assertThat(send(own.header("Sec-Fetch-Site", "same-origin")).getRedirectedUrl())
         .isEqualTo("/ordering-engine/events");
     assertThat(engine.events().delayed(DELAYED).items()).anyMatch(delayed -> !delayed.isSetAside());
   }
@@ -191,7 +191,7 @@ class ConsoleTest {
     assertThat(page("/repayments")).contains("&lt;b&gt;", "Cancellation", "5,001");
     for (Repayment due : engine.repayments().of(order.id())) {
       var returned = post("/ordering-engine/repayments").param("repayment", "" + due.id());
-      assertThat(answer(returned).getRedirectedUrl()).isEqualTo("/ordering-engine/repayments");
+      assertThat(send(returned).getRedirectedUrl()).isEqualTo("/ordering-engine/repayments");
     }
     assertThat(page("/repayments")).contains("None.");
     assertThat(page("/find?q=card")).contains("<dd>Fully refunded</dd>");
@@ -199,7 +199,7 @@ class ConsoleTest {
 
   private String audit() throws Exception {
     assertThat(page("/audit")).contains(">Start audit</button>");
-    answer(post("/ordering-engine/audit"));
+    send(post("/ordering-engine/audit"));
     String page = page("/audit");
     while (page.contains("<progress")) {
       page = page("/audit");
@@ -250,12 +250,12 @@ class ConsoleTest {
   @Test
   void pageIsKoreanWhenBrowserPrefersKorean() throws Exception {
     MockHttpServletResponse korean =
-        answer(get("/ordering-engine/engine").header("Accept-Language", "ko-KR,ko;q=0.9,en;q=0.8"));
+        send(get("/ordering-engine/engine").header("Accept-Language", "ko-KR,ko;q=0.9,en;q=0.8"));
     assertThat(korean.getContentAsString()).contains("lang=\"ko\"", "분당 주문");
   }
 
   private int status(MockHttpServletRequestBuilder request) throws Exception {
-    return answer(request).getStatus();
+    return send(request).getStatus();
   }
 
   private static MockHttpServletRequestBuilder from(String address) {
@@ -292,7 +292,7 @@ class ConsoleTest {
   void overviewWithCssAndScriptIsUnder20Kilobytes() throws Exception {
     int weight = 0;
     for (String file : new String[] {"", "/console.css", "/console.js"}) {
-      weight += answer(get("/ordering-engine" + file)).getContentAsByteArray().length;
+      weight += send(get("/ordering-engine" + file)).getContentAsByteArray().length;
     }
     assertThat(weight).isPositive().isLessThan(20_000);
   }

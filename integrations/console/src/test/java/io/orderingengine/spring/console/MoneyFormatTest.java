@@ -48,7 +48,7 @@ final class MoneyFormatTest {
       none|3,800|3800
       """)
   void unambiguousAmountIsParsed(String currency, String text, long amount) {
-    assertThat(format(currency).read(text)).contains(Money.of(amount));
+    assertThat(format(currency).parse(text)).contains(Money.of(amount));
   }
 
   @ParameterizedTest
@@ -77,7 +77,7 @@ final class MoneyFormatTest {
       none|$38
       """)
   void ambiguousOrInvalidAmountIsRejected(String currency, String text) {
-    assertThat(format(currency).read(text)).isEmpty();
+    assertThat(format(currency).parse(text)).isEmpty();
   }
 
   @ParameterizedTest
@@ -90,9 +90,9 @@ final class MoneyFormatTest {
       assertThat(
               List.of(
                   format.plain(amount),
-                  format.text(amount, Locale.ENGLISH),
-                  format.text(amount, Locale.KOREAN)))
-          .allSatisfy(text -> assertThat(format.read(text)).as(text).contains(amount));
+                  format.format(amount, Locale.ENGLISH),
+                  format.format(amount, Locale.KOREAN)))
+          .allSatisfy(text -> assertThat(format.parse(text)).as(text).contains(amount));
     }
   }
 }

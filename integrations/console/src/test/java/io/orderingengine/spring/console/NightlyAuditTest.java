@@ -28,13 +28,11 @@ final class NightlyAuditTest {
   private final CountDownLatch database = new CountDownLatch(1);
   private final AtomicInteger audits = new AtomicInteger();
   private volatile boolean isDown;
-  private final ShopConsole console = new ShopConsole(new SlowStore());
+  private final ConsoleFixture console = new ConsoleFixture(new BlockingAuditStore());
 
-  /**
-   * A store that counts audits, and blocks each audit until the test releases a latch.
-   */
-  private final class SlowStore extends ForwardingStore {
-    SlowStore() {
+  /** A store that counts audits, and blocks each audit until the test releases a latch. */
+  private final class BlockingAuditStore extends ForwardingStore {
+    BlockingAuditStore() {
       super(InMemoryStore.create());
     }
 

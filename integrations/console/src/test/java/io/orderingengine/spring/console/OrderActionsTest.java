@@ -1,7 +1,7 @@
 package io.orderingengine.spring.console;
 
-import static io.orderingengine.spring.console.ShopConsole.linkOf;
-import static io.orderingengine.spring.console.ShopConsole.textOf;
+import static io.orderingengine.spring.console.ConsoleFixture.linkOf;
+import static io.orderingengine.spring.console.ConsoleFixture.textOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
@@ -19,8 +19,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class OrderActionsTest {
-  private final FallibleStore store = new FallibleStore();
-  private final ShopConsole shop = ShopConsole.inDollars(store);
+  private final OutageSimulatingStore store = new OutageSimulatingStore();
+  private final ConsoleFixture shop = ConsoleFixture.inDollars(store);
   private final Checkout cart =
       Checkout.by(shop.customer("Ada", 1_000_000)).item(shop.mug(3_800), 1);
 
@@ -36,10 +36,10 @@ final class OrderActionsTest {
   void staleRefundFormIsRejectedAndShowsEarlierRefund() throws Exception {
     Order order = paid();
     String form = form(order, "Refund");
-    shop.press(form, "amount", "8");
+    shop.submitForm(form, "amount", "8");
 
-    for (ShopConsole process : List.of(shop, ShopConsole.inDollars(store))) {
-      assertThat(textOf(process.press(form, "amount", "9")))
+    for (ConsoleFixture process : List.of(shop, ConsoleFixture.inDollars(store))) {
+      assertThat(textOf(process.submitForm(form, "amount", "9")))
           .contains("out of date", "|Refunded|$8.00|", "|Refund issued|$8.00|");
     }
     assertThat(shop.find(order).refundedAmount()).isEqualTo(Money.of(800));
@@ -49,16 +49,17 @@ final class OrderActionsTest {
   void refundRacingWithAnotherRefundIsRejectedAsStale() throws Exception {
     Order order = paid();
     String form = form(order, "Refund");
-    OrderingEngine other = ShopConsole.inDollars(store).engine;
+    OrderingEngine other = ConsoleFixture.inDollars(store).engine;
     store.beforeNextCommit(() -> other.orders().refund(order.id(), Money.of(800)).orElseThrow());
 
-    assertThat(textOf(shop.press(form, "amount", "8"))).contains("out of date", "|Refunded|$8.00|");
+    assertThat(textOf(shop.submitForm(form, "amount", "8")))
+        .contains("out of date", "|Refunded|$8.00|");
     assertThat(shop.find(order).refundedAmount()).isEqualTo(Money.of(800));
   }
 
   @Test
   void refundErrorFormatsAmountsInShopCurrency() throws Exception {
-    assertThat(textOf(shop.press(form(paid(), "Refund"), "amount", "380")))
+    assertThat(textOf(shop.submitForm(form(paid(), "Refund"), "amount", "380")))
         .contains("The refund of $380.00 exceeds the refundable $38.00.");
   }
 
@@ -66,17 +67,17 @@ final class OrderActionsTest {
   void historyShowsOperatorNameAfterRestart() throws Exception {
     Order order = paid();
     shop.user = "olga";
-    shop.press(form(order, "Refund"), "amount", "8");
+    shop.submitForm(form(order, "Refund"), "amount", "8");
     shop.user = "<b>otto</b>\n" + "o".repeat(300);
     String cancel = form(order, "Cancel order");
     assertThat(textOf(cancel)).contains("The customer is refunded $30.00");
-    shop.press(cancel);
+    shop.submitForm(cancel);
 
-    assertThat(ShopConsole.inDollars(store).text("find?q=%23" + order.id()))
+    assertThat(ConsoleFixture.inDollars(store).text("find?q=%23" + order.id()))
         .contains(
             "|Refund issued|$8.00|-$8.00|olga (console)|",
             "|Cancelled|$30.00|-$30.00|Units: 1|<b>otto</b> ooo");
-    assertThat(shop.press(cancel, "key", "another"))
+    assertThat(shop.submitForm(cancel, "key", "another"))
         .contains("out of date", "not available")
         .doesNotContain("<button class");
   }
@@ -86,16 +87,16 @@ final class OrderActionsTest {
     Order order = shop.engine.orders().place(cart).orElseThrow();
     String form = form(order, "Cancel order");
     shop.engine.orders().pay(order.id()).orElseThrow();
-    assertThat(textOf(shop.press(form))).contains("out of date", "is refunded $38.00");
+    assertThat(textOf(shop.submitForm(form))).contains("out of date", "is refunded $38.00");
     assertThat(shop.find(order).status()).isEqualTo(OrderStatus.PAID);
   }
 
   @Test
   void unpaidOrderCanBeShippedAndCancelledOnReturn() throws Exception {
     Order order = shop.engine.orders().place(cart).orElseThrow();
-    assertThat(textOf(shop.press(form(order, "Allow shipping unpaid")))).contains("|To ship|");
+    assertThat(textOf(shop.submitForm(form(order, "Allow shipping unpaid")))).contains("|To ship|");
     shop.engine.orders().ship(order.id()).orElseThrow();
-    shop.press(form(order, "Cancel returned shipment"));
+    shop.submitForm(form(order, "Cancel returned shipment"));
     assertThat(shop.find(order).state()).isEqualTo(OrderState.CANCELLED);
   }
 
@@ -138,18 +139,18 @@ final class OrderActionsTest {
     for (String origin :
         List.of("http://blog.shop.test", "http://admin.shop.test:81", "null", "")) {
       var request =
-          ShopConsole.form(form).header("Host", "admin.shop.test").header("Origin", origin);
+          ConsoleFixture.form(form).header("Host", "admin.shop.test").header("Origin", origin);
       assertThat(shop.send(request).getStatus()).as(origin).isEqualTo(403);
     }
     assertThat(shop.find(order).status()).isEqualTo(OrderStatus.PAID);
 
     var own =
-        ShopConsole.form(form)
+        ConsoleFixture.form(form)
             .header("Host", "admin.shop.test")
             .header("Origin", "http://admin.shop.test");
     assertThat(shop.send(own).getStatus()).isEqualTo(303);
     var proxied =
-        ShopConsole.form(form)
+        ConsoleFixture.form(form)
             .header("X-Forwarded-Host", "admin.shop.test")
             .header("Origin", "http://admin.shop.test");
     assertThat(shop.send(proxied).getStatus()).as("accepted as a repeat").isEqualTo(303);
@@ -163,7 +164,7 @@ final class OrderActionsTest {
     shop.role = "ADMIN";
     assertThat(shop.page("find?q=%23" + order.id())).doesNotContain("act?");
     assertThat(shop.page("audit")).doesNotContain("Start audit");
-    assertThat(shop.send(ShopConsole.form(form)).getStatus()).isEqualTo(403);
+    assertThat(shop.send(ConsoleFixture.form(form)).getStatus()).isEqualTo(403);
   }
 
   @Test
@@ -171,10 +172,10 @@ final class OrderActionsTest {
     Order order = paid();
     String form = form(order, "Refund");
     assertThat(shop.engine.orders().pay(order.id()).isAccepted()).isFalse();
-    shop.pass(RecentActivity.INTERVAL);
+    shop.advanceTime(RecentActivity.INTERVAL);
     shop.language = "ko";
 
-    String refused = textOf(shop.press(form, "amount", "380"));
+    String refused = textOf(shop.submitForm(form, "amount", "380"));
     assertThat(refused).contains("환불 가능 금액(US$38.00)", "|발송 대기|");
     assertThat(shop.text("engine")).contains("|결제할 수 없는 주문|");
     assertThat(shop.text("orders")).contains("|최대 결제 금액|").doesNotContain("최대 할인", "보류");

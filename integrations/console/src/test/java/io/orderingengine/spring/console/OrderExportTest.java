@@ -31,8 +31,8 @@ import org.springframework.web.servlet.config.annotation.DelegatingWebMvcConfigu
 import org.springframework.web.servlet.function.RouterFunction;
 
 final class OrderExportTest {
-  private final FallibleStore store = new FallibleStore();
-  private final ShopConsole shop = ShopConsole.inDollars(store);
+  private final OutageSimulatingStore store = new OutageSimulatingStore();
+  private final ConsoleFixture shop = ConsoleFixture.inDollars(store);
   private final ProductOptionId mug = shop.mug(3_850);
 
   private Order buy(UserId customer) {
@@ -92,7 +92,7 @@ final class OrderExportTest {
         shop.engine.orders().place(Checkout.by(shop.customer("Bob", 0)).item(mug, 2)).orElseThrow();
     buyMany(2);
 
-    String small = shop.page(ShopConsole.linkOf(shop.page("orders?most=50"), "Export CSV"));
+    String small = shop.page(ConsoleFixture.linkOf(shop.page("orders?most=50"), "Export CSV"));
     assertThat(small.lines()).hasSize(1 + 1_002).doesNotHaveDuplicates();
     assertThat(export("?least=50").getContentAsString().lines().skip(1))
         .singleElement()
@@ -113,7 +113,8 @@ final class OrderExportTest {
   }
 
   /**
-   * An application's catch-all exception handler, which must not turn a failed download into a normal response.
+   * An application's catch-all exception handler, which must not turn a failed download into a
+   * normal response.
    */
   @RestControllerAdvice
   static final class CatchAll {
@@ -124,7 +125,8 @@ final class OrderExportTest {
   }
 
   @Test
-  void failureWhileStreamingAbortsDownloadAndMarksFileIncomplete(@TempDir Path folder) throws Exception {
+  void failureWhileStreamingAbortsDownloadAndMarksFileIncomplete(@TempDir Path folder)
+      throws Exception {
     buyMany(600);
     Tomcat tomcat = serve(folder);
     try {

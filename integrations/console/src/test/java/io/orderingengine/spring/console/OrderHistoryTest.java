@@ -20,26 +20,24 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the history table on an order's page.
- */
+/** Tests the history table on an order's page. */
 class OrderHistoryTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
-  private final ShopConsole shop = new ShopConsole();
+  private final ConsoleFixture shop = new ConsoleFixture();
   private final UserId ada = shop.customer("Ada", 1_000);
   private final ProductOptionId mug = shop.mug(300);
 
   private Order place(Checkout cart) {
     Order order = shop.engine.orders().place(cart).orElseThrow();
-    shop.pass(MINUTE);
+    shop.advanceTime(MINUTE);
     return order;
   }
 
   private boolean pay(OrderId order, String reference, long amount) {
     boolean isAccepted =
         shop.engine.orders().confirmPayment(order, reference, Money.of(amount)).isAccepted();
-    shop.pass(MINUTE);
+    shop.advanceTime(MINUTE);
     return isAccepted;
   }
 
@@ -62,10 +60,10 @@ class OrderHistoryTest {
     assertThat(pay(order, "card-1", 423)).isTrue();
     assertThat(pay(order, "card-2", 423)).isFalse();
     shop.engine.orders().ship(order).orElseThrow();
-    shop.pass(MINUTE);
+    shop.advanceTime(MINUTE);
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug, 1));
     shop.engine.orders().refundItems(order, one).orElseThrow();
-    shop.pass(MINUTE);
+    shop.advanceTime(MINUTE);
     Repayment first = shop.engine.repayments().of(order).get(0);
     shop.engine.repayments().done(first.id()).orElseThrow();
     deliverEvents();
@@ -88,9 +86,9 @@ class OrderHistoryTest {
   void historyShowsExpiryAndLatePayment() throws Exception {
     OrderId order = place(Checkout.by(ada).item(mug, 1).fromBalance(Money.of(100))).id();
     assertThat(shop.text("find?q=" + order)).contains("|Now|Amount due|200|Expires: |");
-    shop.pass(MINUTE.multipliedBy(30));
+    shop.advanceTime(MINUTE.multipliedBy(30));
     assertThat(shop.engine.orders().expireUnpaid(9)).isOne();
-    shop.pass(MINUTE);
+    shop.advanceTime(MINUTE);
     assertThat(pay(order, "late", 200)).isFalse();
     assertThat(shop.text("find?q=" + order))
         .contains("|Expired|", "may not be delivered yet")

@@ -1,6 +1,6 @@
 package io.orderingengine.spring.console;
 
-import static io.orderingengine.spring.console.ShopConsole.linkOf;
+import static io.orderingengine.spring.console.ConsoleFixture.linkOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.NewProduct;
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 final class OrdersPageTest {
-  private final ShopConsole shop = new ShopConsole();
+  private final ConsoleFixture shop = new ConsoleFixture();
   private final UserId ada = shop.customer("Ada", 1_000_000);
   private final ProductOptionId mug = shop.mug(3_800);
 
@@ -29,9 +29,7 @@ final class OrdersPageTest {
     return shop.engine.orders().checkout(cart).orElseThrow();
   }
 
-  /**
-   * Returns the ids of the listed orders, following the "More" links through all pages.
-   */
+  /** Returns the ids of the listed orders, following the "More" links through all pages. */
   private List<OrderId> listed(String address) throws Exception {
     String page = shop.page(address);
     List<OrderId> ids = new ArrayList<>();
@@ -74,9 +72,7 @@ final class OrdersPageTest {
     assertThat(listed("orders?product=" + shirt.id())).isEqualTo(newestFirst);
   }
 
-  /**
-   * Returns the value that the browser submits for an entry of a drop-down list.
-   */
+  /** Returns the value that the browser submits for an entry of a drop-down list. */
   private static String valueOf(String entry, String page) {
     Matcher option = Pattern.compile("<option value=\"([^\"]*)\"[^>]*>" + entry).matcher(page);
     assertThat(option.find()).as(entry).isTrue();
@@ -93,7 +89,7 @@ final class OrdersPageTest {
         .orElseThrow();
     Order refunded = buy(Checkout.by(ada).item(mug, 1));
     shop.engine.orders().refund(refunded.id(), refunded.paymentAmount()).orElseThrow();
-    shop.pass(Duration.ofDays(45));
+    shop.advanceTime(Duration.ofDays(45));
 
     String anyTime = "&hours=" + valueOf("Any time", shop.page("orders"));
     assertThat(listed("orders?state=PAYMENT_REVERSED" + anyTime)).containsExactly(reversed.id());

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the notices that an open page shows when its auto-refresh fails. Skipped unless Chromium is installed.
+ * Tests the notices that an open page shows when its auto-refresh fails. Skipped unless Chromium is
+ * installed.
  */
 @Tag("everything")
 final class OutdatedPageTest {
@@ -35,7 +36,7 @@ final class OutdatedPageTest {
   private final AtomicInteger requests = new AtomicInteger();
 
   private static byte[] file(String name) throws IOException {
-    try (InputStream file = Console.class.getResourceAsStream(name)) {
+    try (InputStream file = ConsoleRoutes.class.getResourceAsStream(name)) {
       return file.readAllBytes();
     }
   }
@@ -50,9 +51,10 @@ final class OutdatedPageTest {
   }
 
   /**
-   * Opens the overview in Chromium, and returns the DOM after 30 seconds of virtual time. The server responds with the given statuses in order, and then repeats the last status.
+   * Opens the overview in Chromium, and returns the DOM after 30 seconds of virtual time. The
+   * server responds with the given statuses in order, and then repeats the last status.
    */
-  private String seenAfter(int... statuses) throws Exception {
+  private String domAfter(int... statuses) throws Exception {
     Optional<String> chromium =
         Stream.of(System.getenv("PATH").split(Pattern.quote(File.pathSeparator)))
             .map(folder -> new File(folder, "chromium"))
@@ -60,7 +62,7 @@ final class OutdatedPageTest {
             .map(File::getPath)
             .findFirst();
     assumeTrue(chromium.isPresent(), "no chromium on PATH");
-    byte[] page = new ShopConsole(InMemoryStore.create()).page("").getBytes(UTF_8);
+    byte[] page = new ConsoleFixture(InMemoryStore.create()).page("").getBytes(UTF_8);
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
@@ -101,9 +103,7 @@ final class OutdatedPageTest {
     return dom;
   }
 
-  /**
-   * Returns the visible notices that the page is outdated.
-   */
+  /** Returns the visible notices that the page is outdated. */
   private static List<String> notes(String dom) {
     return Pattern.compile("<p [^>]*class=\"outdated\"[^>]*>.*?</p>")
         .matcher(dom)
@@ -117,7 +117,7 @@ final class OutdatedPageTest {
   void expiredSessionShowsSignInLink() throws Exception {
     for (int status : new int[] {302, 401, 403}) {
       requests.set(0);
-      assertThat(notes(seenAfter(200, status)))
+      assertThat(notes(domAfter(200, status)))
           .as("status %s", status)
           .singleElement()
           .asString()
@@ -128,7 +128,7 @@ final class OutdatedPageTest {
 
   @Test
   void failedRefreshShowsTimeOfLastUpdate() throws Exception {
-    assertThat(notes(seenAfter(200, 500)))
+    assertThat(notes(domAfter(200, 500)))
         .singleElement()
         .asString()
         .contains(STOPPED)
@@ -137,7 +137,7 @@ final class OutdatedPageTest {
 
   @Test
   void successfulRefreshHidesOutdatedNotice() throws Exception {
-    assertThat(notes(seenAfter(200, 500, 200))).isEmpty();
+    assertThat(notes(domAfter(200, 500, 200))).isEmpty();
     assertThat(requests.get()).isGreaterThan(2);
   }
 }

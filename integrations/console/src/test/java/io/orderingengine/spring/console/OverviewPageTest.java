@@ -23,14 +23,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the overview page and the engine activity page.
- */
+/** Tests the overview page and the engine activity page. */
 final class OverviewPageTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
-  private final FallibleStore store = new FallibleStore();
-  private final ShopConsole console = new ShopConsole(store);
+  private final OutageSimulatingStore store = new OutageSimulatingStore();
+  private final ConsoleFixture console = new ConsoleFixture(store);
   private final UserId ada =
       console
           .engine
@@ -77,7 +75,7 @@ final class OverviewPageTest {
     audit();
     assertThat(console.text("")).contains("Inconsistent rows: 1").doesNotContain("is unknown");
 
-    var restarted = new ShopConsole(store);
+    var restarted = new ConsoleFixture(store);
     for (String page : List.of("", "audit")) {
       assertThat(restarted.page(page))
           .contains("Data consistency is unknown")
@@ -89,7 +87,7 @@ final class OverviewPageTest {
   void surgeIsDetectedAtHundredsOfOrdersPerMinute() throws Exception {
     ProductOptionId cup = console.mug(0);
     for (int i = 0; i < 400; i++) {
-      console.pass(Duration.ofMillis(100));
+      console.advanceTime(Duration.ofMillis(100));
       console
           .engine
           .orders()
@@ -112,7 +110,7 @@ final class OverviewPageTest {
         .containsPattern("\\|Dead letters\\|[1-9]")
         .doesNotContain("No warnings");
     assertThat(console.text(listOf("Dead letters"))).contains("<closed>");
-    console.pass(MINUTE);
+    console.advanceTime(MINUTE);
     assertThat(console.page(""))
         .contains("<a href=\"events\">Undelivered events: ", "&lt;closed&gt;");
   }
@@ -122,7 +120,7 @@ final class OverviewPageTest {
     deliverAll();
     console.engine.orders().checkout(cart("M", 1)).orElseThrow();
     assertThat(console.page("")).contains("No warnings");
-    console.pass(MINUTE);
+    console.advanceTime(MINUTE);
     assertThat(console.page("")).contains("Undelivered events: 1, the oldest for 1 min.");
     deliverAll();
     assertThat(console.page("")).contains("No warnings");
@@ -135,7 +133,7 @@ final class OverviewPageTest {
     console.engine.orders().cancel(order.id()).orElseThrow();
     deliverAll();
     assertThat(console.page("")).contains("No warnings");
-    console.pass(MINUTE.multipliedBy(61));
+    console.advanceTime(MINUTE.multipliedBy(61));
     Order recent = console.payByCard(cart("M", 1), "recent-card");
     console.engine.orders().cancel(recent.id()).orElseThrow();
     deliverAll();
@@ -146,7 +144,7 @@ final class OverviewPageTest {
   }
 
   private String listOf(String tile) throws Exception {
-    return ShopConsole.linkOf(console.page(""), "<span>" + tile);
+    return ConsoleFixture.linkOf(console.page(""), "<span>" + tile);
   }
 
   @Test
@@ -170,7 +168,7 @@ final class OverviewPageTest {
     Order paid = console.engine.orders().checkout(cart("S", 3)).orElseThrow();
     console.engine.catalog().setStockOnHand(shirt.option("S").id(), 1).orElseThrow();
     Order unpaid = console.engine.orders().place(cart("M", 2)).orElseThrow();
-    console.pass(Duration.ofDays(2));
+    console.advanceTime(Duration.ofDays(2));
 
     assertThat(console.text(""))
         .contains("|To ship|1|", "|Overdue orders|1|", "|Stock shortages|1|");
@@ -201,7 +199,7 @@ final class OverviewPageTest {
   @Tag("everything")
   void activityChartsRemainAvailableDuringDatabaseOutage() throws Exception {
     console.engine.orders().checkout(cart("M", 1)).orElseThrow();
-    console.pass(RecentActivity.INTERVAL);
+    console.advanceTime(RecentActivity.INTERVAL);
     store.isDown = true;
     assertThat(console.page("engine"))
         .contains("<figcaption>Orders per minute</figcaption><b>1</b>");
@@ -214,13 +212,13 @@ final class OverviewPageTest {
   void orderRateCountsOrdersOfLastMinute() throws Exception {
     for (int order = 0; order < 3; order++) {
       console.engine.orders().checkout(cart("M", 1)).orElseThrow();
-      console.pass(RecentActivity.INTERVAL);
+      console.advanceTime(RecentActivity.INTERVAL);
     }
     String orders = "<figcaption>Orders per minute</figcaption><b>%d</b>";
     assertThat(console.page("engine")).contains(orders.formatted(3));
-    console.pass(MINUTE.minus(RecentActivity.INTERVAL.multipliedBy(2)));
+    console.advanceTime(MINUTE.minus(RecentActivity.INTERVAL.multipliedBy(2)));
     assertThat(console.page("engine")).contains(orders.formatted(2));
-    console.pass(RecentActivity.INTERVAL.multipliedBy(2));
+    console.advanceTime(RecentActivity.INTERVAL.multipliedBy(2));
     assertThat(console.page("engine")).contains(orders.formatted(0), "max 3");
   }
 
@@ -249,7 +247,7 @@ final class OverviewPageTest {
     Order order = console.engine.orders().place(cart("M", 1)).orElseThrow();
     console.engine.orders().cancel(order.id()).orElseThrow();
     assertThat(console.engine.orders().pay(order.id()).isAccepted()).isFalse();
-    console.pass(RecentActivity.INTERVAL);
+    console.advanceTime(RecentActivity.INTERVAL);
     ProductOptionId small = shirt.option("S").id();
     ProductOptionId large = shirt.option("L").id();
     assertThat(console.page("engine"))

@@ -1,7 +1,7 @@
 package io.orderingengine.spring.console;
 
-import static io.orderingengine.spring.console.ShopConsole.linkOf;
-import static io.orderingengine.spring.console.ShopConsole.textOf;
+import static io.orderingengine.spring.console.ConsoleFixture.linkOf;
+import static io.orderingengine.spring.console.ConsoleFixture.textOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.MaintenanceSettings;
@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class PaymentActionsTest {
-  private ShopConsole shop = ShopConsole.inDollars(InMemoryStore.create());
+  private ConsoleFixture shop = ConsoleFixture.inDollars(InMemoryStore.create());
 
   private Order placed() {
     Checkout cart = Checkout.by(shop.customer("Ada", 0)).item(shop.mug(3_800), 1);
@@ -51,8 +51,8 @@ final class PaymentActionsTest {
   void exactPaymentIsRecordedWithoutReviewStep() throws Exception {
     Order order = placed();
     String form = form(order, "Record payment");
-    assertThat(textOf(shop.press(form))).contains("Enter the payment reference");
-    assertThat(textOf(shop.press(form, "reference", "ch_9")))
+    assertThat(textOf(shop.submitForm(form))).contains("Enter the payment reference");
+    assertThat(textOf(shop.submitForm(form, "reference", "ch_9")))
         .contains("|Paid in full|$38.00|$38.00|ch_9|localhost (console)|");
     assertThat(shop.find(order).status()).isEqualTo(OrderStatus.PAID);
   }
@@ -61,13 +61,13 @@ final class PaymentActionsTest {
   void overpaymentRequiresConfirmationBeforeItIsRecorded() throws Exception {
     Order order = placed();
     String review =
-        shop.press(form(order, "Record payment"), "reference", "ch_9", "amount", "3800");
+        shop.submitForm(form(order, "Record payment"), "reference", "ch_9", "amount", "3800");
     assertThat(textOf(review)).contains("Nothing was changed yet", "the excess of $3,762.00");
-    String second = shop.press(review, "amount", "380");
+    String second = shop.submitForm(review, "amount", "380");
     assertThat(textOf(second)).contains("the excess of $342.00");
     assertThat(shop.find(order)).isEqualTo(order);
 
-    shop.press(second);
+    shop.submitForm(second);
     assertThat(pending(order)).extracting(PendingRefund::amount).containsExactly(Money.of(34_200));
   }
 
@@ -77,12 +77,13 @@ final class PaymentActionsTest {
     String form = form(order, "Record payment");
     pay(order, "webhook", 1_000);
 
-    assertThat(textOf(shop.press(form, "reference", "ch_9")))
+    assertThat(textOf(shop.submitForm(form, "reference", "ch_9")))
         .contains(
             "out of date", "already has a payment of $10.00: webhook", "the excess of $10.00");
     assertThat(
             textOf(
-                shop.press(form(order, "Record payment"), "reference", "webhook", "amount", "28")))
+                shop.submitForm(
+                    form(order, "Record payment"), "reference", "webhook", "amount", "28")))
         .contains("This records $18.00, and $10.00 remains due.");
     assertThat(shop.find(order).toPay()).isEqualTo(Money.of(2_800));
   }
@@ -94,9 +95,9 @@ final class PaymentActionsTest {
     List<String> answers = new ArrayList<>();
     RefundHandler provider =
         request -> {
-          String again = shop.press(form);
+          String again = shop.submitForm(form);
           answers.add(textOf(again));
-          answers.add(textOf(shop.press(again)));
+          answers.add(textOf(shop.submitForm(again)));
           throw new IllegalStateException("the card has expired");
         };
     MaintenanceSettings.of(shop.engine.maintenance()).refundHandler(provider);
@@ -105,11 +106,11 @@ final class PaymentActionsTest {
     assertThat(answers.get(0)).contains("out of date", "|Sending|");
     assertThat(answers.get(1)).contains("A refund is being sent");
     assertThat(shop.text("")).contains("failed: the card has expired");
-    String afterFailure = shop.press(form);
+    String afterFailure = shop.submitForm(form);
     assertThat(textOf(afterFailure)).contains("out of date", "First check in the provider");
-    shop.press(afterFailure);
+    shop.submitForm(afterFailure);
     assertThat(pending(order)).isEmpty();
-    assertThat(textOf(shop.press(form))).contains("no longer pending");
+    assertThat(textOf(shop.submitForm(form))).contains("no longer pending");
   }
 
   @Test
@@ -121,7 +122,7 @@ final class PaymentActionsTest {
         .record(order.id(), PaymentEvent.reversed("ch_1", "dp_1", Money.of(3_800)))
         .orElseThrow();
 
-    assertThat(textOf(shop.press(form))).contains("no longer pending");
+    assertThat(textOf(shop.submitForm(form))).contains("no longer pending");
     assertThat(shop.text("find?q=%23" + order.id()))
         .containsOnlyOnce("|Chargeback or reversal|$38.00|")
         .doesNotContain("Refunded by provider", "|Refunded|");
@@ -133,53 +134,55 @@ final class PaymentActionsTest {
     shop.failures.put(pending(order).get(0).id(), "<card expired>");
     assertThat(shop.text("")).contains("A refund of $38.00", "failed: <card expired>");
 
-    shop.press(shop.page(linkOf(shop.page("repayments"), "Retry refund")));
+    shop.submitForm(shop.page(linkOf(shop.page("repayments"), "Retry refund")));
     assertThat(shop.failures).isEmpty();
   }
 
   @Test
   void pendingRefundsAreListedWithDefaultSettings() throws Exception {
-    shop = new ShopConsole(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
+    shop = new ConsoleFixture(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
     Order order = cancelledAfterCardPayment();
-    shop.press(shop.page("repayments"));
+    shop.submitForm(shop.page("repayments"));
     assertThat(pending(order)).isEmpty();
 
     Order other = placed();
-    shop.press(shop.press(form(other, "Record payment"), "reference", "ch_2", "amount", "800"));
+    shop.submitForm(
+        shop.submitForm(form(other, "Record payment"), "reference", "ch_2", "amount", "800"));
     assertThat(shop.find(other).toPay()).isEqualTo(Money.of(3_000));
   }
 
   @Test
   void shopWithoutRefundTrackingShowsAmountsToRefundManually() throws Exception {
-    shop = new ShopConsole(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
+    shop = new ConsoleFixture(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
     shop.engine.orders().confirmPayment(placed().id(), "ch_0").orElseThrow();
     Order order = placed();
     assertThat(
-            textOf(shop.press(form(order, "Record payment"), "reference", "ch_1", "amount", "5")))
+            textOf(
+                shop.submitForm(form(order, "Record payment"), "reference", "ch_1", "amount", "5")))
         .contains("Nothing was changed. Refund tracking is not on");
-    shop.press(form(order, "Record payment"), "reference", "ch_1");
+    shop.submitForm(form(order, "Record payment"), "reference", "ch_1");
 
-    assertThat(textOf(shop.press(form(order, "Refund"), "amount", "800")))
+    assertThat(textOf(shop.submitForm(form(order, "Refund"), "amount", "800")))
         .contains("Refund 800 through the payment provider yourself");
-    assertThat(shop.act("act?do=cancel-orders&option=" + order.items().get(0).optionId()))
+    assertThat(shop.performAction("act?do=cancel-orders&option=" + order.items().get(0).optionId()))
         .containsSubsequence("provider yourself", "|" + order.id() + "|3,000|");
     assertThat(shop.text("repayments")).contains("does not track");
   }
 
   @Test
   void firstRecordedPaymentEnablesRefundTracking() throws Exception {
-    shop = new ShopConsole(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
+    shop = new ConsoleFixture(InMemoryStore.create(), builder -> builder, new MoneyFormat(null));
     Order order = placed();
-    shop.press(form(order, "Record payment"), "reference", "ch_1");
+    shop.submitForm(form(order, "Record payment"), "reference", "ch_1");
     assertThat(shop.engine.payments().tracksRefunds()).isTrue();
-    assertThat(textOf(shop.press(form(order, "Cancel order")))).doesNotContain("yourself");
+    assertThat(textOf(shop.submitForm(form(order, "Cancel order")))).doesNotContain("yourself");
     assertThat(pending(order)).extracting(PendingRefund::amount).containsExactly(Money.of(3_800));
   }
 
   @Test
   void manualRefundIsNotShownAsProviderRefund() throws Exception {
     Order order = cancelledAfterCardPayment();
-    shop.press(shop.page("repayments"));
+    shop.submitForm(shop.page("repayments"));
     assertThat(shop.text("find?q=%23" + order.id()))
         .contains("|Refunded manually|$38.00|")
         .doesNotContain("Refunded by provider", "Refunded manually|$38.00|ch_1");
@@ -202,7 +205,7 @@ final class PaymentActionsTest {
         .doesNotContain("Amount due", "Record payment");
     String form = form(order, "Cancel order");
     assertThat(textOf(form)).contains("The customer is refunded $35.00");
-    shop.press(form);
+    shop.submitForm(form);
     assertThat(pending(order)).extracting(PendingRefund::amount).containsExactly(Money.of(3_500));
   }
 
@@ -220,7 +223,7 @@ final class PaymentActionsTest {
     }
     String form = form(order, "Cancel order");
 
-    shop.press(form);
+    shop.submitForm(form);
 
     assertThat(textOf(form)).contains("The customer is refunded $10.00");
     assertThat(shop.engine.balances().find(ada).orElseThrow().amount()).isEqualTo(Money.of(1_000));
@@ -231,7 +234,7 @@ final class PaymentActionsTest {
     Order order = withDashboardRefund();
     String form = form(order, "Refund");
     assertThat(textOf(form)).contains("The order holds only $35.00");
-    assertThat(textOf(shop.press(form, "amount", "10")))
+    assertThat(textOf(shop.submitForm(form, "amount", "10")))
         .contains("$3.00 of the refund is not sent");
     assertThat(pending(order)).extracting(PendingRefund::amount).containsExactly(Money.of(700));
     assertThat(textOf(form(order, "Refund"))).doesNotContain("holds only");
@@ -241,7 +244,7 @@ final class PaymentActionsTest {
   @Test
   void bulkRefundReportsAmountAlreadyReturnedByProvider() throws Exception {
     Order order = withDashboardRefund();
-    assertThat(shop.act("act?do=refund-orders&option=" + order.items().get(0).optionId()))
+    assertThat(shop.performAction("act?do=refund-orders&option=" + order.items().get(0).optionId()))
         .contains("|$38.00|", "|Already returned, not sent again|$3.00|");
   }
 }

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.monitoring.EndedCommand;
-import io.orderingengine.spring.console.RecentActivity.Refusal;
+import io.orderingengine.spring.console.RecentActivity.RejectionSummary;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the counting and sampling of rejected commands.
- */
+/** Tests the counting and sampling of rejected commands. */
 final class RecentActivityTest {
   private final RecentActivity recent = new RecentActivity(this::nanoTime);
   private long nanos;
@@ -21,7 +19,7 @@ final class RecentActivityTest {
     return nanos;
   }
 
-  private void refuse(long option) {
+  private void reject(long option) {
     var soldOut = new OutOfStock(ProductOptionId.of(option), 2, 1);
     recent.commandEnded(new EndedCommand("order", soldOut, null, Duration.ZERO, Duration.ZERO, 1));
   }
@@ -31,15 +29,15 @@ final class RecentActivityTest {
     int rounds = 2 * RecentActivity.INTERVALS;
     for (int round = 0; round < rounds; round++) {
       for (int option = 1; option <= 1_000; option++) {
-        refuse(option);
+        reject(option);
       }
       nanos += RecentActivity.INTERVAL.toNanos();
     }
-    List<Refusal> refusals = recent.refusals();
-    assertThat(refusals).hasSize(1);
-    assertThat(refusals.get(0).times()).isEqualTo(1_000L * RecentActivity.INTERVALS);
-    assertThat(refusals.get(0).samples())
-        .hasSize(RefusedCommands.KEPT * RecentActivity.INTERVALS)
+    List<RejectionSummary> rejections = recent.rejections();
+    assertThat(rejections).hasSize(1);
+    assertThat(rejections.get(0).count()).isEqualTo(1_000L * RecentActivity.INTERVALS);
+    assertThat(rejections.get(0).samples())
+        .hasSize(RejectionCounter.MAX_SAMPLES * RecentActivity.INTERVALS)
         .extracting(EndedCommand::rejection)
         .startsWith(new OutOfStock(ProductOptionId.of(1_000), 2, 1));
   }
@@ -47,11 +45,11 @@ final class RecentActivityTest {
   @Test
   void mostFrequentlyRejectedOptionIsListedFirst() {
     for (long option : new long[] {5, 7, 7, 6, 7, 6}) {
-      refuse(option);
+      reject(option);
     }
     nanos += RecentActivity.INTERVAL.toNanos();
-    assertThat(RefusedEntity.mostOf(recent.refusals().get(0).samples(), 2))
-        .extracting(RefusedEntity::id)
+    assertThat(RejectionSubject.mostFrequent(recent.rejections().get(0).samples(), 2))
+        .extracting(RejectionSubject::id)
         .containsExactly(7L, 6L);
   }
 }

@@ -13,23 +13,23 @@ final class SingleActionTest {
 
   @Test
   void submissionTimesOutWhenDatabaseHangs() {
-    var hanging = new CompletableFuture<Confirmation>();
+    var hanging = new CompletableFuture<PreparedAction>();
     var action =
         new SingleAction(
             Message.REFUND_ORDER,
             context -> hanging.join(),
-            new BoundedReads(),
-            new Journal(Clock.systemUTC()),
-            new Submissions(),
+            new PageReadLimiter(),
+            new ActionLog(Clock.systemUTC()),
+            new SubmissionCache(),
             Duration.ofMillis(1));
 
-    Reply reply =
+    PageResponse reply =
         action.submit(
             new PageContext(
                 Locale.ENGLISH, Map.of("key", "k"), Html.NOTHING, new MoneyFormat(null), "olga"));
     hanging.cancel(true);
 
     assertThat(reply.status().value()).isEqualTo(503);
-    assertThat(reply.content().code()).contains("moved no money", "Submit again");
+    assertThat(reply.content().markup()).contains("moved no money", "Submit again");
   }
 }

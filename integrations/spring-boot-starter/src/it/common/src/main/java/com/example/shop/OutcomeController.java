@@ -13,7 +13,8 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /**
- * A controller that returns an {@link Outcome} directly, in an application with a catch-all exception handler.
+ * A controller that returns an {@link Outcome} directly, in an application with a catch-all
+ * exception handler.
  */
 @RestController
 class OutcomeController {
@@ -29,7 +30,7 @@ class OutcomeController {
   }
 
   @RestControllerAdvice
-  static class EveryException {
+  static class CatchAllAdvice {
     @ExceptionHandler(Exception.class)
     @ResponseStatus(HttpStatus.INTERNAL_SERVER_ERROR)
     String any(Exception failure) {

@@ -3,7 +3,7 @@ package com.example.shop;
 import static com.example.shop.OpenApiDocument.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.example.shop.Http.Answer;
+import com.example.shop.ShopHttpClient.JsonResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orderingengine.OrderingEngine;
@@ -27,9 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 
-/**
- * Tests that real requests and responses match the OpenAPI document that springdoc publishes.
- */
+/** Tests that real requests and responses match the OpenAPI document that springdoc publishes. */
 abstract class OpenApiSuite {
   private static final String CHECKOUT = "post /users/{user}/orders";
   private static final String ORDERS = "get /users/{user}/orders";
@@ -42,7 +40,7 @@ abstract class OpenApiSuite {
   @Value("${local.server.port}")
   private int port;
 
-  private Http http;
+  private ShopHttpClient http;
   private OpenApiDocument api;
   private String orders;
   private ProductOptionId mug;
@@ -53,7 +51,7 @@ abstract class OpenApiSuite {
 
   @BeforeEach
   void load() {
-    http = new Http(port);
+    http = new ShopHttpClient(port);
     api = new OpenApiDocument(parse(http.get("/v3/api-docs").response().body()), is31);
     assertThat(api.root().path("openapi").asText()).startsWith(is31 ? "3.1" : "3.0");
     NewUser rich = NewUser.named("Ada").openingBalance(Money.of(1_000));
@@ -67,15 +65,15 @@ abstract class OpenApiSuite {
     return "[{\"optionId\": %s, \"quantity\": %d}]".formatted(mug, quantity);
   }
 
-  private Answer buy(long quantity) {
+  private JsonResponse buy(long quantity) {
     return http.post(orders, "api-" + mug + "-" + quantity, cart(quantity));
   }
 
-  private void assertDocumented(String operation, int status, Answer answer) {
-    String body = answer.response().body();
-    assertThat(answer.status()).as(body).isEqualTo(status);
+  private void assertDocumented(String operation, int status, JsonResponse result) {
+    String body = result.response().body();
+    assertThat(result.status()).as(body).isEqualTo(status);
     JsonNode content = api.operation(operation).requiredAt("/responses/" + status + "/content");
-    String type = answer.response().headers().firstValue("Content-Type").orElseThrow();
+    String type = result.response().headers().firstValue("Content-Type").orElseThrow();
     JsonNode schema = content.required(status == 200 ? "*/*" : type).required("schema");
     assertThat(api.violations(schema, body)).as(body).isEmpty();
     assertThat(api.violations(schema, "{\"unknown\": 1}")).isNotEmpty();
@@ -139,7 +137,7 @@ abstract class OpenApiSuite {
     assertThat(parameter("get /search", "userId").path("format").asText()).isEqualTo("int64");
     assertThat(parameter("get /search", "coupons").at("/items/type").asText()).isEqualTo("integer");
     assertThat(parameter("get /search", "least").path("default").toString()).isEqualTo("500");
-    Answer found = http.get("/search?states=CANCELLED&userId=7&coupons=1,2");
+    JsonResponse found = http.get("/search?states=CANCELLED&userId=7&coupons=1,2");
     assertDocumented("get /search", 200, found);
     assertThat(found.at("$.userId")).isEqualTo(7);
   }

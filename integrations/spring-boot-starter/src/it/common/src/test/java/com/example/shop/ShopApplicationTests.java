@@ -3,7 +3,7 @@ package com.example.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.example.shop.Http.Answer;
+import com.example.shop.ShopHttpClient.JsonResponse;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
@@ -31,11 +31,12 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Tests the behavior described in docs/spring-boot.md, in an application built from that page's code snippets.
+ * Tests the behavior described in docs/spring-boot.md, in an application built from that page's
+ * code snippets.
  */
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
 class ShopApplicationTests {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @Autowired private OrderingEngine engine;
   @Autowired private GiftService gifts;
@@ -46,13 +47,13 @@ class ShopApplicationTests {
   @Value("${local.server.port}")
   private int port;
 
-  private Http http;
+  private ShopHttpClient http;
   private UserId ada;
   private ProductOptionId mug;
 
   @BeforeEach
   void stock() {
-    http = new Http(port);
+    http = new ShopHttpClient(port);
     NewUser rich = NewUser.named("Ada").openingBalance(Money.of(1_000));
     ada = engine.users().register(rich).orElseThrow().id();
     NewProduct mugs = NewProduct.of("Acme", "Mug").option("red", Money.of(10), 20);
@@ -63,13 +64,13 @@ class ShopApplicationTests {
     return engine.catalog().findOption(mug).orElseThrow().stock();
   }
 
-  private Answer buy(String key, Object option, long quantity) {
+  private JsonResponse buy(String key, Object option, long quantity) {
     String cart = "[{\"optionId\": %s, \"quantity\": %d}]".formatted(option, quantity);
     return http.post("/users/" + ada + "/orders", key, cart);
   }
 
   private static void await(String what, BooleanSupplier condition) {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.getAsBoolean()) {
       assertThat(System.nanoTime()).as("%s, in time", what).isLessThan(end);
       Thread.onSpinWait();
@@ -78,7 +79,7 @@ class ShopApplicationTests {
 
   @Test
   void repeatedRequestWithSameKeyCreatesOneOrder() {
-    Answer first = buy("cart-1", mug, 2);
+    JsonResponse first = buy("cart-1", mug, 2);
     assertThat(first.status()).isEqualTo(200);
     assertThat(first.at("$.paymentAmount")).isEqualTo(20);
     assertThat(first.at("$.userId")).isEqualTo((int) ada.value());
@@ -100,7 +101,7 @@ class ShopApplicationTests {
   void oversizedCartIsRejectedByRouterFunction() {
     assertThat(http.post("/quote", "", "[{\"optionId\": 4, \"quantity\": 2}]").at("$[0].optionId"))
         .isEqualTo(4);
-    Answer huge = http.postChunked("/quote", "", "[" + " ".repeat(1 << 20) + "]");
+    JsonResponse huge = http.postChunked("/quote", "", "[" + " ".repeat(1 << 20) + "]");
     assertThat(huge.status()).isEqualTo(413);
     assertThat(huge.at("$.code")).isEqualTo("CART_TOO_LARGE");
   }
@@ -109,7 +110,7 @@ class ShopApplicationTests {
   void outcomeReturnedByControllerIsUnwrapped() {
     String cancel = "/orders/" + buy("cart-0", mug, 1).at("$.id") + "/cancel";
     assertThat(http.post(cancel, "", "").at("$.status")).isEqualTo("CANCELLED");
-    Answer again = http.post(cancel, "", "");
+    JsonResponse again = http.post(cancel, "", "");
     assertThat(again.status()).isEqualTo(409);
     assertThat(again.at("$.code")).isEqualTo("NOT_CANCELLABLE");
   }
@@ -117,16 +118,14 @@ class ShopApplicationTests {
   @Test
   void nextPageTokenReturnsRemainingOrders() {
     IntStream.range(0, 21).forEach(i -> engine.orders().checkout(cart(0)).orElseThrow());
-    Answer first = http.get("/users/" + ada + "/orders");
+    JsonResponse first = http.get("/users/" + ada + "/orders");
     assertThat(first.at("$.items.length()")).isEqualTo(20);
-    Answer second = http.get("/users/" + ada + "/orders?page=" + first.at("$.next"));
+    JsonResponse second = http.get("/users/" + ada + "/orders?page=" + first.at("$.next"));
     assertThat(second.at("$.items.length()")).isEqualTo(1);
     assertThat(second.at("$.next")).isNull();
   }
 
-  /**
-   * Returns a cart with one unit of a new product at the given price.
-   */
+  /** Returns a cart with one unit of a new product at the given price. */
   private Checkout cart(int price) {
     NewProduct leaflet = NewProduct.of("Acme", "Leaflet").option("A5", Money.of(price), 1);
     return Checkout.by(ada)
@@ -135,7 +134,7 @@ class ShopApplicationTests {
 
   @Test
   void rejectionIsReturnedAsProblemDetail() {
-    Answer soldOut = buy("cart-2", mug, 21);
+    JsonResponse soldOut = buy("cart-2", mug, 21);
     assertThat(soldOut.status()).isEqualTo(422);
     assertThat(soldOut.response().headers().firstValue("Content-Type").orElseThrow())
         .startsWith("application/problem+json");
@@ -148,7 +147,7 @@ class ShopApplicationTests {
 
   @Test
   void invalidArgumentReturns400WithFieldName() {
-    for (Answer bad :
+    for (JsonResponse bad :
         List.of(
             http.get("/users/ada/orders"),
             http.get("/users/" + ada + "/orders?page=2"),
@@ -160,14 +159,15 @@ class ShopApplicationTests {
     }
     assertThat(http.post("/users/" + ada + "/orders", "cart-4", "[null]").at("$.field"))
         .isEqualTo("items");
-    assertThat(http.post("/users/" + ada + "/orders", "cart-4", halfAMug()).status())
+    assertThat(
+            http.post("/users/" + ada + "/orders", "cart-4", cartWithFractionalQuantity()).status())
         .isNotEqualTo(200);
     assertThat(http.get("/users/ada/orders").at("$.field")).isEqualTo("userId");
     assertThat(buy("cart-4", "\"red\"", 1).at("$.field")).isEqualTo("optionId");
     assertThat(buy("cart-4", mug, 0).at("$.field")).isEqualTo("quantity");
   }
 
-  private String halfAMug() {
+  private String cartWithFractionalQuantity() {
     return "[{\"optionId\": %s, \"quantity\": 1.5}]".formatted(mug);
   }
 
@@ -190,7 +190,8 @@ class ShopApplicationTests {
   }
 
   /**
-   * Runs ten concurrent transactions on a pool of two connections, which would deadlock if a transaction needed a second connection.
+   * Runs ten concurrent transactions on a pool of two connections, which would deadlock if a
+   * transaction needed a second connection.
    */
   @Test
   void transactionsNeedNoSecondConnection() throws Exception {
@@ -256,7 +257,7 @@ class ShopApplicationTests {
           .as(name)
           .isEqualTo(200);
     }
-    Answer health = http.get("/actuator/health");
+    JsonResponse health = http.get("/actuator/health");
     assertThat(health.at("$.components.orderingEngine.status")).isEqualTo("UP");
     assertThat(health.at("$.components.orderingEngine.details.ordersSetAside")).isEqualTo(0);
     assertThat(health.at("$.components.orderingEngine.details.shortages")).isEqualTo(0);
@@ -264,7 +265,7 @@ class ShopApplicationTests {
 
   @Test
   void consoleIsAccessibleFromLocalhost() {
-    Answer console = http.get("/ordering-engine");
+    JsonResponse console = http.get("/ordering-engine");
     assertThat(console.status()).isEqualTo(200);
     assertThat(console.response().body()).contains("Best sellers");
   }

@@ -40,14 +40,12 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/**
- * Tests a JPA application with Spring Boot's default settings under concurrent load.
- */
+/** Tests a JPA application with Spring Boot's default settings under concurrent load. */
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
 abstract class JpaShopSuite {
   private static final int CUSTOMERS = 40;
   private static final int READERS = 5;
-  private static final int REQUESTS_OF_EACH = 5;
+  private static final int REQUESTS_PER_CLIENT = 5;
   private static final int STOCK = 1_000;
 
   @Autowired OrderingEngine engine;
@@ -55,24 +53,24 @@ abstract class JpaShopSuite {
   @Autowired private GreetingRepository greetings;
   @Autowired private GreetingService gifts;
   @Autowired private MemberService service;
-  @Autowired private Retries retries;
+  @Autowired private TransactionRetryService retries;
   @Autowired private HikariDataSource pool;
   @Autowired private JdbcTemplate database;
 
   @Value("${local.server.port}")
   private int port;
 
-  private Http http;
+  private ShopHttpClient http;
   private ProductOptionId mug;
 
   @BeforeEach
   void open() {
-    http = new Http(port);
+    http = new ShopHttpClient(port);
     NewProduct mugs = NewProduct.of("Acme", "Mug").option("red", Money.of(10), STOCK);
     mug = engine.catalog().add(mugs).orElseThrow().option("red").id();
   }
 
-  private Member join(int number) {
+  private Member registerMember(int number) {
     NewUser user = NewUser.named("Customer " + number).openingBalance(Money.of(1_000));
     UserId account = engine.users().register(user).orElseThrow().id();
     return members.save(new Member("customer-" + number, account.value()));
@@ -85,21 +83,21 @@ abstract class JpaShopSuite {
 
   @Test
   void concurrentOrdersAllSucceed() throws Exception {
-    rush("/orders");
-    assertSold(CUSTOMERS * REQUESTS_OF_EACH);
+    orderConcurrently("/orders");
+    assertSold(CUSTOMERS * REQUESTS_PER_CLIENT);
   }
 
   @Test
   void concurrentOrdersInTransactionsAllSucceed() throws Exception {
     long before = greetings.count();
-    rush("/gifts?text=Hello");
-    assertSold(CUSTOMERS * REQUESTS_OF_EACH);
-    assertThat(greetings.count() - before).isEqualTo(CUSTOMERS * REQUESTS_OF_EACH);
+    orderConcurrently("/gifts?text=Hello");
+    assertSold(CUSTOMERS * REQUESTS_PER_CLIENT);
+    assertThat(greetings.count() - before).isEqualTo(CUSTOMERS * REQUESTS_PER_CLIENT);
   }
 
   @Test
   void concurrentRequestsWithSameKeyCreateOneOrder() throws Exception {
-    Checkout cart = Checkout.by(UserId.of(join(1).getAccount())).item(mug, 1);
+    Checkout cart = Checkout.by(UserId.of(registerMember(1).getAccount())).item(mug, 1);
     List<Callable<Boolean>> requests = Collections.nCopies(6, () -> gifts.orderOnce(cart, "same"));
     List<Boolean> results = new ArrayList<>();
     ExecutorService browsers = Executors.newFixedThreadPool(requests.size());
@@ -120,7 +118,7 @@ abstract class JpaShopSuite {
     engine.catalog().compareAndSetStock(mug, stock, 20).orElseThrow();
     List<Callable<Integer>> buyers =
         IntStream.range(0, 100)
-            .mapToObj(this::join)
+            .mapToObj(this::registerMember)
             .<Callable<Integer>>map(buyer -> () -> buy(buyer, "/unpaid-orders"))
             .toList();
     Map<Integer, Integer> statuses = new TreeMap<>();
@@ -138,10 +136,11 @@ abstract class JpaShopSuite {
   }
 
   /**
-   * Sends repeated orders from all customers concurrently, alongside read-only requests, and asserts that every request succeeds.
+   * Sends repeated orders from all customers concurrently, alongside read-only requests, and
+   * asserts that every request succeeds.
    */
-  private void rush(String path) throws Exception {
-    List<Member> customers = IntStream.range(0, CUSTOMERS).mapToObj(this::join).toList();
+  private void orderConcurrently(String path) throws Exception {
+    List<Member> customers = IntStream.range(0, CUSTOMERS).mapToObj(this::registerMember).toList();
     Map<String, Integer> responses = new TreeMap<>();
     ExecutorService browsers = Executors.newFixedThreadPool(CUSTOMERS + READERS);
     try {
@@ -162,9 +161,9 @@ abstract class JpaShopSuite {
           .isEqualTo(
               Map.of(
                   "order 200",
-                  CUSTOMERS * REQUESTS_OF_EACH,
+                  CUSTOMERS * REQUESTS_PER_CLIENT,
                   "page 200",
-                  READERS * REQUESTS_OF_EACH));
+                  READERS * REQUESTS_PER_CLIENT));
       assertThat(taken)
           .as("nobody has waited until the pool gave up")
           .isLessThan(Duration.ofMillis(pool.getConnectionTimeout()));
@@ -174,7 +173,7 @@ abstract class JpaShopSuite {
   }
 
   private static List<String> repeat(String what, IntSupplier request) {
-    return IntStream.range(0, REQUESTS_OF_EACH)
+    return IntStream.range(0, REQUESTS_PER_CLIENT)
         .mapToObj(i -> what + " " + request.getAsInt())
         .toList();
   }
@@ -193,7 +192,7 @@ abstract class JpaShopSuite {
 
   @Test
   void orderRollsBackWithItsTransaction() {
-    Member ada = join(1);
+    Member ada = registerMember(1);
     assertThat(buy(ada, "/gifts?text=")).isEqualTo(500);
     assertSold(0);
     assertThat(buy(ada, "/gifts?text=Hello")).isEqualTo(200);
@@ -204,7 +203,7 @@ abstract class JpaShopSuite {
   void repeatedLatePaymentWebhookCreatesOnePendingRefund() throws Exception {
     List<Callable<OrderId>> customers = new ArrayList<>();
     for (int i = 0; i < CUSTOMERS; i++) {
-      Member customer = join(i);
+      Member customer = registerMember(i);
       customers.add(() -> payTooLate(customer));
     }
     ExecutorService provider = Executors.newFixedThreadPool(CUSTOMERS);
@@ -233,16 +232,14 @@ abstract class JpaShopSuite {
     return order;
   }
 
-  /**
-   * Returns whether the database allows writes in a read-only transaction.
-   */
+  /** Returns whether the database allows writes in a read-only transaction. */
   boolean ignoresReadOnly() {
     return false;
   }
 
   @Test
   void checkoutThrowsWhenDatabaseEnforcesReadOnlyTransaction() {
-    Member ada = join(1);
+    Member ada = registerMember(1);
     assertThat(buy(ada, "/orders-by-service")).isEqualTo(ignoresReadOnly() ? 200 : 500);
     assertSold(ignoresReadOnly() ? 1 : 0);
     if (!ignoresReadOnly()) {
@@ -264,12 +261,13 @@ abstract class JpaShopSuite {
   }
 
   /**
-   * Causes a deadlock between two transactions that update two balances in opposite order, and asserts that both succeed after a retry.
+   * Causes a deadlock between two transactions that update two balances in opposite order, and
+   * asserts that both succeed after a retry.
    */
   private void assertRetried(Consumer<Runnable> transactions) throws Exception {
-    UserId ada = UserId.of(join(1).getAccount());
-    UserId bob = UserId.of(join(2).getAccount());
-    var haveOne = new CountDownLatch(2);
+    UserId ada = UserId.of(registerMember(1).getAccount());
+    UserId bob = UserId.of(registerMember(2).getAccount());
+    var firstLocksHeld = new CountDownLatch(2);
     var attempts = new AtomicInteger();
     CompletableFuture<?>[] both =
         Stream.of(List.of(ada, bob), List.of(bob, ada))
@@ -281,8 +279,8 @@ abstract class JpaShopSuite {
                                 () -> {
                                   attempts.incrementAndGet();
                                   topUp(users.get(0));
-                                  haveOne.countDown();
-                                  await(haveOne);
+                                  firstLocksHeld.countDown();
+                                  await(firstLocksHeld);
                                   topUp(users.get(1));
                                 }),
                         task -> new Thread(task).start()))

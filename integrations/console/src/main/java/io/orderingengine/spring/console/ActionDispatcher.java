@@ -1,0 +1,80 @@
+package io.orderingengine.spring.console;
+
+import io.orderingengine.OrderingEngine;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Dispatches a request to the action named by the request parameter {@code do}. */
+final class ActionDispatcher implements FormPage {
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+
+  private final PageReadLimiter reads;
+  private final ActionLog actionLog;
+  private final SubmissionCache submissions = new SubmissionCache();
+  private final Map<String, FormPage> actions = new HashMap<>();
+
+  ActionDispatcher(
+      OrderingEngine engine,
+      PageReadLimiter reads,
+      ActionLog actionLog,
+      @Nullable RepaymentAttempts attempts,
+      Clock clock) {
+    this.reads = reads;
+    this.actionLog = actionLog;
+    var catalog = new CatalogActions(engine);
+    add("stop-coupon", Message.STOP_COUPON, catalog::stopCoupon);
+    add("sale", Message.TAKE_OFF_SALE, catalog::changeSale);
+    add("on-sale", Message.PUT_ON_SALE, catalog::changeSale);
+    add("price", Message.CHANGE_PRICE, catalog::changePrice);
+    add("stock", Message.CHANGE_STOCK, catalog::changeStock);
+    var orders = new OrderActions(engine);
+    add("cancel", Message.CANCEL_ORDER, orders::cancel);
+    add("take-back", Message.RETURN_UNPAID, orders::returnUnpaid);
+    add("accept", Message.ACCEPT_UNPAID, orders::acceptUnpaid);
+    var refunds = new RefundActions(engine);
+    add("refund", Message.REFUND_ORDER, refunds::refund);
+    add("refund-items", Message.REFUND_ITEMS, refunds::refundItems);
+    var shipments = new ShipmentActions(engine);
+    add("ship", Message.SHIP, shipments::ship);
+    add("void-shipment", Message.VOID_SHIPMENT, shipments::voidShipment);
+    var payments = new PaymentActions(engine, attempts);
+    add("confirm", Message.RECORD_PAYMENT, payments::recordPayment);
+    add("returned", Message.MARK_REFUNDED, payments::markRefunded);
+    add("try-again", Message.RETRY_REFUND, payments::retryRefund);
+    var events = new EventActions(engine);
+    add("retry-event", Message.RETRY_ONE, events::retry);
+    add("retry-events", Message.RETRY_ALL, events::retryAll);
+    for (BulkCommand command : BulkCommand.values()) {
+      actions.put(command.code, new BulkAction(command, engine, reads, actionLog, clock));
+    }
+  }
+
+  private void add(String code, Message title, Function<PageContext, PreparedAction> prepare) {
+    actions.put(
+        code, new SingleAction(title, prepare, reads, actionLog, submissions, READ_TIMEOUT));
+  }
+
+  private FormPage action(PageContext context) {
+    String code = context.parameter("do");
+    return context.require(
+        Optional.ofNullable(
+            actions.get(code.equals("sale") && CatalogActions.isOn(context) ? "on-sale" : code)));
+  }
+
+  @Override
+  public Html content(PageContext context) {
+    return context.mayAct()
+        ? action(context).content(context)
+        : Html.note("problem", context.translate(Message.MAY_NOT_ACT));
+  }
+
+  @Override
+  public PageResponse submit(PageContext context) {
+    return action(context).submit(context);
+  }
+}

@@ -1,0 +1,39 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.value.Money;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * A dashboard tile that shows one number with its label.
+ *
+ * @param value the formatted number
+ */
+record DashboardTile(String label, String value) {
+  static DashboardTile of(PageContext context, Message label, Money amount) {
+    return new DashboardTile(context.translate(label), context.format(amount));
+  }
+
+  /** Returns a tile for a count. Appends a plus sign if the count has reached {@code limit}. */
+  static DashboardTile of(String label, long count, long limit) {
+    return new DashboardTile(
+        label, String.format(Locale.ENGLISH, count < limit ? "%,d" : "%,d+", count));
+  }
+
+  static Html row(List<Html> tiles) {
+    return tag("div", Map.of("class", "tiles"), tiles);
+  }
+
+  Html html() {
+    return tag("div", tag("span", label), tag("b", value));
+  }
+
+  /** Renders the tile as a link, with a CSS class. */
+  Html link(String address, String style) {
+    return tag(
+        "a", Map.of("class", style), Map.of("href", address), tag("span", label), tag("b", value));
+  }
+}

@@ -1,0 +1,195 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockEntry;
+import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.CouponTerms;
+import io.orderingengine.coupon.IssuedCoupon;
+import io.orderingengine.order.Order;
+import io.orderingengine.user.User;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Renders the details of one entity, such as an order, a customer or a product. */
+final class EntityDetails {
+  private static final PageRequest NEWEST = PageRequest.newestFirst(20);
+
+  private final OrderingEngine engine;
+  private final LocalizedHtml html;
+
+  EntityDetails(OrderingEngine engine, PageContext context) {
+    this.engine = engine;
+    html = new LocalizedHtml(context);
+  }
+
+  static String name(Product product) {
+    return Stream.of(product.brand(), product.name())
+        .filter(part -> part != null && !part.isEmpty())
+        .collect(Collectors.joining(" "));
+  }
+
+  static String name(Product product, ProductOption option) {
+    return option.value().isEmpty() ? name(product) : name(product) + ", " + option.value();
+  }
+
+  static String name(OrderingEngine engine, ProductOption option) {
+    return engine
+        .catalog()
+        .find(option.productId())
+        .map(product -> name(product, option))
+        .orElse(option.value());
+  }
+
+  static String name(Coupon coupon) {
+    return coupon.name() == null ? "" + coupon.id() : coupon.name();
+  }
+
+  static Object remainingQuantity(Coupon coupon) {
+    return coupon.neverRunsOut() ? Message.UNLIMITED : coupon.remaining();
+  }
+
+  Html of(Order order) {
+    return OrderDetails.of(engine, html, order).page();
+  }
+
+  Html of(User user) {
+    return new CustomerDetails(engine, html).of(user);
+  }
+
+  Html of(Product product) {
+    return html.section(
+        Message.PRODUCT,
+        html.definitionList(
+            Message.ID, "" + product.id(),
+            Message.NAME, name(product),
+            Message.EXTERNAL_ID, product.externalId(),
+            Message.CREATED, product.createdAt()),
+        html.table(
+            List.of(
+                Message.OPTION,
+                Message.ID,
+                Message.EXTERNAL_ID,
+                Message.PRICE,
+                Message.AVAILABLE,
+                Message.PER_CUSTOMER,
+                Message.FOR_SALE,
+                Message.CHANGE),
+            product.options().stream().map(this::row).toList()),
+        html.link("orders?product=" + product.id(), Message.ALL_ORDERS));
+  }
+
+  /** Shows an option with its product and its stock history. */
+  Html of(ProductOption option) {
+    Page<StockEntry> history =
+        engine.catalog().stockHistory(option.id(), html.pageRequest("history", NEWEST));
+    return tag(
+        "div",
+        engine.catalog().find(option.productId()).map(this::of).orElse(null),
+        html.section(
+            Message.STOCK,
+            tag("p", option.value()),
+            engine.catalog().stockLevel(option.id()).map(level -> stock(html, level)).orElse(null),
+            html.table(
+                List.of(Message.CREATED, Message.AVAILABLE_CHANGE, Message.REASON),
+                history.items().stream().map(EntityDetails::row).toList()),
+            html.nextPageLink(EntityType.OPTION.url(option.id().value()) + "&history=", history)));
+  }
+
+  static Html stock(LocalizedHtml html, StockLevel level) {
+    return html.definitionList(
+        Message.ON_HAND, level.onHand(),
+        Message.RESERVED, level.reserved(),
+        Message.AVAILABLE, level.available(),
+        Message.UNITS_MISSING, level.shortage() == 0 ? null : level.shortage());
+  }
+
+  private static List<@Nullable Object> row(StockEntry entry) {
+    return Arrays.asList(
+        entry.createdAt(),
+        entry.units(),
+        entry.orderId() == null
+            ? entry.reason()
+            : LocalizedHtml.link(EntityType.ORDER, entry.orderId()));
+  }
+
+  private List<@Nullable Object> row(ProductOption option) {
+    return Arrays.asList(
+        option.value(),
+        LocalizedHtml.link(EntityType.OPTION, option.id().value()),
+        option.externalId(),
+        option.price(),
+        option.stock(),
+        limit(option),
+        option.forSale(),
+        changes(option));
+  }
+
+  /** Renders links to an option's actions and to its orders. */
+  private Html changes(ProductOption option) {
+    Map<String, Object> id = Map.of("id", option.id());
+    Map<String, Object> sale = Map.of("id", option.id(), "on", !option.forSale());
+    return tag(
+        "span",
+        Map.of("class", "links"),
+        html.actionLink(
+            "sale", option.forSale() ? Message.TAKE_OFF_SALE : Message.PUT_ON_SALE, sale),
+        html.actionLink("price", Message.CHANGE_PRICE, id),
+        html.actionLink("stock", Message.CHANGE_STOCK, id),
+        html.link("orders?option=" + option.id(), Message.ORDERS));
+  }
+
+  private @Nullable Object limit(ProductOption option) {
+    Long limit = option.perCustomer();
+    ProductOptionId other = option.sharedLimitId();
+    return limit == null || other == null
+        ? limit
+        : html.context().translate(Message.SHARED_LIMIT, limit, other);
+  }
+
+  Html of(IssuedCoupon coupon) {
+    return html.section(
+        Message.ISSUED_COUPON,
+        html.definitionList(
+            Message.ID, "" + coupon.id(),
+            Message.COUPON, LocalizedHtml.link(EntityType.COUPON, coupon.couponId().value()),
+            Message.CUSTOMER, LocalizedHtml.link(EntityType.CUSTOMER, coupon.userId().value()),
+            Message.STATUS, coupon.status(),
+            Message.USED, coupon.usedAt(),
+            Message.EXPIRES, coupon.expiresAt(),
+            Message.CREATED, coupon.createdAt()));
+  }
+
+  Html of(Coupon coupon) {
+    CouponTerms terms = coupon.terms();
+    return html.section(
+        Message.COUPON,
+        html.definitionList(
+            Message.ID, "" + coupon.id(),
+            Message.NAME, coupon.name(),
+            Message.EXTERNAL_ID, coupon.externalId(),
+            Message.DISCOUNT, terms.percent() > 0 ? terms.percent() + " %" : terms.amount(),
+            Message.MAX_DISCOUNT, terms.atMost(),
+            Message.MINIMUM_ORDER, terms.minimumOrder(),
+            Message.LEFT, remainingQuantity(coupon),
+            Message.ISSUED, coupon.openingQuantity() - coupon.remaining(),
+            Message.EXPIRES, coupon.usableUntil(),
+            Message.CREATED, coupon.createdAt()),
+        tag(
+            "p",
+            Map.of("class", "links"),
+            html.actionLink("stop-coupon", Message.STOP_COUPON, Map.of("id", coupon.id())),
+            html.link("orders?coupon=" + coupon.id(), Message.ORDERS)));
+  }
+}

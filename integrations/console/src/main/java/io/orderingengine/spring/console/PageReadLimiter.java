@@ -1,0 +1,113 @@
+package io.orderingengine.spring.console;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits the number of concurrent database reads for pages, and the time that a request waits for
+ * its read. Renders an error message in place of the content if a read fails.
+ */
+final class PageReadLimiter {
+  /** The default read timeout, chosen so that a page responds within 2 seconds. */
+  static final Duration DEFAULT_TIMEOUT = Duration.ofMillis(1_700);
+
+  /** The timeout of a page that scans a table. */
+  static final Duration SCAN_TIMEOUT = Duration.ofSeconds(20);
+
+  static final int MAX_CONCURRENT_READS = 4;
+
+  private final LongSupplier nanoTime;
+
+  /** The start times of the running reads, oldest first. */
+  private final List<Long> running = new ArrayList<>();
+
+  PageReadLimiter() {
+    this(System::nanoTime);
+  }
+
+  PageReadLimiter(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  /** Returns the content, or an error message if the read fails or times out. */
+  Html read(Supplier<Html> read, PageContext context) {
+    return read(read, DEFAULT_TIMEOUT, context);
+  }
+
+  Html read(Supplier<Html> read, Duration timeout, PageContext context) {
+    return read(read, UnaryOperator.identity(), timeout, context);
+  }
+
+  /**
+   * Returns the content, or a fallback if the read fails or times out.
+   *
+   * @param fallback builds the fallback from the error message
+   */
+  Html read(
+      Supplier<Html> read, UnaryOperator<Html> fallback, Duration timeout, PageContext context) {
+    Long startNanos = tryAcquire();
+    if (startNanos == null) {
+      return fallback.apply(
+          oldestReadAge().compareTo(DEFAULT_TIMEOUT) < 0
+              ? Html.note("problem", context.translate(Message.TOO_MANY))
+              : tooSlow(context));
+    }
+    try {
+      return new BackgroundRead<>("ordering-engine-console", () -> readAndRelease(read, startNanos))
+          .get(timeout);
+    } catch (CompletionException failure) {
+      return fallback.apply(
+          failure.getCause() instanceof TimeoutException
+              ? tooSlow(context)
+              : Html.note(
+                  "problem",
+                  context.describe(Objects.requireNonNullElse(failure.getCause(), failure))));
+    }
+  }
+
+  /** Registers a read and returns its start time, or null if too many reads are running. */
+  private synchronized @Nullable Long tryAcquire() {
+    if (running.size() == MAX_CONCURRENT_READS) {
+      return null;
+    }
+    Long now = nanoTime.getAsLong();
+    running.add(now);
+    return now;
+  }
+
+  /**
+   * Runs the read and then frees its slot. A read therefore counts against the limit until it ends,
+   * even if its caller has timed out.
+   */
+  private Html readAndRelease(Supplier<Html> read, Long startNanos) {
+    try {
+      return read.get();
+    } finally {
+      release(startNanos);
+    }
+  }
+
+  private synchronized void release(Long startNanos) {
+    running.remove(startNanos);
+  }
+
+  /** Returns how long the oldest read has been running. */
+  private synchronized Duration oldestReadAge() {
+    return running.isEmpty()
+        ? Duration.ZERO
+        : Duration.ofNanos(nanoTime.getAsLong() - running.get(0));
+  }
+
+  private Html tooSlow(PageContext context) {
+    long millis = Math.max(oldestReadAge().toMillis(), DEFAULT_TIMEOUT.toMillis());
+    return Html.note("problem", context.translate(Message.TOO_SLOW, Math.round(millis / 1_000.0)));
+  }
+}

@@ -1,0 +1,79 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.exception.OutcomeUnknownException;
+import io.orderingengine.exception.StoreException;
+import io.orderingengine.value.Outcome;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operator action on one entity, prepared from the entity's current state. Holds the content of
+ * the confirmation page, and the command to run on submit.
+ *
+ * @param inputs the input fields and the description of the action's effect, or null if the action
+ *     is not available
+ * @param review the effect of the entered values, which the operator must see before the command
+ *     runs; empty if the action has no review step
+ * @param command makes the change, provided that the entity has not changed since it was displayed
+ * @param replay looks up the result of an earlier submission of a stale form, without changing data
+ */
+record PreparedAction(
+    Subject subject,
+    @Nullable Html inputs,
+    String review,
+    Supplier<Outcome<ActionResult>> command,
+    Supplier<Optional<ActionResult>> replay) {
+
+  /**
+   * The entity that an action changes.
+   *
+   * @param address the URL of the page that shows the result
+   * @param seen the displayed state, such as an order's version; the form is stale once this value
+   *     changes
+   * @param facts the details shown above the inputs
+   * @param history the history shown below the form
+   */
+  record Subject(String address, String name, Object seen, Html facts, Html history) {
+
+    Html link() {
+      return tag("a", Map.of("href", address), name);
+    }
+  }
+
+  PreparedAction(Subject subject, @Nullable Html inputs, Supplier<Outcome<ActionResult>> command) {
+    this(subject, inputs, "", command, Optional::empty);
+  }
+
+  PreparedAction withReview(String values) {
+    return new PreparedAction(subject, inputs, values, command, replay);
+  }
+
+  PreparedAction withReplay(Supplier<Optional<ActionResult>> earlier) {
+    return new PreparedAction(subject, inputs, review, command, earlier);
+  }
+
+  /**
+   * Returns a copy that looks up an earlier result by running the command again. The command must
+   * pass the form's idempotency key and version to the engine, so that a stale form is either
+   * replayed or rejected.
+   */
+  PreparedAction withEngineReplay() {
+    return withReplay(() -> command.get().fold(Optional::of, rejection -> Optional.empty()));
+  }
+
+  /**
+   * Runs an engine call that uses several commits. Converts a store failure to an {@link
+   * OutcomeUnknownException}, because some of the commits may have succeeded.
+   */
+  static <T> T runMultiCommit(Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (StoreException failure) {
+      throw new OutcomeUnknownException(failure.toString(), failure);
+    }
+  }
+}

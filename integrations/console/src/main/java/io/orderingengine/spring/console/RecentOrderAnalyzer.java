@@ -1,0 +1,160 @@
+package io.orderingengine.spring.console;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.value.PageRequest;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Analyzes the newest orders to find each option's current sales rate, and to detect a surge of
+ * orders for one option or coupon. Thread-safe.
+ */
+final class RecentOrderAnalyzer {
+  private static final int SAMPLE_SIZE = 400;
+  private static final Duration MAX_WINDOW = Duration.ofMinutes(10);
+  private static final Duration MIN_WINDOW = Duration.ofMinutes(1);
+
+  /**
+   * The minimum sample size for a surge. Applies both to the surging orders and to the earlier
+   * orders that form the baseline.
+   */
+  private static final int MIN_SURGE_ORDERS = 20;
+
+  private static final int SURGE_FACTOR = 5;
+
+  /**
+   * The lower bound of the baseline share. A rarer option or coupon is treated as if it appeared in
+   * 1 of 20 earlier orders.
+   */
+  private static final double MIN_BASELINE_SHARE = 1.0 / 20;
+
+  private static final int MAX_CACHED_COUPONS = 10_000;
+
+  private final OrderingEngine engine;
+  private final Clock clock;
+
+  /** Caches the coupon id for each issued coupon id. */
+  private final Map<Long, Long> coupons =
+      new LinkedHashMap<>() {
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Long, Long> eldest) {
+          return size() > MAX_CACHED_COUPONS;
+        }
+      };
+
+  RecentOrderAnalyzer(OrderingEngine engine, Clock clock) {
+    this.engine = engine;
+    this.clock = clock;
+  }
+
+  /** An option or a coupon that appears in a much larger share of the orders than before. */
+  record Surge(EntityType type, long id, long orders) {}
+
+  /**
+   * The result of analyzing the newest orders.
+   *
+   * @param recent the orders of the last few minutes
+   * @param time the length of the period that these orders cover
+   * @param surges the options and coupons that are surging in these orders
+   */
+  record OrderTrends(List<Order> recent, Duration time, List<Surge> surges) {
+    /** Returns an option's sales rate in units per hour, extrapolated from the recent orders. */
+    double unitsPerHour(ProductOptionId option) {
+      long units =
+          recent.stream()
+              .flatMap(order -> order.items().stream())
+              .filter(item -> item.optionId().equals(option))
+              .mapToLong(item -> item.quantity())
+              .sum();
+      return (double) units * Duration.ofHours(1).toSeconds() / time.toSeconds();
+    }
+  }
+
+  OrderTrends read() {
+    Instant now = clock.instant();
+    List<Order> all =
+        engine.orders().page(OrderQuery.all(), PageRequest.newestFirst(SAMPLE_SIZE)).items();
+    Duration span =
+        all.isEmpty() ? MAX_WINDOW : Duration.between(all.get(all.size() - 1).createdAt(), now);
+    // Under heavy load, a full sample may span less than a minute, so allow a shorter window.
+    long minSeconds = all.size() < SAMPLE_SIZE ? MIN_WINDOW.toSeconds() : 1;
+    long seconds = Math.min(MAX_WINDOW.toSeconds(), Math.max(minSeconds, span.toSeconds() / 4));
+    Instant start = now.minusSeconds(seconds);
+    List<Order> recent = all.stream().filter(each -> each.createdAt().isAfter(start)).toList();
+    List<Order> earlier = all.subList(recent.size(), all.size());
+    return new OrderTrends(
+        recent,
+        Duration.ofSeconds(seconds),
+        Stream.concat(
+                surges(EntityType.OPTION, RecentOrderAnalyzer::options, recent, earlier),
+                surges(EntityType.COUPON, this::coupon, recent, earlier))
+            .toList());
+  }
+
+  /** Finds the ids that are far more common in the recent orders than in the earlier ones. */
+  private static Stream<Surge> surges(
+      EntityType type, Function<Order, Stream<Long>> ids, List<Order> recent, List<Order> earlier) {
+    if (earlier.size() < MIN_SURGE_ORDERS) {
+      return Stream.empty();
+    }
+    Map<Long, Long> before = count(earlier, ids);
+    return count(recent, ids).entrySet().stream()
+        .filter(each -> each.getValue() >= MIN_SURGE_ORDERS)
+        .filter(
+            each -> {
+              double baselineShare =
+                  (double) before.getOrDefault(each.getKey(), 0L) / earlier.size();
+              double now = (double) each.getValue() / recent.size();
+              return odds(now) >= SURGE_FACTOR * odds(Math.max(MIN_BASELINE_SHARE, baselineShare));
+            })
+        .map(each -> new Surge(type, each.getKey(), each.getValue()));
+  }
+
+  /**
+   * Converts a share of the orders to odds. Surges are measured in odds, because a best seller's
+   * share is already too large to grow several times over.
+   */
+  private static double odds(double share) {
+    return share / (1 - Math.min(1 - MIN_BASELINE_SHARE, share));
+  }
+
+  private static Stream<Long> options(Order order) {
+    return order.items().stream().map(item -> item.optionId().value()).distinct();
+  }
+
+  private static Map<Long, Long> count(List<Order> orders, Function<Order, Stream<Long>> ids) {
+    return orders.stream()
+        .flatMap(ids)
+        .collect(Collectors.groupingBy(id -> id, Collectors.counting()));
+  }
+
+  private Stream<Long> coupon(Order order) {
+    IssuedCouponId issued = order.issuedCouponId();
+    if (issued == null) {
+      return Stream.empty();
+    }
+    synchronized (coupons) {
+      Long cached = coupons.get(issued.value());
+      if (cached != null) {
+        return Stream.of(cached);
+      }
+    }
+    List<Long> found =
+        engine.coupons().findIssued(issued).stream().map(each -> each.couponId().value()).toList();
+    synchronized (coupons) {
+      found.forEach(id -> coupons.put(issued.value(), id));
+    }
+    return found.stream();
+  }
+}

@@ -1,0 +1,42 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.order.Orders;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The form field that selects whether cancelled or refunded units return to stock. The field is a
+ * drop-down list rather than a checkbox, because a script that copies every input of a form would
+ * also submit an unchecked box.
+ */
+final class RestockField {
+
+  static final String FIELD = "restock";
+
+  private RestockField() {}
+
+  /** Returns whether the request asks to restock the units, by default true. */
+  static boolean isChosen(PageContext context) {
+    return switch (context.parameter(FIELD)) {
+      case "", "true" -> true;
+      case "false" -> false;
+      default -> throw new InvalidInputException(context.translate(Message.DAMAGED_FORM));
+    };
+  }
+
+  static Orders apply(PageContext context, Orders orders) {
+    return isChosen(context) ? orders : orders.withoutRestocking();
+  }
+
+  static Html render(LocalizedHtml html) {
+    Map<String, Enum<?>> options = new LinkedHashMap<>();
+    options.put("true", Message.RESTOCK);
+    options.put("false", Message.DO_NOT_RESTOCK);
+    return tag(
+        "div",
+        html.dropDown(FIELD, Message.STOCK, options, html.context().parameter(FIELD)),
+        html.hint(Message.RESTOCK_HINT));
+  }
+}

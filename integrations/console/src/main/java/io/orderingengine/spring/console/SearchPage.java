@@ -1,0 +1,207 @@
+package io.orderingengine.spring.console;
+
+import static io.orderingengine.spring.console.Html.tag;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.user.User;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds entities by id, external id or payment reference. Also finds customers, products and
+ * coupons by part of their name.
+ */
+record SearchPage(OrderingEngine engine, PageReadLimiter reads) implements ConsolePage {
+  static final int MAX_QUERY_LENGTH = 255;
+
+  /**
+   * The value of the request parameter {@code of} that selects a search by name or email address.
+   * All other values are {@link EntityType} codes.
+   */
+  private static final String NAME = "name";
+
+  private static final int DEFAULT_LIMIT = 20;
+  private static final int EXTENDED_LIMIT = 500;
+
+  /** The maximum number of products or coupons that a search by name scans. */
+  static final int MAX_SCANNED = 50_000;
+
+  /** Matches an order number with a hash sign, such as #123. */
+  private static final String ORDER_NUMBER = "#\\s*(\\d+)";
+
+  @Override
+  public Html content(PageContext context) {
+    return reads.read(() -> results(context), context);
+  }
+
+  private Html results(PageContext context) {
+    String input = context.parameter("q");
+    String query = input.replaceFirst(ORDER_NUMBER, "$1");
+    if (query.isEmpty()
+        || query.length() > MAX_QUERY_LENGTH
+        || query.chars().anyMatch(Character::isISOControl)) {
+      return tag("p", context.translate(Message.SEARCHABLE));
+    }
+    var details = new EntityDetails(engine, context);
+    String only = input.equals(query) ? context.parameter("of") : EntityType.ORDER.code;
+    if (only.equals(NAME)) {
+      return byName(query, context, details);
+    }
+    List<Html> found =
+        Arrays.stream(EntityType.values())
+            .filter(type -> only.isEmpty() || only.equals(type.code))
+            .flatMap(type -> search(type, query, only.isEmpty(), details))
+            .distinct()
+            .toList();
+    if (!only.isEmpty()) {
+      return found.isEmpty() ? noResults(context) : tag("div", found);
+    }
+    return found.isEmpty()
+        ? byName(query, context, details)
+        : tag("div", found, searchByNameLink(query, context));
+  }
+
+  /** Returns a link that repeats the search by name, which is slower than a search by id. */
+  private static Html searchByNameLink(String query, PageContext context) {
+    String address = "find?of=" + NAME + "&q=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
+    return new LocalizedHtml(context).link(address, Message.NAMES_TOO);
+  }
+
+  private Html byName(String query, PageContext context, EntityDetails details) {
+    int limit = context.parameter("all").isEmpty() ? DEFAULT_LIMIT : EXTENDED_LIMIT;
+    List<User> users = engine.users().search(query, limit);
+    List<Product> products = named(query, engine.catalog()::page, EntityDetails::name);
+    List<Coupon> coupons = named(query, engine.coupons()::page, EntityDetails::name);
+    int all = users.size() + products.size() + coupons.size();
+    if (all < 2) {
+      return Stream.of(
+              users.stream().map(details::of),
+              products.stream().map(details::of),
+              coupons.stream().map(details::of))
+          .flatMap(Function.identity())
+          .findFirst()
+          .orElseGet(() -> noResults(context));
+    }
+    var html = new LocalizedHtml(context);
+    return tag(
+        "div",
+        users.isEmpty() ? null : customers(users, limit, query, html),
+        links(html, Message.PRODUCTS, products, LocalizedHtml::link),
+        links(html, Message.COUPONS, coupons, LocalizedHtml::link));
+  }
+
+  private static <T> @Nullable Html links(
+      LocalizedHtml html, Message title, List<T> found, Function<T, Html> link) {
+    return found.isEmpty()
+        ? null
+        : html.section(
+            title, tag("span", Map.of("class", "links"), found.stream().map(link).toList()));
+  }
+
+  /** Returns the newest entities whose name contains the search text, ignoring case. */
+  private static <T> List<T> named(
+      String query, Function<PageRequest, Page<T>> list, Function<T, String> name) {
+    String text = query.toLowerCase(Locale.ROOT);
+    return Page.stream(PageRequest.newestFirst(PageRequest.MAX_SIZE), list)
+        .limit(MAX_SCANNED)
+        .filter(each -> name.apply(each).toLowerCase(Locale.ROOT).contains(text))
+        .limit(DEFAULT_LIMIT)
+        .toList();
+  }
+
+  private static Html customers(List<User> users, int limit, String query, LocalizedHtml html) {
+    return html.section(
+        Message.CUSTOMERS,
+        html.table(
+            List.of(Message.NAME, Message.EMAIL, Message.EXTERNAL_ID, Message.CREATED),
+            users.stream().map(SearchPage::row).toList()),
+        users.size() < limit
+            ? null
+            : limit == DEFAULT_LIMIT
+                ? html.link(
+                    LocalizedHtml.url("find", Map.of("of", NAME, "q", query), "all", "true"),
+                    Message.MORE)
+                : Html.note(
+                    "hint", html.context().translate(Message.MORE_CUSTOMERS, EXTENDED_LIMIT)));
+  }
+
+  private static List<@Nullable Object> row(User user) {
+    return Arrays.asList(
+        LocalizedHtml.link(EntityType.CUSTOMER, user.id().value(), user.name()),
+        user.email(),
+        user.externalId(),
+        user.createdAt());
+  }
+
+  private static Html noResults(PageContext context) {
+    return tag(
+        "div",
+        tag("p", context.translate(Message.NOTHING_FOUND)),
+        Html.note("hint", context.translate(Message.SEARCHABLE)));
+  }
+
+  /**
+   * Finds entities of one type by id, and optionally by external id. Returns both entities if the
+   * search text is one entity's id and another's external id.
+   */
+  private Stream<Html> search(
+      EntityType type, String query, boolean byAnyId, EntityDetails details) {
+    Optional<Html> own = id(query).flatMap(id -> byId(type, id, details));
+    Optional<Html> other = byAnyId ? byExternalId(type, query, details) : Optional.empty();
+    return Stream.of(own, other).flatMap(Optional::stream);
+  }
+
+  private static Optional<Long> id(String query) {
+    try {
+      return Optional.of(Long.valueOf(query)).filter(id -> id > 0);
+    } catch (NumberFormatException text) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Html> byId(EntityType type, long id, EntityDetails details) {
+    return switch (type) {
+      case ORDER -> engine.orders().find(OrderId.of(id)).map(details::of);
+      case CUSTOMER -> engine.users().find(UserId.of(id)).map(details::of);
+      case PRODUCT -> engine.catalog().find(ProductId.of(id)).map(details::of);
+      case OPTION -> engine.catalog().findOption(ProductOptionId.of(id)).map(details::of);
+      case COUPON -> engine.coupons().find(CouponId.of(id)).map(details::of);
+      case ISSUED_COUPON -> engine.coupons().findIssued(IssuedCouponId.of(id)).map(details::of);
+    };
+  }
+
+  private Optional<Html> byExternalId(EntityType type, String id, EntityDetails details) {
+    return switch (type) {
+      case ORDER ->
+          engine
+              .orders()
+              .findByExternalId(id)
+              .or(() -> engine.orders().findByPaymentReference(id))
+              .or(() -> DeprecatedPayments.byRejectedPayment(engine, id))
+              .map(details::of);
+      case CUSTOMER -> engine.users().findByExternalId(id).map(details::of);
+      case PRODUCT -> engine.catalog().findByExternalId(id).map(details::of);
+      case OPTION -> engine.catalog().findOptionByExternalId(id).map(details::of);
+      case COUPON -> engine.coupons().findByExternalId(id).map(details::of);
+      case ISSUED_COUPON -> Optional.empty();
+    };
+  }
+}

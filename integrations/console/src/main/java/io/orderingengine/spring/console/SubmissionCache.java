@@ -1,0 +1,55 @@
+package io.orderingengine.spring.console;
+
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cache of the last 1,000 form submissions that had an idempotency key. A duplicate submission
+ * waits for the first request and shows its result, even if the engine command takes no key.
+ * Correctness does not depend on this cache: on a cache miss, a duplicate is replayed by the engine
+ * or rejected as stale. Thread-safe.
+ */
+final class SubmissionCache {
+
+  private static final int MAX_ENTRIES = 1_000;
+
+  /**
+   * The state shared by all requests that submit the same form with the same values. Access to the
+   * fields is synchronized on this object.
+   */
+  static final class Submission {
+
+    /** The response for duplicate submissions, or null until a request has succeeded. */
+    @Nullable PageResponse repeat;
+
+    /**
+     * Whether a request failed with an unknown outcome, so that its change may have been stored.
+     */
+    boolean isInDoubt;
+  }
+
+  /** The submissions by request digest, oldest first. Guarded by {@code this}. */
+  private final Map<UUID, Submission> byDigest = new LinkedHashMap<>();
+
+  synchronized Submission of(PageContext context) {
+    if (context.key().isEmpty()) {
+      return new Submission();
+    }
+    Submission submission = byDigest.computeIfAbsent(digest(context), digest -> new Submission());
+    if (byDigest.size() > MAX_ENTRIES) {
+      byDigest.remove(byDigest.keySet().iterator().next());
+    }
+    return submission;
+  }
+
+  private static UUID digest(PageContext context) {
+    var request = new StringBuilder(String.valueOf(context.operator()));
+    new TreeMap<>(context.parameters())
+        .forEach((name, value) -> request.append('\0').append(name).append('\0').append(value));
+    return UUID.nameUUIDFromBytes(request.toString().getBytes(StandardCharsets.UTF_8));
+  }
+}

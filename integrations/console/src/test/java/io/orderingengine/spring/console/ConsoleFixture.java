@@ -1,0 +1,279 @@
+package io.orderingengine.spring.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.OrderingEngineBuilder;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.report.Reports;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.testing.SettableClock;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Currency;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.test.web.servlet.setup.MockMvcBuilders;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.ServerResponse;
+import org.springframework.web.util.HtmlUtils;
+
+/**
+ * A test fixture with an engine, its console, and helpers that browse the console through MockMvc.
+ * The clock moves only when a test advances it. The nightly audit is set to 4:00 UTC.
+ */
+final class ConsoleFixture {
+  /** The base URI of the relative links on the console's pages. */
+  private static final URI BASE = URI.create("/ordering-engine/");
+
+  /**
+   * The console's time zone, UTC+9. The fixture's clock starts at 21:00 on March 1 in this zone.
+   */
+  private static final ZoneId ZONE = ZoneId.of("Asia/Seoul");
+
+  private final AtomicLong nanos = new AtomicLong();
+  final SettableClock clock = SettableClock.at(Instant.parse("2026-03-01T12:00:00Z"));
+  final OrderingEngine engine;
+  final NightlyAudit nightly;
+  final RouterFunction<ServerResponse> routes;
+  private final MockMvc web;
+
+  String language = "en";
+
+  /** The signed-in user, or null to send anonymous requests from localhost. */
+  @Nullable String user;
+
+  String role = "OPERATOR";
+
+  /** The errors that the stub repayment job reports, by refund id. */
+  final Map<Long, String> failures = new HashMap<>();
+
+  private final RepaymentAttempts attempts =
+      new RepaymentAttempts() {
+        @Override
+        public @Nullable String failure(long repaymentId) {
+          return failures.get(repaymentId);
+        }
+
+        @Override
+        public boolean retry(long repaymentId) {
+          return failures.remove(repaymentId) != null;
+        }
+      };
+
+  ConsoleFixture() {
+    this(InMemoryStore.create());
+  }
+
+  ConsoleFixture(OrderingStore store) {
+    this(store, builder -> builder.repayments(true), new MoneyFormat(null));
+  }
+
+  ConsoleFixture(
+      OrderingStore store, UnaryOperator<OrderingEngineBuilder> settings, MoneyFormat money) {
+    this(store, settings, money, UnaryOperator.identity());
+  }
+
+  /** Creates a console whose engine's {@link Reports} are wrapped by the given function. */
+  static ConsoleFixture withReports(UnaryOperator<Reports> reports) {
+    return new ConsoleFixture(
+        InMemoryStore.create(),
+        builder -> builder.repayments(true),
+        new MoneyFormat(null),
+        engine ->
+            (OrderingEngine)
+                Proxy.newProxyInstance(
+                    OrderingEngine.class.getClassLoader(),
+                    new Class<?>[] {OrderingEngine.class},
+                    (proxy, method, arguments) ->
+                        method.getName().equals("reports")
+                            ? reports.apply(engine.reports())
+                            : method.invoke(engine, arguments)));
+  }
+
+  private ConsoleFixture(
+      OrderingStore store,
+      UnaryOperator<OrderingEngineBuilder> settings,
+      MoneyFormat money,
+      UnaryOperator<OrderingEngine> wrapper) {
+    var recent = new RecentActivity(nanos::get);
+    OrderingEngineBuilder builder =
+        settings.apply(OrderingEngine.builder().store(store).clock(clock));
+    engine = builder.events(true).bestSellers(true).listener(recent).build();
+    nightly = new NightlyAudit(new AuditRunner(engine, clock), clock, ZoneOffset.UTC, 4);
+    var console =
+        new ConsoleRoutes(
+            wrapper.apply(engine),
+            recent,
+            new AccessPolicy("ADMIN", "OPERATOR"),
+            nightly,
+            money,
+            attempts,
+            clock,
+            ZONE);
+    routes = console.routes();
+    web = MockMvcBuilders.routerFunctions(routes).build();
+  }
+
+  /**
+   * Creates a console that shows US dollars. Consoles on the same store share no other state, so a
+   * second console simulates another process.
+   */
+  static ConsoleFixture inDollars(OrderingStore store) {
+    return new ConsoleFixture(
+        store, builder -> builder.repayments(true), new MoneyFormat(Currency.getInstance("USD")));
+  }
+
+  Order find(Order order) {
+    return engine.orders().find(order.id()).orElseThrow();
+  }
+
+  MockHttpServletResponse send(MockHttpServletRequestBuilder request) throws Exception {
+    request.header("Accept-Language", language);
+    if (user != null) {
+      request
+          .principal(() -> user)
+          .with(
+              sent -> {
+                sent.addUserRole(role);
+                return sent;
+              });
+    }
+    MockHttpServletResponse response = web.perform(request).andReturn().getResponse();
+    response.setCharacterEncoding("UTF-8");
+    return response;
+  }
+
+  UserId customer(String name, long balance) {
+    NewUser user = NewUser.named(name).openingBalance(Money.of(balance));
+    return engine.users().register(user).orElseThrow().id();
+  }
+
+  ProductOptionId mug(long price) {
+    NewProduct mug = NewProduct.named("Mug", Money.of(price), 1_000);
+    return engine.catalog().add(mug).orElseThrow().onlyOption().id();
+  }
+
+  /** Places an order, and pays it through a provider. */
+  Order payByCard(Checkout cart, String paymentId) {
+    Order order = engine.orders().place(cart).orElseThrow();
+    return engine
+        .payments()
+        .record(order.id(), PaymentEvent.received(paymentId, order.toPay()))
+        .orElseThrow();
+  }
+
+  /** Reloads the overview until today's totals have been calculated, and returns its HTML. */
+  String overview() throws Exception {
+    String page = page("");
+    while (page.contains("being calculated")) {
+      page = page("");
+    }
+    return page;
+  }
+
+  void advanceTime(Duration time) {
+    clock.advance(time);
+    nanos.addAndGet(time.toNanos());
+  }
+
+  /** Requests a console page, asserts status 200, and returns the HTML. */
+  String page(String address) throws Exception {
+    MockHttpServletResponse response = send(get(BASE.resolve(address)));
+    assertThat(response.getStatus()).isEqualTo(200);
+    return response.getContentAsString();
+  }
+
+  /** Returns a page's text, with each run of HTML tags replaced by "|". */
+  String text(String address) throws Exception {
+    return textOf(page(address));
+  }
+
+  static String textOf(String page) {
+    String main = page.substring(Math.max(0, page.indexOf("<main")));
+    return HtmlUtils.htmlUnescape(main.replaceAll("(<[^>]*>)+", "|"));
+  }
+
+  /** Returns the URL of the first link whose content starts with {@code text}. */
+  static String linkOf(String page, String text) {
+    Matcher link =
+        Pattern.compile("<a [^>]*href=\"([^\"]*)\"[^>]*>" + Pattern.quote(text))
+            .matcher(page.substring(Math.max(0, page.indexOf("<main"))));
+    assertThat(link.find()).as("link %s", text).isTrue();
+    return HtmlUtils.htmlUnescape(link.group(1));
+  }
+
+  /** Posts a form with one field, and asserts a redirect. */
+  void submit(String page, String field, String value) throws Exception {
+    assertThat(
+            web.perform(post(BASE.resolve(page)).param(field, value))
+                .andReturn()
+                .getResponse()
+                .getStatus())
+        .isEqualTo(303);
+  }
+
+  /** Opens a confirmation page, submits its form, and returns the text of the next page. */
+  String performAction(String address, String... typed) throws Exception {
+    return textOf(submitForm(page(address), typed));
+  }
+
+  /**
+   * Submits a page's form, and returns the HTML of the next page.
+   *
+   * @param typed field names alternating with their values
+   */
+  String submitForm(String page, String... typed) throws Exception {
+    MockHttpServletResponse response = send(form(page, typed));
+    String next = response.getRedirectedUrl();
+    return next == null ? response.getContentAsString() : page(next);
+  }
+
+  static MockHttpServletRequestBuilder form(String page, String... typed) {
+    String main = page.substring(page.indexOf("<main"));
+    assertThat(main).as("a page with a form").contains("<form");
+    Map<String, String> fields = new HashMap<>();
+    Pattern.compile("<input [^>]*>")
+        .matcher(main)
+        .results()
+        .map(MatchResult::group)
+        .forEach(input -> fields.put(attribute("name", input), attribute("value", input)));
+    if (main.contains("name=\"confirmed\"")) {
+      fields.put("confirmed", "true"); // sent by the submit button
+    }
+    for (int i = 0; i < typed.length; i += 2) {
+      fields.put(typed[i], typed[i + 1]);
+    }
+    MockHttpServletRequestBuilder form = post(BASE.resolve("act"));
+    fields.forEach(form::param);
+    return form;
+  }
+
+  private static String attribute(String name, String tag) {
+    Matcher value = Pattern.compile(" " + name + "=\"([^\"]*)\"").matcher(tag);
+    return value.find() ? HtmlUtils.htmlUnescape(value.group(1)) : "";
+  }
+}

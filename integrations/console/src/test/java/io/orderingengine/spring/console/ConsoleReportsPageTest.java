@@ -1,0 +1,95 @@
+package io.orderingengine.spring.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.value.Money;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ConsoleReportsPageTest {
+  private static final String PERIOD = "?first=2026-03-01&last=2026-03-03";
+
+  private final ConsoleFixture shop = ConsoleFixture.inDollars(InMemoryStore.create());
+
+  /**
+   * Creates one sale on March 1 and one on March 2, Seoul time, which are the same day in UTC. Adds
+   * a refund and a chargeback on March 3.
+   */
+  ConsoleReportsPageTest() {
+    Checkout cart = Checkout.by(shop.customer("Ada", 100_000)).item(shop.mug(3_800), 1);
+    Order card = shop.payByCard(cart.addFee(Money.of(200)), "ch_1");
+    shop.advanceTime(Duration.ofHours(4));
+    Order points = shop.engine.orders().checkout(cart).orElseThrow();
+    shop.advanceTime(Duration.ofDays(1));
+    shop.engine.orders().refund(points.id(), Money.of(1_000)).orElseThrow();
+    shop.engine
+        .payments()
+        .record(card.id(), PaymentEvent.reversed("ch_1", "dp_1", Money.of(500)))
+        .orElseThrow();
+  }
+
+  @Test
+  void reportShowsTotalsBreakdownDailyRowsAndChart() throws Exception {
+    String page = shop.page("reports" + PERIOD);
+    assertThat(ConsoleFixture.textOf(page))
+        .contains(
+            "|Sales|$78.00|Paid orders|2|Refunds|$10.00|Chargebacks|$5.00|Recovered|$0.00|Net sales|$63.00|",
+            "|Balance|Providers|Sales|$38.00|$40.00|",
+            "|Chargebacks|$0.00|$5.00|Recovered|$0.00|$0.00|Net sales|$28.00|$35.00|",
+            "|All|2|$78.00|$0.00|$2.00|$10.00|$5.00|$0.00|$63.00|2026-03-03|0|",
+            "|2026-03-02|1|$38.00|",
+            "Asia/Seoul");
+    assertThat(page)
+        .contains(
+            "height=\"100\"><title>2026-03-01: $40.00",
+            "height=\"95\"><title>2026-03-02: $38.00",
+            "height=\"0\"><title>2026-03-03");
+  }
+
+  @Test
+  void defaultPeriodIsTheLast30Days() throws Exception {
+    assertThat(shop.page("reports")).contains("value=\"2026-02-02\"", "value=\"2026-03-03\"");
+  }
+
+  @Test
+  void exportHasOneRowPerDayWithUnescapedNegativeAmounts() throws Exception {
+    assertThat(shop.page("reports.csv" + PERIOD).replace("\"", "").lines())
+        .containsExactly(
+            (char) 0xFEFF
+                + "Date (Asia/Seoul),Paid orders,Sales,Sales (Balance),Sales (Providers),Discounts,Fees,"
+                + "Refunds,Refunds (Balance),Refunds (Providers),Chargebacks,"
+                + "Recovered,Recovered (Balance),Recovered (Providers),"
+                + "Net sales,Net sales (Balance),Net sales (Providers)",
+            "2026-03-01,1,40.00,0.00,40.00,0.00,2.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,40.00,0.00,40.00",
+            "2026-03-02,1,38.00,38.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,38.00,38.00,0.00",
+            "2026-03-03,0,0.00,0.00,0.00,0.00,0.00,10.00,10.00,0.00,5.00,0.00,0.00,0.00,-15.00,-10.00,-5.00");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "first=2026-03-04",
+        "first=2025-03-02",
+        "first=2026-02-30",
+        "last=-999999999-01-01",
+        "last=x"
+      })
+  void invalidPeriodIsRejected(String query) throws Exception {
+    assertThat(shop.text("reports?" + query))
+        .contains("Choose a period of 1 to 366 days")
+        .doesNotContain("$");
+    assertThat(shop.send(get("/ordering-engine/reports.csv?" + query)).getStatus()).isEqualTo(400);
+  }
+
+  @Test
+  void longestPeriodIsAccepted() throws Exception {
+    assertThat(shop.page("reports.csv?first=2025-03-03").lines()).hasSize(1 + 366);
+  }
+}

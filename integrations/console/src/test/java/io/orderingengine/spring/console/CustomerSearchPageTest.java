@@ -1,0 +1,78 @@
+package io.orderingengine.spring.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests the search for customers by name or email address. */
+class CustomerSearchPageTest {
+  private final ConsoleFixture shop = new ConsoleFixture();
+
+  @Test
+  void customerIsFoundByPartOfNameOrEmail() throws Exception {
+    NewUser ada = NewUser.named("Ada <b>Lovelace</b>").email("ada@example.com");
+    UserId id = shop.engine.users().register(ada).orElseThrow().id();
+    shop.customer("김러브레이스", 0);
+    assertThat(shop.page("find?q=LOVE")).contains("<h2>Customer</h2>", "<dd>" + id + "</dd>");
+    assertThat(shop.page("find?q=ada%40ex")).contains("<h2>Customer</h2>");
+    assertThat(shop.page("find?q=%EB%9F%AC%EB%B8%8C")).contains("<h2>Customer</h2>", "김러브레이스");
+    shop.customer("Ada King", 0);
+    String several = shop.page("find?q=ada");
+    assertThat(several).contains("<h2>Customers</h2>").doesNotContain("Only the newest", "<b>L");
+    assertThat(ConsoleFixture.textOf(several))
+        .containsSubsequence("|Ada King|", "|Ada <b>Lovelace</b>|");
+    assertThat(shop.page(ConsoleFixture.linkOf(several, "Ada King"))).contains("<h2>Customer</h2>");
+  }
+
+  @Test
+  void searchWithManyMatchesShowsNewestTwenty() throws Exception {
+    for (int i = 0; i < 21; i++) {
+      shop.customer("Ada " + i, 0);
+    }
+    assertThat(shop.text("find?q=ada")).contains("|Ada 20|", "|Ada 1|", "|More|");
+    assertThat(shop.text("find?q=ada")).doesNotContain("|Ada 0|");
+  }
+
+  @Test
+  void externalIdMatchOffersSearchByName() throws Exception {
+    shop.engine.users().register(NewUser.named("Bob").externalId("a&b")).orElseThrow();
+    shop.customer("a&b", 7_531);
+    String byId = shop.page("find?q=a%26b");
+    assertThat(byId).contains(">Bob<").doesNotContain("7,531");
+    assertThat(shop.page(ConsoleFixture.linkOf(byId, "Search names"))).contains("7,531");
+  }
+
+  @Test
+  void emptyOrUnmatchedSearchShowsHint() throws Exception {
+    for (String nothing : new String[] {"", "?q=", "?q=nobody", "?q=%25", "?q=%00", "?q=17"}) {
+      assertThat(shop.text("find" + nothing))
+          .as(nothing)
+          .contains("part of the name of a customer");
+    }
+  }
+
+  @Test
+  void productPageShowsPurchaseLimits() throws Exception {
+    Product console =
+        shop.engine
+            .catalog()
+            .add(
+                NewProduct.of("Acme", "Console")
+                    .option("black", Money.of(5), 9)
+                    .option("white", Money.of(5), 9))
+            .orElseThrow();
+    List<ProductOptionId> both = console.options().stream().map(ProductOption::id).toList();
+    shop.engine.catalog().limitPerCustomer(both, 3).orElseThrow();
+    assertThat(shop.page("find?q=" + console.id()))
+        .contains("data-label=\"Limit per customer\"")
+        .contains("3 together with " + both.get(0));
+  }
+}

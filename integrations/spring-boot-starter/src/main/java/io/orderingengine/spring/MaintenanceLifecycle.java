@@ -1,0 +1,169 @@
+package io.orderingengine.spring;
+
+import static java.util.Objects.requireNonNull;
+
+import io.orderingengine.Maintenance;
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.RunningMaintenance;
+import io.orderingengine.event.Delivery;
+import io.orderingengine.event.OrderingEventHandler;
+import io.orderingengine.payment.PaymentCloser;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.spring.console.RepaymentAttempts;
+import java.time.Clock;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Registers the handler beans with the engine's maintenance, and runs the maintenance while the
+ * application context is running. The handlers are not looked up until the context starts, because
+ * they may depend on the engine.
+ */
+@SuppressWarnings("deprecation") // the deprecated RepaymentHandler is still supported
+final class MaintenanceLifecycle implements SmartLifecycle, RepaymentAttempts {
+  private final OrderingEngine engine;
+  private final OrderingEngineProperties properties;
+  private final ObjectProvider<OrderingEventHandler> events;
+  private final ObjectProvider<RefundHandler> refunds;
+  private final ObjectProvider<RepaymentHandler> repayments;
+  private final ObjectProvider<PaymentCloser> closers;
+  private final Clock clock;
+  private volatile @Nullable RunningMaintenance running;
+
+  private volatile @Nullable RepaymentJob repaymentJob;
+
+  MaintenanceLifecycle(
+      OrderingEngine engine,
+      OrderingEngineProperties properties,
+      ObjectProvider<OrderingEventHandler> events,
+      ObjectProvider<RefundHandler> refunds,
+      ObjectProvider<RepaymentHandler> repayments,
+      ObjectProvider<PaymentCloser> closers,
+      Clock clock) {
+    this.engine = engine;
+    this.properties = properties;
+    this.events = events;
+    this.refunds = refunds;
+    this.repayments = repayments;
+    this.closers = closers;
+    this.clock = clock;
+  }
+
+  @Override
+  public synchronized void start() {
+    Maintenance maintenance = engine.maintenance();
+    if (maintenance == null || isRunning()) { // a mocked engine returns null
+      return;
+    }
+    configure(maintenance);
+    if (properties.jobs()) {
+      RepaymentHandler repaymentHandler =
+          uniqueHandler(repayments, properties.repayments(), "refunds are sent by");
+      repaymentJob =
+          repaymentHandler == null
+              ? null
+              : new RepaymentJob(engine.repayments(), repaymentHandler, clock);
+      running = maintenance.start();
+      if (repaymentJob != null) {
+        repaymentJob.start();
+      }
+    }
+  }
+
+  /**
+   * Registers the handler beans and settings. Runs even with {@code ordering-engine.jobs=false}, so
+   * that the application can run the maintenance itself.
+   */
+  private void configure(Maintenance maintenance) {
+    OrderingEventHandler eventHandler =
+        uniqueHandler(events, properties.events(), "events are delivered to");
+    if (eventHandler != null) {
+      MaintenanceSettings.of(maintenance).eventDelivery(Delivery.to(eventHandler));
+    }
+    RefundHandler refundHandler =
+        uniqueHandler(refunds, properties.repayments(), "refunds are sent by");
+    if (refundHandler != null) {
+      MaintenanceSettings.of(maintenance).refundHandler(refundHandler);
+    }
+    PaymentCloser closer = closer();
+    if (closer != null) {
+      MaintenanceSettings.of(maintenance).paymentCloser(closer);
+    }
+    Duration age = properties.forgetKeysAfter();
+    if (age != null) {
+      MaintenanceSettings.of(maintenance).forgetKeysAfter(age);
+    }
+  }
+
+  /**
+   * Returns the single or primary {@link PaymentCloser} bean, or null. Instantiates lazy closer
+   * beans first, because a closer may register itself on creation and would otherwise replace the
+   * chosen closer later.
+   */
+  private @Nullable PaymentCloser closer() {
+    return closers.stream().toList().isEmpty()
+        ? null
+        : uniqueHandler(closers, null, "open payments are closed by");
+  }
+
+  /**
+   * Returns the single or primary handler bean, or null if there is none or {@code setting} is
+   * false.
+   */
+  private <T> @Nullable T uniqueHandler(
+      ObjectProvider<T> handler, @Nullable Boolean setting, String what) {
+    if (Boolean.FALSE.equals(setting)) {
+      return null;
+    }
+    try {
+      return properties.jobs() ? handler.getIfAvailable() : handler.getIfUnique();
+    } catch (NoUniqueBeanDefinitionException several) {
+      throw ambiguous(what, several);
+    }
+  }
+
+  private static IllegalStateException ambiguous(
+      String what, NoUniqueBeanDefinitionException several) {
+    return new IllegalStateException(
+        what
+            + " one "
+            + ClassUtils.getShortName(requireNonNull(several.getBeanType()))
+            + ", but there are several: "
+            + several.getBeanNamesFound()
+            + "; mark one as @Primary and let it call the others",
+        several);
+  }
+
+  @Override
+  public @Nullable String failure(long repaymentId) {
+    RepaymentJob job = repaymentJob;
+    return job == null ? null : job.failure(repaymentId);
+  }
+
+  @Override
+  public boolean retry(long repaymentId) {
+    RepaymentJob job = repaymentJob;
+    return job != null && job.retry(repaymentId);
+  }
+
+  @Override
+  public synchronized void stop() {
+    if (repaymentJob != null) {
+      repaymentJob.stop();
+    }
+    if (running != null) {
+      running.close();
+      running = null;
+    }
+  }
+
+  @Override
+  public boolean isRunning() {
+    return running != null;
+  }
+}

@@ -1,0 +1,112 @@
+package io.orderingengine.spring;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.exception.OutcomeUnknownException;
+import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.ProblemDetail;
+import org.springframework.test.web.reactive.server.WebTestClient;
+import org.springframework.test.web.servlet.client.MockMvcWebTestClient;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * Tests the problem details that Spring MVC and WebFlux return when the engine throws an exception.
+ */
+final class ProblemResponsesTest {
+  @RestController
+  static final class Shop {
+    @RequestMapping("/{problem}")
+    Order call(@PathVariable String problem) {
+      if (problem.equals("away")) {
+        throw new StoreUnavailableException("the server is gone");
+      }
+      if (problem.equals("unknown")) {
+        throw new OutcomeUnknownException("the server is gone", null);
+      }
+      try (var engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
+        return engine.orders().cancel(OrderId.of(7)).orElseThrow();
+      }
+    }
+  }
+
+  static List<WebTestClient> clients() {
+    return List.of(
+        MockMvcWebTestClient.bindToController(new Shop())
+            .controllerAdvice(new ProblemResponses())
+            .build(),
+        WebTestClient.bindToController(new Shop())
+            .controllerAdvice(new ReactiveProblemResponses())
+            .build());
+  }
+
+  private static ProblemDetail problem(WebTestClient.RequestHeadersSpec<?> request, int status) {
+    return requireNonNull(
+        request
+            .exchange()
+            .expectStatus()
+            .isEqualTo(status)
+            .expectBody(ProblemDetail.class)
+            .returnResult()
+            .getResponseBody());
+  }
+
+  @ParameterizedTest
+  @MethodSource("clients")
+  void failedGetSuggestsRetryWithoutMentioningIdempotencyKey(WebTestClient client) {
+    ProblemDetail problem = problem(client.get().uri("/away"), 503);
+    assertThat(problem.getProperties()).containsEntry("code", "TRY_AGAIN");
+    assertThat(problem.getDetail()).contains("Try again").doesNotContain("Idempotency-Key");
+  }
+
+  @ParameterizedTest
+  @MethodSource("clients")
+  void failedPostWithKeySuggestsRetryWithSameKey(WebTestClient client) {
+    for (String path : List.of("/away", "/unknown")) {
+      var keyed = client.post().uri(path).header("Idempotency-Key", "cart-1");
+      ProblemDetail problem = problem(keyed, 503);
+      assertThat(problem.getProperties()).containsEntry("code", "TRY_AGAIN");
+      assertThat(problem.getDetail()).contains("with the same Idempotency-Key");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("clients")
+  void failedPostWithoutKeySuggestsRetryUnlessOutcomeIsUnknown(WebTestClient client) {
+    assertThat(problem(client.post().uri("/away"), 503).getDetail())
+        .contains("again")
+        .doesNotContain("Idempotency-Key");
+    ProblemDetail unknown = problem(client.post().uri("/unknown"), 503);
+    assertThat(unknown.getProperties()).containsEntry("code", "OUTCOME_UNKNOWN");
+    assertThat(unknown.getDetail()).contains("Check before you send it again");
+    client.post().uri("/unknown").exchange().expectHeader().doesNotExist("Retry-After");
+  }
+
+  @Test
+  void longExceptionMessageIsTruncatedInLog() {
+    try (var log = new StarterLogCapture()) {
+      var failure = new StoreUnavailableException("x".repeat(100_000));
+      var unused = ProblemDetailFactory.unavailable(failure, HttpMethod.GET, new HttpHeaders());
+      assertThat(log.messages()).anyMatch(line -> line.endsWith("x…") && line.length() < 1_100);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("clients")
+  void problemDetailContainsRejectionCode(WebTestClient client) {
+    assertThat(problem(client.post().uri("/cancel"), 404).getProperties())
+        .containsEntry("code", "ORDER_NOT_FOUND");
+  }
+}
