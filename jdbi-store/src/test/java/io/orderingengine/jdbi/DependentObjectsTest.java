@@ -154,7 +154,7 @@ class DependentObjectsTest {
   }
 
   @Test
-  void noEarlierScriptRunsIfALaterOneWouldFail() {
+  void noMigrationRunsIfLaterMigrationWouldFail() {
     DataSource database = OlderSchemaFixture.empty(H2, 2);
     execute(database, "CREATE VIEW report AS SELECT * FROM ordering_product_details");
     assertThatThrownBy(Schema.in(database)::migrate).hasMessageContaining("view PUBLIC.REPORT");

@@ -104,7 +104,7 @@ class LargeShopUpgradeTest {
   }
 
   @Test
-  void h2WithoutForeignKeysFindsRefundsByIndex() {
+  void upgradeOnH2UsesRefundIndexWithoutForeignKeys() {
     DataSource database = H2.newDatabase();
     OlderSchemaFixture.create(Schema.in(database).withoutForeignKeys(), 4);
     OlderSchemaFixture.fill(database, 100);

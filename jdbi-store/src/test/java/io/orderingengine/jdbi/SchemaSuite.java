@@ -225,7 +225,7 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void stoppingThePreviousVersionLeavesThisVersionRunning() {
+  void blockingPreviousVersionLeavesThisVersionRunning() {
     schema.createIfMissing();
     try (OrderingEngine running = openEngine()) {
       running.users().register(NewUser.named("Bo")).orElseThrow();

@@ -126,7 +126,7 @@ class TruncatedTablesTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void storedPaymentsAreNotConvertedAgain(DatabaseKind kind) throws SQLException {
+  void paymentMigrationIsNotRepeatedAfterVersionTableLoss(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
     SampleShopData.run(database);
@@ -141,7 +141,7 @@ class TruncatedTablesTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL})
-  void version4PaymentsAreStillConverted(DatabaseKind kind) {
+  void paymentMigrationStillRunsOnVersion4Tables(DatabaseKind kind) {
     DataSource database = OlderSchemaFixture.empty(kind, 4);
     OlderSchemaFixture.fill(database, 100);
     execute(database, DELETE_VERSIONS);

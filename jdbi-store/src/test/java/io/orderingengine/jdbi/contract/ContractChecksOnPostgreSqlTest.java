@@ -6,7 +6,7 @@ import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
-/** Runs {@link ContractChecksSuite} on PostgreSQL. */
+/** Verifies on PostgreSQL that the contract tests detect seeded bugs. */
 @Tag("soak")
 class ContractChecksOnPostgreSqlTest extends ContractChecksSuite {
   private static final TestDatabase.Supply DATABASES = PostgreSqlServer.NEWEST.supply();

@@ -103,14 +103,14 @@ class AdvisoryLockQueueTest {
    * The first buyer in the queue waits for this transaction, so entering the queue would deadlock.
    */
   @Test
-  void transactionThatHoldsTheOptionBypassesTheQueue() throws Exception {
+  void transactionHoldingOptionLockBypassesQueue() throws Exception {
     open(red(BUYERS + 2));
     whileBuyersWait(connection -> buy(users.get(BUYERS)).orElseThrow());
     assertThat(acceptedBuyers()).isEqualTo(BUYERS);
   }
 
   @Test
-  void firstPurchasesOfALimitedOptionDoNotQueue() throws Exception {
+  void firstPurchasesOfLimitedOptionSkipQueue() throws Exception {
     open(red(BUYERS + 1).perCustomer(1));
     whileBuyersWait(connection -> assertThat(locks("locktype = 'advisory'")).isZero());
     assertThat(acceptedBuyers()).isEqualTo(BUYERS);
@@ -156,7 +156,7 @@ class AdvisoryLockQueueTest {
   }
 
   @Test
-  void roleWithoutAdvisoryLocksWaitsForTheRow() throws Exception {
+  void roleWithoutAdvisoryLockPrivilegeWaitsForRowLock() throws Exception {
     Schema.in(DatabaseKind.at(url)).migrate();
     String role = TestDatabase.newPrefix() + "shop";
     admin.useHandle(

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests the write lock. In an H2 file, only one transaction at a time may write and commit, even if
  * the transactions share no row and belong to different stores. Other databases need no such lock.
- * {@link H2RollbackTest} explains the reason for it.
+ * {@link H2CrashTest} and {@link H2RollbackTest} cover the H2 bugs that the lock prevents.
  */
 @Tag("everything")
 class WriteLockTest {

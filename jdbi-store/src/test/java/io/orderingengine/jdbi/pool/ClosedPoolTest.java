@@ -125,7 +125,7 @@ class ClosedPoolTest {
   }
 
   @Test
-  void reserveRestartsIfAWrapperGetsANewPool() throws Exception {
+  void reserveRestartsIfWrappedPoolIsReplaced() throws Exception {
     var wrapper = new DelegatingDataSource(agroal(5));
     try (JdbiStore store = store(wrapper)) {
       closePool.run();
@@ -138,7 +138,7 @@ class ClosedPoolTest {
   }
 
   @Test
-  void reserveStartsWithTheNextCallAfterThePoolHasGrown() throws Exception {
+  void reserveStartsOnNextCallAfterPoolGrows() throws Exception {
     AgroalDataSource pool = agroal(1);
     try (JdbiStore store = store(pool)) {
       pool.getConfiguration().connectionPoolConfiguration().setMaxSize(5);

@@ -91,7 +91,7 @@ class InterruptTest {
         calls.add(threads.submit(() -> buyAndInterrupt(shop, victims, random)));
       }
       for (Future<Boolean> call : calls) {
-        assertThat(call.get(2, TimeUnit.MINUTES)).as("flags kept").isTrue();
+        assertThat(call.get(2, TimeUnit.MINUTES)).as("interrupt flags preserved").isTrue();
       }
     } finally {
       threads.shutdownNow();
@@ -149,7 +149,7 @@ class InterruptTest {
           "a connection is waited for",
           () -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() == 1);
       caller.interrupt();
-      Polling.until("the interrupt is taken", () -> calling.isDone() || !caller.isInterrupted());
+      Polling.until("the interrupt is consumed", () -> calling.isDone() || !caller.isInterrupted());
     }
     assertThat(calling.get(2, TimeUnit.MINUTES)).as("the flag on return").isTrue();
   }

@@ -154,7 +154,7 @@ class PoolLifecycleTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void nothingIsCommittedThroughASuspendedPool(boolean reserved) {
+  void commandsWaitWhilePoolIsSuspended(boolean reserved) {
     try (HikariDataSource pool = hikari(10);
         MugShopFixture shop =
             new MugShopFixture(

@@ -139,7 +139,7 @@ class ShopImportOnDatabasesTest {
   }
 
   @OnEachDatabase
-  void suggestedSelectRunsWithReservedNames(DatabaseKind kind) {
+  void suggestedSelectStatementQuotesReservedWords(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     String renames =
         """

@@ -233,7 +233,7 @@ class ApplicationForeignKeysTest {
           .as("application transactions")
           .isGreaterThanOrEqualTo(MIN_TRANSACTIONS);
       assertThat(checkouts.get()).as("checkouts").isGreaterThanOrEqualTo(MIN_TRANSACTIONS);
-      assertThat(store.conflicts()).as("conflicts that the engine met").isEmpty();
+      assertThat(store.conflicts()).as("conflicts in the engine").isEmpty();
       try (Connection connection = shop.pool.getConnection()) {
         assertThat(
                 shop.numbers(

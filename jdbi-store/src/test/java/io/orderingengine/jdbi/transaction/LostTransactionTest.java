@@ -103,7 +103,7 @@ class LostTransactionTest {
    * the key's order.
    */
   @OnEachDatabase({H2, POSTGRESQL})
-  void keyUsedSinceTheSnapshotAbortsTheTransaction(DatabaseKind kind) throws SQLException {
+  void idempotencyKeyNewerThanSnapshotAbortsTransaction(DatabaseKind kind) throws SQLException {
     open(kind);
     assertNoFrameworkCommitsAnything(this::retryHiddenCheckout);
   }
@@ -132,7 +132,7 @@ class LostTransactionTest {
   }
 
   @OnEachDatabase(H2)
-  void issuedCouponWithoutItsCouponAbortsTheTransaction(DatabaseKind kind) throws SQLException {
+  void couponMissingFromSnapshotAbortsTransaction(DatabaseKind kind) throws SQLException {
     open(kind);
     CouponId id = other.engine.coupons().create(NewCoupon.of(Money.of(1), 1)).orElseThrow().id();
     IssuedCouponId issued = other.engine.coupons().issue(id, other.user).orElseThrow().id();
@@ -183,7 +183,7 @@ class LostTransactionTest {
    * would continue.
    */
   @OnEachDatabase(POSTGRESQL)
-  void autosaveDoesNotRescueTheTransaction(DatabaseKind kind) throws SQLException {
+  void lostTransactionStoresNothingDespiteAutosave(DatabaseKind kind) throws SQLException {
     open(kind);
     DataSource autosaving = DatabaseKind.at(kind.url() + "&autosave=always");
     assertNoFrameworkCommitsAnything(autosaving, this::retryHiddenCheckout);

@@ -130,7 +130,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void newPriceIsCharged(DatabaseKind kind) {
+  void checkoutChargesLatestPrice(DatabaseKind kind) {
     open(kind, 1_000, 5);
     Outcome<Order> order =
         shop.after(
@@ -224,7 +224,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void cancellationRestocksAnOptionWithANewPrice(DatabaseKind kind) {
+  void cancellationRestocksOptionDespitePriceChange(DatabaseKind kind) {
     open(kind, 100, 5);
     OrderId id = other.orders().checkout(cart).orElseThrow().id();
     shop.after(
@@ -282,7 +282,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void sameKeyInsideAndOutsideATransactionGivesOneOrder(DatabaseKind kind) {
+  void sameKeyInsideAndOutsideTransactionCreatesOneOrder(DatabaseKind kind) {
     open(kind, 0, 100);
     for (int i = 0; i < 50; i++) {
       String key = "request " + i;
@@ -313,7 +313,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void unchangedPriceReturnsTheLatestStock(DatabaseKind kind) {
+  void noOpPriceChangeReturnsLatestStock(DatabaseKind kind) {
     open(kind, 1_000, 5);
     Outcome<ProductOption> same =
         shop.after(() -> otherBuys(cart), () -> engine.catalog().changePrice(mug, Money.of(100)));

@@ -120,7 +120,7 @@ class ReleasedDataTest {
     try (OrderingStore rows = JdbiStore.of(database).build()) {
       assertThat(rows.queries().chunk(Table.ORDERS, 0, 10)).as("orders").hasSize(ORDERS);
       assertThat(rows.queries().chunk(Table.EVENT_DELAYS, 0, 10))
-          .as("delays, each of the subject of its event")
+          .as("failed deliveries, each matching the subject of its event")
           .isNotEmpty()
           .allMatch(
               delay ->

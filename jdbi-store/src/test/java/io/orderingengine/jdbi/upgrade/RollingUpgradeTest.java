@@ -155,8 +155,7 @@ class RollingUpgradeTest {
   }
 
   @OnEachDatabase(H2)
-  void olderProcessIgnoresOpenPaymentsAndCannotReadCouponChanges(DatabaseKind kind)
-      throws Exception {
+  void olderProcessDoesNotSupportOpenPaymentsOrCouponChanges(DatabaseKind kind) throws Exception {
     startOlder(PREVIOUS, kind);
     var shop = new PaymentsApiShopDriver(database, clock, true);
     newer = started(shop);
