@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Test;
  * Tests how the amount due changes when items are returned before payment, or when the balance pays
  * part of an order.
  */
-public abstract class AmountDueContract extends LedgerShopContract {
-  private void shipOnInvoice(long points) {
-    order = place(points);
+public abstract class AmountDueContract extends AbstractLedgerContract {
+  private void shipOnInvoice(long fromBalance) {
+    order = place(fromBalance);
     engine.orders().acceptUnpaid(order).orElseThrow();
     engine.orders().ship(order).orElseThrow();
   }
@@ -44,15 +44,15 @@ public abstract class AmountDueContract extends LedgerShopContract {
     assertThat(List.of(refund.amount(), refund.deducted(), refund.toBalance()))
         .extracting(Money::amount)
         .containsExactly(500L, 500L, 0L);
-    assertThat(owed()).isEmpty();
-    assertThat(due()).isEqualTo(500);
+    assertThat(pendingRefunds()).isEmpty();
+    assertThat(amountDue()).isEqualTo(500);
     assertThat(stock(mug)).isEqualTo(stock + 1);
     Order paid = received("c", 500);
     assertThat(paid.payment().status()).isEqualTo(PaymentStatus.PARTLY_REFUNDED);
     assertThat(engine.orders().refundItems(order, one, "return").orElseThrow()).isEqualTo(refund);
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
     returnMugs(1);
-    assertThat(owed()).containsExactly("c 500");
+    assertThat(pendingRefunds()).containsExactly("c 500");
     assertThat(balance(ada)).isEqualTo(5_000);
   }
 
@@ -84,7 +84,7 @@ public abstract class AmountDueContract extends LedgerShopContract {
     assertThat(refund.deducted()).isEqualTo(Money.of(300));
     assertThat(refund.reference()).isEqualTo("c");
     assertThat(current().status()).isEqualTo(OrderStatus.PAID);
-    assertThat(owed()).containsExactly("c 200");
+    assertThat(pendingRefunds()).containsExactly("c 200");
   }
 
   @Test
@@ -138,7 +138,7 @@ public abstract class AmountDueContract extends LedgerShopContract {
     assertThat(balance(ada)).isEqualTo(4_400);
     cancel();
     assertThat(balance(ada)).isEqualTo(5_000);
-    assertThat(owed()).containsExactly("c 300");
+    assertThat(pendingRefunds()).containsExactly("c 300");
   }
 
   @Test

@@ -103,7 +103,7 @@ public abstract class AuditContract {
     return shop.engine.audit().drifts();
   }
 
-  private void assertNamed(Changes.Builder damage, Drift... expected) {
+  private void assertDrifts(Changes.Builder damage, Drift... expected) {
     shop.store.commit(damage.build());
     assertThat(drifts()).containsExactlyInAnyOrder(expected);
   }
@@ -117,7 +117,8 @@ public abstract class AuditContract {
   }
 
   /** Returns changes that update one row directly, bypassing the engine. */
-  private <R extends Row> Changes.Builder bent(Table<R> table, long id, UnaryOperator<R> change) {
+  private <R extends Row> Changes.Builder updateDirectly(
+      Table<R> table, long id, UnaryOperator<R> change) {
     R row = shop.store.queries().find(table, id);
     return changes().update(table, row, change.apply(row));
   }
@@ -128,8 +129,8 @@ public abstract class AuditContract {
 
   @Test
   void detectsBalanceChangeWithoutHistoryEntry() {
-    assertNamed(
-        bent(Table.BALANCES, ada, row -> row.plus(1, StoreContract.START)),
+    assertDrifts(
+        updateDirectly(Table.BALANCES, ada, row -> row.plus(1, StoreContract.START)),
         drift("balance of user", ada, 974, 973));
   }
 
@@ -139,15 +140,15 @@ public abstract class AuditContract {
 
   @Test
   void detectsHistoryEntryWithoutBalanceChange() {
-    assertNamed(
+    assertDrifts(
         changes().insert(Table.BALANCE_HISTORIES, entry(5, BalanceEntryType.TOP_UP)),
         drift("balance of user", ada, 973, 978));
   }
 
   @Test
   void detectsBalanceCreditWithoutMatchingRefund() {
-    assertNamed(
-        bent(Table.BALANCES, ada, row -> row.plus(5, StoreContract.START))
+    assertDrifts(
+        updateDirectly(Table.BALANCES, ada, row -> row.plus(5, StoreContract.START))
             .insert(Table.BALANCE_HISTORIES, entry(5, BalanceEntryType.REFUND)),
         drift("money spent from the balance of user", ada, 22, 27));
   }
@@ -156,30 +157,31 @@ public abstract class AuditContract {
   void detectsUserWithoutBalanceRow() {
     long bob = id();
     var row = new UserRow(bob, "Bob", null, null, StoreContract.START, StoreContract.START);
-    assertNamed(changes().insert(Table.USERS, row), drift("number of balances of user", bob, 0, 1));
+    assertDrifts(
+        changes().insert(Table.USERS, row), drift("number of balances of user", bob, 0, 1));
   }
 
   private Changes.Builder stock(long units) {
-    return bent(Table.PRODUCT_OPTIONS, red, row -> row.plus(units, StoreContract.START));
+    return updateDirectly(Table.PRODUCT_OPTIONS, red, row -> row.plus(units, StoreContract.START));
   }
 
   @Test
   void detectsStockChangeWithoutAdjustment() {
-    assertNamed(stock(-1), drift("stock of option", red, 42, 43));
+    assertDrifts(stock(-1), drift("stock of option", red, 42, 43));
   }
 
   @Test
   void detectsAdjustmentWithoutStockChange() {
     var row = new StockAdjustmentRow(id(), red, 7, StoreContract.START);
-    assertNamed(
+    assertDrifts(
         changes().insert(Table.STOCK_ADJUSTMENTS, row), drift("stock of option", red, 43, 50));
   }
 
   @Test
   void detectsCouponQuantityDecreaseWithoutIssuedCoupon() {
     long other = shop.coupon(1, 5).value();
-    assertNamed(
-        bent(Table.COUPONS, other, row -> row.plus(-1, StoreContract.START)),
+    assertDrifts(
+        updateDirectly(Table.COUPONS, other, row -> row.plus(-1, StoreContract.START)),
         drift("quantity of coupon", other, 4, 5));
   }
 
@@ -195,14 +197,14 @@ public abstract class AuditContract {
             null,
             StoreContract.START,
             StoreContract.START);
-    assertNamed(
+    assertDrifts(
         changes().insert(Table.ISSUED_COUPONS, row), drift("quantity of coupon", coupon, 0, -1));
   }
 
   @Test
   void detectsUsedCouponWithoutOrder() {
-    assertNamed(
-        bent(
+    assertDrifts(
+        updateDirectly(
             Table.ISSUED_COUPONS,
             issued,
             row -> row.with(IssuedCouponStatus.USED, StoreContract.START)),
@@ -212,16 +214,17 @@ public abstract class AuditContract {
   @Test
   void detectsSpentCouponMarkedAsUnused() {
     long used = paid.issuedCouponId().value();
-    assertNamed(
-        bent(Table.ISSUED_COUPONS, used, row -> row.with(IssuedCouponStatus.ISSUED, null)),
+    assertDrifts(
+        updateDirectly(
+            Table.ISSUED_COUPONS, used, row -> row.with(IssuedCouponStatus.ISSUED, null)),
         drift("number of uses of issued coupon", used, 0, 1));
   }
 
   @Test
   void detectsUsedCouponWithoutUsageTime() {
     long used = paid.issuedCouponId().value();
-    assertNamed(
-        bent(Table.ISSUED_COUPONS, used, row -> row.with(IssuedCouponStatus.USED, null)),
+    assertDrifts(
+        updateDirectly(Table.ISSUED_COUPONS, used, row -> row.with(IssuedCouponStatus.USED, null)),
         drift("number of usage times of issued coupon", used, 0, 1));
   }
 
@@ -244,12 +247,12 @@ public abstract class AuditContract {
 
   @Test
   void detectsItemMissingFromOrderTotal() {
-    assertNamed(item(10, 0), drift("total of order", placed.id().value(), 20, 30));
+    assertDrifts(item(10, 0), drift("total of order", placed.id().value(), 20, 30));
   }
 
   @Test
   void detectsItemDiscountMissingFromOrderDiscount() {
-    assertNamed(
+    assertDrifts(
         item(0, 0).add(item(4, 4).build()),
         drift("total of order", placed.id().value(), 20, 24),
         drift("discount of order", placed.id().value(), 0, 4));
@@ -273,7 +276,7 @@ public abstract class AuditContract {
             1,
             StoreContract.START,
             StoreContract.START);
-    assertNamed(
+    assertDrifts(
         changes().insert(Table.ORDERS, row),
         drift("number of payments with items of order", id, 0, 1));
   }
@@ -281,16 +284,17 @@ public abstract class AuditContract {
   @Test
   void detectsPaidPaymentOnUnpaidOrder() {
     long order = placed.id().value();
-    assertNamed(
-        bent(Table.PAYMENTS, placed.payment().id(), row -> row.paid("card", StoreContract.START)),
+    assertDrifts(
+        updateDirectly(
+            Table.PAYMENTS, placed.payment().id(), row -> row.paid("card", StoreContract.START)),
         drift("number of correct payment statuses of order", order, 0, 1),
         drift("number of payment times of order", order, 1, 0));
   }
 
   @Test
   void detectsPaidPaymentWithoutPaymentTime() {
-    assertNamed(
-        bent(
+    assertDrifts(
+        updateDirectly(
             Table.PAYMENTS,
             paid.payment().id(),
             row -> row.with(PaymentStatus.PAID, null, StoreContract.START)),
@@ -300,14 +304,14 @@ public abstract class AuditContract {
   @Test
   void detectsRefundRowMissingFromOrderAmounts() {
     var row = new RefundRow(id(), paid.id().value(), 4, StoreContract.START);
-    assertNamed(
+    assertDrifts(
         changes().insert(Table.REFUNDS, row), drift("refunds of order", paid.id().value(), 4, 0));
   }
 
   @Test
   void detectsRestockedUnitsMissingFromStock() {
-    assertNamed(
-        bent(
+    assertDrifts(
+        updateDirectly(
             Table.ORDER_ITEMS,
             placed.items().get(0).id(),
             row -> row.refund(0, 1, StoreContract.START)),

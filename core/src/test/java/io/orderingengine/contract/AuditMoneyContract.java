@@ -52,7 +52,8 @@ public abstract class AuditMoneyContract extends StoreContract {
    * Copies all rows to a new store, adds one to the given column of one row, and returns the drifts
    * that the audit finds in the copy.
    */
-  private <R extends Row> List<Drift> driftsWithOneMore(Table<R> table, long id, String column) {
+  private <R extends Row> List<Drift> driftsAfterIncrementing(
+      Table<R> table, long id, String column) {
     Changes.Builder rows = Changes.builder();
     Table.WITH_ID.forEach(each -> copy(each, rows, each == table ? id : 0, column));
     long lastId = store.reserveIds(1);
@@ -75,12 +76,12 @@ public abstract class AuditMoneyContract extends StoreContract {
 
   private <R extends Row> void copy(
       Table<R> table, Changes.Builder rows, long damaged, String column) {
-    for (R row : Conservation.rows(store.queries(), table)) {
-      rows.insert(table, row.id() == damaged ? withOneMore(table, row, column) : row);
+    for (R row : StoreInvariants.rows(store.queries(), table)) {
+      rows.insert(table, row.id() == damaged ? incremented(table, row, column) : row);
     }
   }
 
-  private static <R extends Row> R withOneMore(Table<R> table, R row, String column) {
+  private static <R extends Row> R incremented(Table<R> table, R row, String column) {
     return table.row(
         table.columns().stream()
             .map(each -> each.name().equals(column) ? (Long) each.get(row) + 1 : each.get(row))
@@ -93,37 +94,37 @@ public abstract class AuditMoneyContract extends StoreContract {
 
   @Test
   void unmodifiedCopyHasNoDrifts() {
-    assertThat(driftsWithOneMore(Table.ORDERS, 0, "")).isEmpty();
+    assertThat(driftsAfterIncrementing(Table.ORDERS, 0, "")).isEmpty();
   }
 
   @Test
   void detectsFeeMissingFromOrderTotal() {
-    assertThat(driftsWithOneMore(Table.ORDERS, placed.id().value(), "fee_amount"))
+    assertThat(driftsAfterIncrementing(Table.ORDERS, placed.id().value(), "fee_amount"))
         .containsExactly(drift("total of order", placed.id().value(), 19, 20));
   }
 
   @Test
   void detectsItemChargeMissingFromOrderTotal() {
-    assertThat(driftsWithOneMore(Table.ORDER_ITEMS, placed.items().get(0).id(), "charge"))
+    assertThat(driftsAfterIncrementing(Table.ORDER_ITEMS, placed.items().get(0).id(), "charge"))
         .containsExactly(drift("total of order", placed.id().value(), 19, 20));
   }
 
   @Test
   void detectsWrongBalanceAmountOfPlacedOrder() {
-    assertThat(driftsWithOneMore(Table.ORDERS, placed.id().value(), "balance_amount"))
+    assertThat(driftsAfterIncrementing(Table.ORDERS, placed.id().value(), "balance_amount"))
         .containsExactly(drift(SPENT, ada.value(), 10, 11));
   }
 
   /** The balance appears to have paid more, so the audit expects a larger refund to the balance. */
   @Test
   void detectsWrongBalanceAmountOfRefundedOrder() {
-    assertThat(driftsWithOneMore(Table.ORDERS, paid, "balance_amount"))
+    assertThat(driftsAfterIncrementing(Table.ORDERS, paid, "balance_amount"))
         .containsExactly(drift("amount refunded to the balance for order", paid, 2, 3));
   }
 
   @Test
   void detectsRefundedAmountWithoutRefundRow() {
-    assertThat(driftsWithOneMore(Table.ORDERS, paid, "other_refunds"))
+    assertThat(driftsAfterIncrementing(Table.ORDERS, paid, "other_refunds"))
         .containsExactlyInAnyOrder(
             drift("refunds of order", paid, 11, 12),
             drift("amount refunded to the balance for order", paid, 2, 3),
@@ -132,7 +133,7 @@ public abstract class AuditMoneyContract extends StoreContract {
 
   @Test
   void detectsWrongBalanceShareOfRefund() {
-    assertThat(driftsWithOneMore(Table.REFUNDS, refund, "balance_amount"))
+    assertThat(driftsAfterIncrementing(Table.REFUNDS, refund, "balance_amount"))
         .containsExactly(drift("amount refunded to the balance for order", paid, 3, 2));
   }
 }

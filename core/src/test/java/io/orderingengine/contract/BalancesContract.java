@@ -57,8 +57,9 @@ public abstract class BalancesContract extends StoreContract {
 
   @Test
   void topUpIsRejectedForUnknownUserOrOverflow() {
-    UserId nobody = UserId.of(Long.MAX_VALUE);
-    assertRejected(() -> engine.balances().topUp(nobody, Money.of(1)), new UserNotFound(nobody));
+    UserId unknownUser = UserId.of(Long.MAX_VALUE);
+    assertRejected(
+        () -> engine.balances().topUp(unknownUser, Money.of(1)), new UserNotFound(unknownUser));
     UserId full = user(Long.MAX_VALUE);
     assertRejected(
         () -> engine.balances().topUp(full, Money.of(1)),
@@ -79,8 +80,9 @@ public abstract class BalancesContract extends StoreContract {
     assertRejected(
         () -> engine.balances().withdraw(user, Money.of(41)),
         new InsufficientBalance(user, Money.of(41), Money.of(40)));
-    UserId nobody = UserId.of(Long.MAX_VALUE);
-    assertRejected(() -> engine.balances().withdraw(nobody, Money.of(1)), new UserNotFound(nobody));
+    UserId unknownUser = UserId.of(Long.MAX_VALUE);
+    assertRejected(
+        () -> engine.balances().withdraw(unknownUser, Money.of(1)), new UserNotFound(unknownUser));
   }
 
   @Test

@@ -45,10 +45,10 @@ public abstract class BestSellersContract extends StoreContract {
   }
 
   private List<String> top(int limit) {
-    return inWords(engine.catalog().bestSellers(WINDOW, limit));
+    return describe(engine.catalog().bestSellers(WINDOW, limit));
   }
 
-  private static List<String> inWords(List<BestSeller> products) {
+  private static List<String> describe(List<BestSeller> products) {
     return products.stream().map(best -> best.product().name() + " " + best.units()).toList();
   }
 
@@ -149,7 +149,7 @@ public abstract class BestSellersContract extends StoreContract {
   }
 
   private List<String> between(Instant from, Instant until) {
-    return inWords(engine.catalog().bestSellers(from, until, 5));
+    return describe(engine.catalog().bestSellers(from, until, 5));
   }
 
   @Test
@@ -177,7 +177,7 @@ public abstract class BestSellersContract extends StoreContract {
     assertThat(between(monday, tuesday)).containsExactly("cup 2");
   }
 
-  private void write(int rows, Instant hour, Product product) {
+  private void insertSalesRows(int rows, Instant hour, Product product) {
     long first = store.reserveIds(rows);
     var changes = Changes.builder();
     for (int i = 0; i < rows; i++) {
@@ -192,10 +192,10 @@ public abstract class BestSellersContract extends StoreContract {
    */
   @Test
   void concurrentMergesOfSalesRowsCountUnitsOnce() {
-    write(30, HOUR, product("mug"));
-    var overtaken = new OvertakingStore(store);
-    OrderingEngine slow = engine(overtaken, clock);
-    overtaken.beforeTheNextCommit(() -> assertThat(top(1)).containsExactly("mug 30"));
+    insertSalesRows(30, HOUR, product("mug"));
+    var interleaving = new InterleavingStore(store);
+    OrderingEngine slow = engine(interleaving, clock);
+    interleaving.beforeNextCommit(() -> assertThat(top(1)).containsExactly("mug 30"));
     assertThat(slow.catalog().bestSellers(WINDOW, 1))
         .extracting(BestSeller::units)
         .containsExactly(30L);
@@ -210,9 +210,9 @@ public abstract class BestSellersContract extends StoreContract {
   void mergingSalesRowsDuringCheckoutsKeepsTheTotal() {
     UserId ada = user(1_000);
     Product mug = product("mug");
-    write(3_000, HOUR, mug);
-    write(300, HOUR.minus(WINDOW), mug);
-    Crowd.of(
+    insertSalesRows(3_000, HOUR, mug);
+    insertSalesRows(300, HOUR.minus(WINDOW), mug);
+    ConcurrentCallers.run(
         8,
         i -> {
           for (int n = 0; n < 10; n++) {

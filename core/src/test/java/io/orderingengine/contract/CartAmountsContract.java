@@ -40,11 +40,11 @@ public abstract class CartAmountsContract extends StoreContract {
   @Test
   void checkoutIsRejectedIfFromBalanceIsBelowTotal() {
     for (long part : new long[] {500, 3_999, 0}) {
-      Checkout points = cart.fromBalance(Money.of(part));
-      assertThat(engine.orders().checkout(points).rejection())
+      Checkout fromBalance = cart.fromBalance(Money.of(part));
+      assertThat(engine.orders().checkout(fromBalance).rejection())
           .hasValueSatisfying(reason -> assertThat(reason.message()).contains("place"));
       assertRejected(
-          () -> engine.orders().checkout(points),
+          () -> engine.orders().checkout(fromBalance),
           new RemainderUnpaid(Money.of(4_000), Money.of(part)));
     }
     assertThat(buy(cart.fromBalance(Money.of(4_000))).paymentAmount()).isEqualTo(Money.of(4_000));
@@ -132,11 +132,11 @@ public abstract class CartAmountsContract extends StoreContract {
     assertRejected(
         () -> engine.orders().checkout(cheaper.expectPayment(gross)),
         new PaymentAmountChanged(gross, shown));
-    Checkout points = cheaper.fromBalance(Money.of(20));
-    Order order = engine.orders().place(points.expectPayment(shown), "k").orElseThrow();
+    Checkout fromBalance = cheaper.fromBalance(Money.of(20));
+    Order order = engine.orders().place(fromBalance.expectPayment(shown), "k").orElseThrow();
     assertThat(order.paymentAmount()).isEqualTo(shown);
     assertRejected(
-        () -> engine.orders().place(points.expectPayment(gross), "k"), new KeyReused("k"));
+        () -> engine.orders().place(fromBalance.expectPayment(gross), "k"), new KeyReused("k"));
     assertBadArgument(() -> cart.expectPayment(Money.of(-1)), "expectedPayment", "-1");
   }
 }

@@ -164,7 +164,7 @@ public abstract class CatalogContract extends StoreContract {
     Order after = engine.orders().checkout(cart(ada, red, 1)).orElseThrow();
     assertThat(names(before.id())).containsExactly("Acme Mug, red");
     assertThat(names(after.id())).containsExactly("ACME Mug, ruby");
-    assertThat(Conservation.rows(store.queries(), Table.EVENTS))
+    assertThat(StoreInvariants.rows(store.queries(), Table.EVENTS))
         .filteredOn(event -> event.type() == EventType.PRODUCT_RENAMED)
         .hasSize(2);
     ProductOptionId unknown = ProductOptionId.of(Long.MAX_VALUE);

@@ -184,12 +184,13 @@ public abstract class CheckoutContract extends StoreContract {
   @Test
   void checkoutIsRejectedForUnknownUserOrUnavailableOption() {
     UserId ada = user(100);
-    UserId nobody = UserId.of(Long.MAX_VALUE);
+    UserId unknownUser = UserId.of(Long.MAX_VALUE);
     ProductOptionId red = option(10, 5);
     ProductOptionId unknown = ProductOptionId.of(Long.MAX_VALUE);
     ProductOptionId closed = option(10, 5);
     engine.catalog().setForSale(closed, false).orElseThrow();
-    assertRejected(() -> engine.orders().checkout(cart(nobody, red, 1)), new UserNotFound(nobody));
+    assertRejected(
+        () -> engine.orders().checkout(cart(unknownUser, red, 1)), new UserNotFound(unknownUser));
     assertRejected(
         () -> engine.orders().checkout(cart(ada, red, 1).item(unknown, 1)),
         new ProductOptionNotFound(unknown));

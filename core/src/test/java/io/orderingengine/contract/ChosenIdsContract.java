@@ -58,7 +58,7 @@ public abstract class ChosenIdsContract extends StoreContract {
   @Test
   void concurrentRegistrationsWithSameIdCreateOneUser() {
     NewUser user = NewUser.named("Ada").id(UserId.of(17)).openingBalance(Money.of(5));
-    List<User> users = Crowd.of(16, i -> engine.users().register(user).orElseThrow());
+    List<User> users = ConcurrentCallers.run(16, i -> engine.users().register(user).orElseThrow());
     assertThat(users).containsOnly(users.get(0));
     assertThat(balance(UserId.of(17))).isEqualTo(5);
   }

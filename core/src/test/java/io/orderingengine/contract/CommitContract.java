@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the store SPI directly: commits, unique keys, reads, id reservation and chunked scans. */
 public abstract class CommitContract extends StoreContract {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** The Base64-encoded SHA-256 of an empty input. */
   private static final String DIGEST = "47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU";
@@ -59,13 +59,13 @@ public abstract class CommitContract extends StoreContract {
     store.commit(changes.build());
   }
 
-  private void assertRefused(Changes.Builder changes) {
+  private void assertCommitFails(Changes.Builder changes) {
     List<Row> before = rows();
     assertThatThrownBy(() -> commit(changes)).isInstanceOf(StoreGuardException.class);
     assertThat(rows()).as("rows after the refusal").isEqualTo(before);
   }
 
-  private Changes.Builder moved(ProductOptionId option, long units) {
+  private Changes.Builder stockChange(ProductOptionId option, long units) {
     ProductOptionRow row = store.queries().find(Table.PRODUCT_OPTIONS, option.value());
     return changes().update(Table.PRODUCT_OPTIONS, row, row.plus(units, START));
   }
@@ -74,16 +74,16 @@ public abstract class CommitContract extends StoreContract {
   void commitFailsIfCounterWouldBecomeNegative() {
     BalanceRow balance = store.queries().find(Table.BALANCES, user(5).value());
     CouponRow coupon = store.queries().find(Table.COUPONS, coupon(1, 5).value());
-    assertRefused(changes().update(Table.BALANCES, balance, balance.plus(-6, START)));
-    assertRefused(changes().update(Table.COUPONS, coupon, coupon.plus(-6, START)));
-    assertRefused(moved(option(10, 5), -6));
+    assertCommitFails(changes().update(Table.BALANCES, balance, balance.plus(-6, START)));
+    assertCommitFails(changes().update(Table.COUPONS, coupon, coupon.plus(-6, START)));
+    assertCommitFails(stockChange(option(10, 5), -6));
   }
 
   @Test
   void missingRowsCannotBeUpdated() {
-    var nobody = new BalanceRow(Long.MAX_VALUE, Long.MAX_VALUE, 5, START, START);
-    assertRefused(changes().update(Table.BALANCES, nobody, nobody));
-    assertRefused(changes().update(Table.BALANCES, nobody, nobody.plus(1, START)));
+    var unknownUser = new BalanceRow(Long.MAX_VALUE, Long.MAX_VALUE, 5, START, START);
+    assertCommitFails(changes().update(Table.BALANCES, unknownUser, unknownUser));
+    assertCommitFails(changes().update(Table.BALANCES, unknownUser, unknownUser.plus(1, START)));
   }
 
   @Test
@@ -91,7 +91,8 @@ public abstract class CommitContract extends StoreContract {
     ProductOptionId red = option(10, 5);
     ProductOptionId blue = option(10, 5);
     EventRow event = event(store.reserveIds(1));
-    assertRefused(moved(red, 3).insert(Table.EVENTS, event).add(moved(blue, -6).build()));
+    assertCommitFails(
+        stockChange(red, 3).insert(Table.EVENTS, event).add(stockChange(blue, -6).build()));
   }
 
   private static EventRow event(long id) {
@@ -104,9 +105,9 @@ public abstract class CommitContract extends StoreContract {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     store.read(RowKeys.builder().row(Table.PRODUCT_OPTIONS, red.value()).build());
-    assertRefused(moved(red, -6));
+    assertCommitFails(stockChange(red, -6));
     assertThat(CompletableFuture.supplyAsync(() -> engine.orders().checkout(cart(ada, red, 5))))
-        .succeedsWithin(PATIENCE)
+        .succeedsWithin(TIMEOUT)
         .matches(Outcome::isAccepted, "is accepted");
   }
 
@@ -114,7 +115,7 @@ public abstract class CommitContract extends StoreContract {
   void insertWithExistingIdFails() {
     EventRow event = event(store.reserveIds(1));
     commit(changes().insert(Table.EVENTS, event));
-    assertRefused(changes().insert(Table.EVENTS, event));
+    assertCommitFails(changes().insert(Table.EVENTS, event));
   }
 
   /** Two processes may both deliver an event, and then both delete it. */
@@ -133,9 +134,9 @@ public abstract class CommitContract extends StoreContract {
   @Test
   void insertOfDuplicateCommandKeyFails() {
     CommandKeyRow row = keyRow("k");
-    assertRefused(changes().insert(Table.COMMAND_KEYS, row).insert(Table.COMMAND_KEYS, row));
+    assertCommitFails(changes().insert(Table.COMMAND_KEYS, row).insert(Table.COMMAND_KEYS, row));
     commit(changes().insert(Table.COMMAND_KEYS, row));
-    assertRefused(changes().insert(Table.COMMAND_KEYS, row));
+    assertCommitFails(changes().insert(Table.COMMAND_KEYS, row));
     commit(changes().insert(Table.COMMAND_KEYS, keyRow("K")));
     assertThat(store.queries().find(keyOf("k"))).isEqualTo(row);
     assertThat(store.queries().find(keyOf("other"))).isNull();
@@ -177,7 +178,7 @@ public abstract class CommitContract extends StoreContract {
   void insertWithDuplicateExternalIdFails() {
     engine.users().register(NewUser.named("Ada").externalId("u-1")).orElseThrow();
     long id = store.reserveIds(1);
-    assertRefused(
+    assertCommitFails(
         changes()
             .insert(Table.USERS, new UserRow(id, "Bob", null, "u-1", START, START))
             .insert(Table.BALANCES, new BalanceRow(id, id, 0, START, START)));
@@ -197,7 +198,7 @@ public abstract class CommitContract extends StoreContract {
             null,
             START,
             START);
-    assertRefused(changes().insert(Table.ISSUED_COUPONS, second));
+    assertCommitFails(changes().insert(Table.ISSUED_COUPONS, second));
   }
 
   /**
@@ -226,7 +227,7 @@ public abstract class CommitContract extends StoreContract {
     engine.orders().ship(order, NewShipment.ofRest(), "parcel").orElseThrow();
     List<ReturnedItem> returned = List.of(ReturnedItem.discarded(option, 1));
     engine.orders().withReason("broken").refundItems(order, returned).orElseThrow();
-    owe(order);
+    insertPendingRefund(order);
     delayEvents();
     return ada;
   }
@@ -245,17 +246,17 @@ public abstract class CommitContract extends StoreContract {
   @Test
   void readReturnsEveryRequestedRow() {
     UserId ada = fillAllTables();
-    RowKeys.Builder named = RowKeys.builder();
-    Table.WITH_ID.forEach(table -> nameAll(table, named));
+    RowKeys.Builder requested = RowKeys.builder();
+    Table.WITH_ID.forEach(table -> requestAllRows(table, requested));
     UniqueKey<CommandKeyRow> used = Table.COMMAND_KEYS.key(ada.value(), "order", "k");
-    RowKeys keys = named.row(used).build();
+    RowKeys keys = requested.row(used).build();
     Rows found = store.read(keys);
     Table.WITH_ID.forEach(table -> assertFound(table, keys, found));
     assertThat(found.find(used)).isEqualTo(store.queries().find(used));
   }
 
-  private <R extends Row> void nameAll(Table<R> table, RowKeys.Builder keys) {
-    List<R> rows = Conservation.rows(store.queries(), table);
+  private <R extends Row> void requestAllRows(Table<R> table, RowKeys.Builder keys) {
+    List<R> rows = StoreInvariants.rows(store.queries(), table);
     keys.rows(table, RowIds.of(rows, Row::id));
     for (R row : rows) {
       UniqueKey<R> key = table.keyOf(row);
@@ -312,7 +313,9 @@ public abstract class CommitContract extends StoreContract {
   @Test
   void concurrentIdReservationsDoNotOverlap() {
     List<Long> firsts =
-        Crowd.of(8, i -> Stream.generate(() -> store.reserveIds(3)).limit(100).toList()).stream()
+        ConcurrentCallers.run(
+                8, i -> Stream.generate(() -> store.reserveIds(3)).limit(100).toList())
+            .stream()
             .flatMap(List::stream)
             .toList();
     Set<Long> ids = new HashSet<>();
@@ -340,7 +343,7 @@ public abstract class CommitContract extends StoreContract {
         LongStream.range(first, first + 7)
             .mapToObj(id -> new StockAdjustmentRow(id, red.value(), 1, START))
             .toList();
-    Changes.Builder added = moved(red, 7);
+    Changes.Builder added = stockChange(red, 7);
     seven.forEach(row -> added.insert(Table.STOCK_ADJUSTMENTS, row));
     commit(added);
     List<StockAdjustmentRow> seen = new ArrayList<>();

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  * Tests conditional commands ({@code ifVersion} and compare-and-set), the reasons stored with order
  * changes, and event subtypes.
  */
-public abstract class ConditionalCommandsContract extends LedgerShopContract {
+public abstract class ConditionalCommandsContract extends AbstractLedgerContract {
   private OrderChanged changedSince(long version) {
     return new OrderChanged(order, version, current().version());
   }
@@ -65,7 +65,7 @@ public abstract class ConditionalCommandsContract extends LedgerShopContract {
     long twice = received("d", 1_000).version();
     assertThat(twice).isGreaterThan(paid);
     long refund = pending().get(0).id();
-    assertThat(send()).isEqualTo(1);
+    assertThat(sendRefunds()).isEqualTo(1);
     assertRejected(() -> engine.orders().ifVersion(twice).ship(order), changedSince(twice));
     assertRejected(
         () -> engine.payments().ifVersion(twice).recordManualRefund(refund), changedSince(twice));
@@ -73,19 +73,20 @@ public abstract class ConditionalCommandsContract extends LedgerShopContract {
 
   @Test
   void concurrentPaymentRejectsConditionalCancellation() {
-    var overtaking = new OvertakingStore(store);
-    overtaking.beforeTheNextCommit(() -> received("c", 1_000));
-    assertThat(engine(overtaking, clock).orders().ifVersion(1).cancel(order))
+    var interleaving = new InterleavingStore(store);
+    interleaving.beforeNextCommit(() -> received("c", 1_000));
+    assertThat(engine(interleaving, clock).orders().ifVersion(1).cancel(order))
         .isEqualTo(Outcome.rejected(new OrderChanged(order, 1, 2)));
   }
 
   @Test
   void concurrentRefundsOnSameVersionCreateOneRefund() {
     Orders shown = engine.orders().ifVersion(engine.orders().pay(order).orElseThrow().version());
-    List<Outcome<Refund>> outcomes = Crowd.of(8, i -> shown.refund(order, Money.of(10)));
+    List<Outcome<Refund>> outcomes =
+        ConcurrentCallers.run(8, i -> shown.refund(order, Money.of(10)));
     reopen();
     assertThat(outcomes).filteredOn(Outcome::isAccepted).hasSize(1);
-    assertThat(Conservation.rows(store.queries(), Table.REFUNDS)).hasSize(1);
+    assertThat(StoreInvariants.rows(store.queries(), Table.REFUNDS)).hasSize(1);
   }
 
   @Test
@@ -120,10 +121,10 @@ public abstract class ConditionalCommandsContract extends LedgerShopContract {
   @Test
   void compareAndSetPriceIsRejectedAfterConcurrentChange() {
     Money seen = Money.of(500);
-    var overtaking = new OvertakingStore(store);
-    overtaking.beforeTheNextCommit(
+    var interleaving = new InterleavingStore(store);
+    interleaving.beforeNextCommit(
         () -> engine.catalog().compareAndSetPrice(mug, seen, Money.of(600)).orElseThrow());
-    assertThat(engine(overtaking, clock).catalog().compareAndSetPrice(mug, seen, Money.of(700)))
+    assertThat(engine(interleaving, clock).catalog().compareAndSetPrice(mug, seen, Money.of(700)))
         .isEqualTo(Outcome.rejected(new PriceChanged(mug, seen, Money.of(600))));
     assertThat(engine.catalog().findOption(mug).orElseThrow().price()).isEqualTo(Money.of(600));
   }
@@ -131,13 +132,13 @@ public abstract class ConditionalCommandsContract extends LedgerShopContract {
   @Test
   void compareAndSetStockIsRejectedAfterConcurrentChange() {
     ProductOptionId cup = option(1, 10);
-    var overtaking = new OvertakingStore(store);
-    Catalog slow = engine(overtaking, clock).catalog();
-    overtaking.beforeTheNextCommit(
+    var interleaving = new InterleavingStore(store);
+    Catalog slow = engine(interleaving, clock).catalog();
+    interleaving.beforeNextCommit(
         () -> engine.catalog().compareAndSetStock(cup, 10, 50).orElseThrow());
     assertThat(slow.compareAndSetStock(cup, 10, 50))
         .isEqualTo(Outcome.rejected(new StockChanged(cup, 10, 50)));
-    overtaking.beforeTheNextCommit(() -> engine.orders().checkout(cart(ada, cup, 1)).orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.orders().checkout(cart(ada, cup, 1)).orElseThrow());
     assertThat(slow.compareAndSetStock(cup, 50, 0))
         .isEqualTo(Outcome.rejected(new StockChanged(cup, 50, 49)));
     assertThat(slow.compareAndSetStock(cup, 49, 0).orElseThrow().stock()).isZero();

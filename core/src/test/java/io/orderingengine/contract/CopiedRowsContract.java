@@ -45,8 +45,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 public abstract class CopiedRowsContract extends StoreContract {
   /** A store that splits each new order item into one row per unit. */
-  private final class SingleUnits extends ForwardingStore {
-    SingleUnits() {
+  private final class ItemSplittingStore extends ForwardingStore {
+    ItemSplittingStore() {
       super(store);
     }
 
@@ -80,7 +80,7 @@ public abstract class CopiedRowsContract extends StoreContract {
   void refundCanSpanSeveralItemsOfSameOption() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
-    OrderingEngine older = engine(new SingleUnits(), clock);
+    OrderingEngine older = engine(new ItemSplittingStore(), clock);
     Order order = older.orders().checkout(cart(ada, red, 3)).orElseThrow();
     reopen();
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(red, 1));

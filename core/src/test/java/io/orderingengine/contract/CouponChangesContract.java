@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Tests applying, replacing and removing the coupon of an unpaid order. */
-public abstract class CouponChangesContract extends LedgerShopContract {
+public abstract class CouponChangesContract extends AbstractLedgerContract {
   private Order apply(IssuedCouponId coupon) {
     return engine.orders().forUser(ada).applyCoupon(order, coupon).orElseThrow();
   }
@@ -140,7 +140,7 @@ public abstract class CouponChangesContract extends LedgerShopContract {
     apply(issued(ada, 300));
 
     assertThat(received("c", 1_000).state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
-    assertThat(owed()).containsExactly("c 300");
+    assertThat(pendingRefunds()).containsExactly("c 300");
   }
 
   @Test
@@ -173,16 +173,16 @@ public abstract class CouponChangesContract extends LedgerShopContract {
   @Test
   void orderFromOlderVersionCanChangeCouponOnlyWithoutDiscount() {
     IssuedCouponId coupon = issued(ada, 100);
-    forgetOwnDiscount();
+    clearOwnDiscountColumn();
     assertThat(apply(coupon).toPay()).isEqualTo(Money.of(900));
-    forgetOwnDiscount();
+    clearOwnDiscountColumn();
 
     assertRejected(
         () -> engine.orders().removeCoupon(order),
         new CouponNotChangeable(order, CouponNotChangeable.Cause.UNKNOWN_DISCOUNTS));
   }
 
-  private void forgetOwnDiscount() {
+  private void clearOwnDiscountColumn() {
     OrderRow row = Objects.requireNonNull(store.queries().find(Table.ORDERS, order.value()));
     Object[] values =
         Table.ORDERS.columns().stream()
@@ -195,7 +195,7 @@ public abstract class CouponChangesContract extends LedgerShopContract {
   private List<Boolean> race(
       Supplier<Outcome<Order>> first, Function<OrderingEngine, Boolean> second) {
     try (OrderingEngine other = anotherEngine().build()) {
-      return Crowd.of(2, i -> i == 0 ? first.get().isAccepted() : second.apply(other));
+      return ConcurrentCallers.run(2, i -> i == 0 ? first.get().isAccepted() : second.apply(other));
     }
   }
 
@@ -226,7 +226,8 @@ public abstract class CouponChangesContract extends LedgerShopContract {
               .get(0);
 
       assertThat(current().state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
-      assertThat(owed()).isEqualTo(isApplied ? List.of("pi_" + order + " 100") : List.of());
+      assertThat(pendingRefunds())
+          .isEqualTo(isApplied ? List.of("pi_" + order + " 100") : List.of());
     }
   }
 
@@ -240,7 +241,8 @@ public abstract class CouponChangesContract extends LedgerShopContract {
         order = place(0);
         apply(first);
 
-        Crowd.of(2, i -> i == 0 ? engine.orders().applyCoupon(order, second) : expire(other));
+        ConcurrentCallers.run(
+            2, i -> i == 0 ? engine.orders().applyCoupon(order, second) : expire(other));
 
         assertThat(current().state()).isEqualTo(OrderState.EXPIRED);
         assertThat(List.of(status(first), status(second))).containsOnly(IssuedCouponStatus.ISSUED);

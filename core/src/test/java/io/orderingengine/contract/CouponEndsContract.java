@@ -54,7 +54,7 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   private List<EventType> events(CouponId coupon) {
-    return Conservation.rows(store.queries(), Table.EVENTS).stream()
+    return StoreInvariants.rows(store.queries(), Table.EVENTS).stream()
         .filter(event -> event.subjectId() == coupon.value())
         .map(EventRow::type)
         .toList();
@@ -248,10 +248,10 @@ public abstract class CouponEndsContract extends StoreContract {
     for (int end : new int[] {20, 5}) {
       CouponId sale = created(SALE.usableUntil(day(10)));
       issue(sale);
-      var overtaking = new OvertakingStore(store);
-      overtaking.beforeTheNextCommit(() -> issue(sale));
-      engine(overtaking, clock).coupons().changeEnd(sale, day(end)).orElseThrow();
-      assertThat(Conservation.rows(store.queries(), Table.ISSUED_COUPONS))
+      var interleaving = new InterleavingStore(store);
+      interleaving.beforeNextCommit(() -> issue(sale));
+      engine(interleaving, clock).coupons().changeEnd(sale, day(end)).orElseThrow();
+      assertThat(StoreInvariants.rows(store.queries(), Table.ISSUED_COUPONS))
           .filteredOn(issued -> issued.couponId() == sale.value())
           .hasSize(2)
           .allSatisfy(issued -> assertThat(issued.expiredAt()).isEqualTo(day(end)));
@@ -263,12 +263,12 @@ public abstract class CouponEndsContract extends StoreContract {
   void lastOfTwoInterleavedEndDateChangesWins() {
     CouponId sale = created(SALE.usableUntil(day(10)));
     IssuedCouponId first = issue(sale);
-    var overtaking = new OvertakingStore(store);
-    overtaking.beforeTheNextCommit(
+    var interleaving = new InterleavingStore(store);
+    interleaving.beforeNextCommit(
         () ->
-            overtaking.beforeTheNextCommit(
+            interleaving.beforeNextCommit(
                 () -> engine.coupons().changeEnd(sale, day(20)).orElseThrow()));
-    engine(overtaking, clock).coupons().changeEnd(sale, day(5)).orElseThrow();
+    engine(interleaving, clock).coupons().changeEnd(sale, day(5)).orElseThrow();
     assertThat(engine.coupons().find(sale).orElseThrow().usableUntil()).isEqualTo(day(20));
     assertExpires(first, 20);
   }
@@ -278,8 +278,8 @@ public abstract class CouponEndsContract extends StoreContract {
     CouponId sale = created(SALE.usableUntil(day(10)));
     IssuedCouponId first = issue(sale);
     engine.coupons().changeEnd(sale, day(5)).orElseThrow();
-    OrderingEngine dying = engine(new DyingStore(store, 1), clock);
-    assertThatThrownBy(() -> dying.coupons().changeEnd(sale, day(20)))
+    OrderingEngine crashing = engine(new CrashingStore(store, 1), clock);
+    assertThatThrownBy(() -> crashing.coupons().changeEnd(sale, day(20)))
         .hasStackTraceContaining("the process has died");
     assertExpires(first, 5);
     engine.coupons().changeEnd(sale, day(30)).orElseThrow();
@@ -289,10 +289,10 @@ public abstract class CouponEndsContract extends StoreContract {
   /**
    * A store that simulates a process crash: after a given number of commits, every commit throws.
    */
-  private static final class DyingStore extends PlantedStore {
+  private static final class CrashingStore extends SeededBugStore {
     private int commits;
 
-    DyingStore(OrderingStore store, int commits) {
+    CrashingStore(OrderingStore store, int commits) {
       super(store);
       this.commits = commits;
     }
@@ -312,8 +312,8 @@ public abstract class CouponEndsContract extends StoreContract {
       for (int commits = 0; commits < 2; commits++) {
         CouponId sale = created(SALE.usableUntil(day(10)));
         IssuedCouponId first = issue(sale);
-        OrderingEngine dying = engine(new DyingStore(store, commits), clock);
-        assertThatThrownBy(() -> dying.coupons().changeEnd(sale, day(end)))
+        OrderingEngine crashing = engine(new CrashingStore(store, commits), clock);
+        assertThatThrownBy(() -> crashing.coupons().changeEnd(sale, day(end)))
             .hasStackTraceContaining("the process has died");
         engine.coupons().changeEnd(sale, day(end)).orElseThrow();
         assertThat(engine.coupons().find(sale).orElseThrow().usableUntil()).isEqualTo(day(end));

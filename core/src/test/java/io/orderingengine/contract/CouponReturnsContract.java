@@ -54,28 +54,28 @@ public abstract class CouponReturnsContract extends StoreContract {
   }
 
   /** Creates an order with the coupon, ships it, and refunds all its units. */
-  private OrderId returned() {
+  private OrderId returnedOrder() {
     OrderId order = checkout();
     engine.orders().ship(order).orElseThrow();
     refund(order, 2);
     return order;
   }
 
-  private IssuedCoupon present() {
+  private IssuedCoupon currentCoupon() {
     return engine.coupons().findIssued(coupon).orElseThrow();
   }
 
   @Test
   void couponOfReturnedOrderCanBeUsedAgain() {
-    OrderId order = returned();
-    assertThat(present().status()).isEqualTo(IssuedCouponStatus.USED);
+    OrderId order = returnedOrder();
+    assertThat(currentCoupon().status()).isEqualTo(IssuedCouponStatus.USED);
     Order after = engine.orders().returnCoupon(order).orElseThrow();
     reopen();
     assertThat(engine.orders().find(order)).contains(after);
     assertThat(after.issuedCouponId()).isNull();
     assertThat(after.discountAmount()).isEqualTo(Money.of(5));
-    assertThat(present().status()).isEqualTo(IssuedCouponStatus.ISSUED);
-    assertThat(present().usedAt()).isNull();
+    assertThat(currentCoupon().status()).isEqualTo(IssuedCouponStatus.ISSUED);
+    assertThat(currentCoupon().usedAt()).isNull();
 
     OrderId next = checkout();
     List<Row> rows = rows();
@@ -85,15 +85,15 @@ public abstract class CouponReturnsContract extends StoreContract {
         () -> engine.orders().checkout(cart(ada, red, 1).coupon(coupon)),
         new CouponAlreadyUsed(coupon));
     engine.orders().cancel(next).orElseThrow();
-    assertThat(present().status()).isEqualTo(IssuedCouponStatus.ISSUED);
+    assertThat(currentCoupon().status()).isEqualTo(IssuedCouponStatus.ISSUED);
   }
 
   @Test
   void expiredCouponStaysExpiredWhenReturned() {
-    OrderId order = returned();
+    OrderId order = returnedOrder();
     clock.advance(Duration.ofDays(366));
     engine.orders().returnCoupon(order).orElseThrow();
-    assertThat(present().status()).isEqualTo(IssuedCouponStatus.EXPIRED);
+    assertThat(currentCoupon().status()).isEqualTo(IssuedCouponStatus.EXPIRED);
   }
 
   @Test
@@ -134,7 +134,7 @@ public abstract class CouponReturnsContract extends StoreContract {
    */
   @Test
   void returnCouponOnCancelledOrderDoesNotReleaseReusedCoupon() {
-    OrderId order = returned();
+    OrderId order = returnedOrder();
     OrderRow shipped = store.queries().find(Table.ORDERS, order.value());
     IssuedCouponRow used = store.queries().find(Table.ISSUED_COUPONS, coupon.value());
     OrderRow cancelled = shipped.next(OrderStatus.CANCELLED, START);
@@ -157,7 +157,7 @@ public abstract class CouponReturnsContract extends StoreContract {
     reopen();
     checkout();
     engine.orders().returnCoupon(order).orElseThrow();
-    assertThat(present().status()).isEqualTo(IssuedCouponStatus.USED);
+    assertThat(currentCoupon().status()).isEqualTo(IssuedCouponStatus.USED);
   }
 
   /**
@@ -166,36 +166,38 @@ public abstract class CouponReturnsContract extends StoreContract {
    */
   @Test
   void staleReturnDoesNotReleaseReusedCoupon() {
-    OrderId order = returned();
-    var overtaking = new OvertakingStore(store);
-    overtaking.beforeTheNextCommit(
+    OrderId order = returnedOrder();
+    var interleaving = new InterleavingStore(store);
+    interleaving.beforeNextCommit(
         () -> {
           engine.orders().returnCoupon(order).orElseThrow();
           checkout();
         });
-    assertThat(engine(overtaking, clock).orders().returnCoupon(order).isAccepted()).isTrue();
-    assertThat(overtaking.refusals()).as("commits that the store has refused").isEqualTo(1);
-    assertThat(present().status()).isEqualTo(IssuedCouponStatus.USED);
+    assertThat(engine(interleaving, clock).orders().returnCoupon(order).isAccepted()).isTrue();
+    assertThat(interleaving.guardFailures()).as("guard failures").isEqualTo(1);
+    assertThat(currentCoupon().status()).isEqualTo(IssuedCouponStatus.USED);
   }
 
   /** Four callers return the coupon while four other callers try to spend it. */
   @Test
   void concurrentReturnsReleaseCouponOnce() {
     for (int i = 0; i < 10; i++) {
-      OrderId order = returned();
-      List<Outcome<Order>> told =
-          Crowd.of(
+      OrderId order = returnedOrder();
+      List<Outcome<Order>> outcomes =
+          ConcurrentCallers.run(
               8,
               caller ->
                   caller < 4
                       ? engine.orders().returnCoupon(order)
                       : engine.orders().checkout(cart(ada, red, 1).coupon(coupon)));
-      assertThat(told.subList(0, 4)).allMatch(Outcome::isAccepted);
-      assertThat(told.subList(4, 8)).filteredOn(Outcome::isAccepted).hasSizeLessThanOrEqualTo(1);
-      told.subList(4, 8).stream()
+      assertThat(outcomes.subList(0, 4)).allMatch(Outcome::isAccepted);
+      assertThat(outcomes.subList(4, 8))
+          .filteredOn(Outcome::isAccepted)
+          .hasSizeLessThanOrEqualTo(1);
+      outcomes.subList(4, 8).stream()
           .filter(Outcome::isAccepted)
           .forEach(next -> engine.orders().cancel(next.orElseThrow().id()).orElseThrow());
-      assertThat(present().status()).isEqualTo(IssuedCouponStatus.ISSUED);
+      assertThat(currentCoupon().status()).isEqualTo(IssuedCouponStatus.ISSUED);
     }
   }
 }

@@ -115,10 +115,11 @@ public abstract class CouponsContract extends StoreContract {
   @Test
   void issueIsRejectedForUnknownCouponOrUser() {
     CouponId unknown = CouponId.of(Long.MAX_VALUE);
-    UserId nobody = UserId.of(Long.MAX_VALUE);
-    assertRejected(() -> engine.coupons().issue(unknown, nobody), new CouponNotFound(unknown));
+    UserId unknownUser = UserId.of(Long.MAX_VALUE);
+    assertRejected(() -> engine.coupons().issue(unknown, unknownUser), new CouponNotFound(unknown));
     CouponId coupon = coupon(500, 1);
-    assertRejected(() -> engine.coupons().issue(coupon, nobody), new UserNotFound(nobody));
+    assertRejected(
+        () -> engine.coupons().issue(coupon, unknownUser), new UserNotFound(unknownUser));
   }
 
   @Test
@@ -210,7 +211,7 @@ public abstract class CouponsContract extends StoreContract {
     assertThat(engine.coupons().findIssued(coupon, user)).contains(issued);
     var reads = new AtomicInteger();
     OrderingStore counting =
-        new PlantedStore(store) {
+        new SeededBugStore(store) {
           @Override
           public StoreQueries queries() {
             reads.incrementAndGet();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * Tests that a refund made in the provider's dashboard creates no amount due, and that a payment's
  * events may arrive in any order.
  */
-public abstract class DashboardRefundsContract extends LedgerShopContract {
+public abstract class DashboardRefundsContract extends AbstractLedgerContract {
   private Order dashboardRefund(long amount) {
     return record(PaymentEvent.refunded("c", "re_" + amount, Money.of(amount)));
   }
@@ -86,7 +86,7 @@ public abstract class DashboardRefundsContract extends LedgerShopContract {
 
     assertThat(describe(reinstated("dp", 500))).isEqualTo("AWAITING_SHIPMENT 0");
     assertThat(balance(ada)).isEqualTo(5_000);
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
   }
 
   @Test
@@ -97,12 +97,12 @@ public abstract class DashboardRefundsContract extends LedgerShopContract {
 
     Refund refund = engine.orders().refundItems(order, oneMug, "return").orElseThrow();
 
-    assertThat(owed()).containsExactly("c 200");
+    assertThat(pendingRefunds()).containsExactly("c 200");
     assertThat(refund.alreadyReturned()).isEqualTo(Money.of(300));
     assertThat(engine.orders().refundItems(order, oneMug, "return").orElseThrow())
         .isEqualTo(refund);
     assertThat(refund(300).alreadyReturned()).isEqualTo(Money.ZERO);
-    assertThat(owed()).containsExactly("c 200", "c 300");
+    assertThat(pendingRefunds()).containsExactly("c 200", "c 300");
   }
 
   @Test
@@ -156,7 +156,7 @@ public abstract class DashboardRefundsContract extends LedgerShopContract {
     clock.advance(Duration.ofSeconds(1));
     received("c", 300);
     cancel();
-    send();
+    sendRefunds();
     assertThat(provider.refunds()).containsExactlyInAnyOrder(id + " 700", "c 300");
   }
 
@@ -169,6 +169,6 @@ public abstract class DashboardRefundsContract extends LedgerShopContract {
 
     assertThat(describe(engine.orders().payFromBalance(order, part).orElseThrow()))
         .isEqualTo("AWAITING_SHIPMENT 0");
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
   }
 }

@@ -59,10 +59,10 @@ abstract class DeprecatedConfirmationsContract extends StoreContract {
     OrderId late = placed(ada, red, 1);
     clock.advance(UNPAID_FOR);
     assertThat(engine.orders().expireUnpaid(10)).isEqualTo(1);
-    NotPayable no = new NotPayable(late, OrderStatus.CANCELLED, Money.of(10));
-    assertThat(engine.orders().confirmPayment(late, "card-2").rejection()).contains(no);
-    assertRejected(() -> engine.orders().confirmPayment(late, "card-2"), no);
-    assertThat(no.message()).endsWith("The 10 that was paid must go back to the payer.");
+    NotPayable rejection = new NotPayable(late, OrderStatus.CANCELLED, Money.of(10));
+    assertThat(engine.orders().confirmPayment(late, "card-2").rejection()).contains(rejection);
+    assertRejected(() -> engine.orders().confirmPayment(late, "card-2"), rejection);
+    assertThat(rejection.message()).endsWith("The 10 that was paid must go back to the payer.");
   }
 
   /** A provider may collect a payment in parts, and send the running total after each part. */

@@ -46,7 +46,7 @@ abstract class DeprecatedJobsContract extends StoreContract {
     for (int i = 0; i < 20; i++) {
       OrderId order = engine.orders().place(cart(ada, red, 1)).orElseThrow().id();
       List<Boolean> accepted =
-          Crowd.of(
+          ConcurrentCallers.run(
               2,
               caller ->
                   (caller == 0 ? engine.orders().pay(order) : engine.orders().cancelUnpaid(order))

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the deprecated payment methods in a shop that also uses the payment ledger. */
-abstract class DeprecatedLedgerContract extends LedgerShopContract {
+abstract class DeprecatedLedgerContract extends AbstractLedgerContract {
   private static final Duration HOUR = Duration.ofHours(1);
 
   @Test
@@ -24,7 +24,7 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
     try (OrderingEngine off = anotherEngine().repayments(false).build()) {
       assertThat(off.orders().cancel(order).orElseThrow().toReturn()).isEqualTo(Money.ZERO);
     }
-    assertThat(owed()).containsExactly("c 600");
+    assertThat(pendingRefunds()).containsExactly("c 600");
   }
 
   @Test
@@ -32,7 +32,7 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
     engine.payments().sendRefunds(provider, 1);
     engine.orders().confirmPayment(order, "c").orElseThrow();
     assertThat(cancel().toReturn()).isEqualTo(Money.ZERO);
-    send();
+    sendRefunds();
     assertThat(provider.refunds()).containsExactly("c 1000");
   }
 
@@ -45,7 +45,7 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
         .hasMessageContaining("repayments(true)");
     anotherEngine().repayments(true).build().close();
     cancel();
-    assertThat(owed()).containsExactly("c 900");
+    assertThat(pendingRefunds()).containsExactly("c 900");
     try (OrderingEngine off = anotherEngine().repayments(false).build()) {
       assertThatThrownBy(() -> off.payments().pendingRefunds(order))
           .hasMessageContaining("repayments(false)");
@@ -104,7 +104,7 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
       record(PaymentEvent.refunded("c", "re_dashboard", Money.of(7)));
       old.repayments().returned("c", "re_job", Money.of(200)).orElseThrow();
     }
-    assertThat(due()).isEqualTo(7);
+    assertThat(amountDue()).isEqualTo(7);
   }
 
   @Test
@@ -115,9 +115,9 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
     try (OrderingEngine old = anotherEngine().repayments(true).build()) {
       assertThat(old.repayments().claim(id, HOUR)).isTrue();
     }
-    assertThat(send()).isZero();
+    assertThat(sendRefunds()).isZero();
     engine.payments().recordManualRefund(id).orElseThrow();
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
   }
 
   private void refundWithoutAnId(long amount) {
@@ -133,39 +133,39 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
     refundWithoutAnId(300);
     refund(300);
     provider.responsesToLose = 1;
-    send();
-    provider.forgetKeys();
-    sendFor(HOUR);
+    sendRefunds();
+    provider.expireKeys();
+    sendRefundsFor(HOUR);
     assertThat(provider.refunds()).containsExactly("c 300");
     cancel();
-    assertThat(owed()).containsExactly("c 400");
+    assertThat(pendingRefunds()).containsExactly("c 400");
   }
 
   @Test
   void webhookForEarlierRefundDuringAttemptIsCountedOnce() {
     received("c", 1_000);
-    provider.lists = false;
+    provider.supportsListing = false;
     refundWithoutAnId(300);
     refund(300);
     provider.beforeResponse = own -> record(PaymentEvent.refunded("c", "earlier", Money.of(300)));
-    send();
-    assertThat(due()).isZero();
+    sendRefunds();
+    assertThat(amountDue()).isZero();
     cancel();
-    assertThat(owed()).containsExactly("c 400");
+    assertThat(pendingRefunds()).containsExactly("c 400");
   }
 
   @Test
   void attemptWithLostResponseMatchesOnlyOneWebhook() {
     received("c", 1_000);
-    provider.lists = false;
+    provider.supportsListing = false;
     refundWithoutAnId(300);
     refund(300);
     provider.responsesToLose = 1;
-    send();
+    sendRefunds();
     record(PaymentEvent.refunded("c", "earlier", Money.of(300)));
     record(PaymentEvent.refunded("c", "re_1", Money.of(300)));
-    assertThat(due()).isZero();
-    assertThat(owed()).isEmpty();
+    assertThat(amountDue()).isZero();
+    assertThat(pendingRefunds()).isEmpty();
   }
 
   @Test
@@ -174,9 +174,9 @@ abstract class DeprecatedLedgerContract extends LedgerShopContract {
     refundWithoutAnId(300);
     refund(300);
     provider.beforeResponse = this::record;
-    sendFor(HOUR);
+    sendRefundsFor(HOUR);
     assertThat(provider.refunds()).containsExactly("c 300");
     cancel();
-    assertThat(owed()).containsExactly("c 400");
+    assertThat(pendingRefunds()).containsExactly("c 400");
   }
 }

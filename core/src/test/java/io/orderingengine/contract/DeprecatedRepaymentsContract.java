@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * Tests the deprecated {@code Repayments} API together with {@code reportPayment} and {@code
  * confirmPayment}.
  */
-abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
+abstract class DeprecatedRepaymentsContract extends AbstractRepaymentsContract {
 
   @Test
   void refundReportedBeforeDoneIsCountedOnce() {
@@ -102,10 +102,10 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   void manualRefundDuringInFlightRefundReducesLaterRepayments() {
     pay("c", PRICE);
     refund(300);
-    Repayment underWay = owed().get(0);
+    Repayment inFlight = owed().get(0);
     returned("r1", 100);
     assertThat(due()).containsExactly("c 200");
-    assertThat(shop.repayments().done(underWay.id()).orElseThrow().status())
+    assertThat(shop.repayments().done(inFlight.id()).orElseThrow().status())
         .isEqualTo(RepaymentStatus.DONE);
     assertThat(due()).isEmpty();
     refund(100);
@@ -308,18 +308,17 @@ abstract class DeprecatedRepaymentsContract extends DeprecatedShopContract {
   @Test
   void claimIsExclusiveUntilItExpires() {
     pay("c", 1_200);
-    var overtaking = new OvertakingStore(store);
+    var interleaving = new InterleavingStore(store);
     try (OrderingEngine slow =
         OrderingEngine.builder()
-            .store(overtaking)
+            .store(interleaving)
             .clock(clock)
             .events(true)
             .repayments(true)
             .build()) {
       long id = shop.repayments().next("c").orElseThrow().id();
       Duration minute = Duration.ofMinutes(1);
-      overtaking.beforeTheNextCommit(
-          () -> assertThat(shop.repayments().claim(id, minute)).isTrue());
+      interleaving.beforeNextCommit(() -> assertThat(shop.repayments().claim(id, minute)).isTrue());
       assertThat(slow.repayments().claim(id, minute)).as("at the same moment").isFalse();
       clock.advance(minute);
       assertThat(slow.repayments().claim(id, minute)).as("after its time").isTrue();

@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Test;
 public abstract class EventOutagesContract extends StoreContract {
   private static final int USERS = 7;
 
-  private final Queue<OrderingEvent> taken = new ConcurrentLinkedQueue<>();
+  private final Queue<OrderingEvent> received = new ConcurrentLinkedQueue<>();
   private final AtomicInteger attempts = new AtomicInteger();
 
   /**
    * A delivery that always fails. Each error message contains a different request id and duration.
    */
-  private final Delivery away =
+  private final Delivery unreachable =
       Delivery.to(
           event -> {
             int attempt = attempts.incrementAndGet();
@@ -36,7 +36,7 @@ public abstract class EventOutagesContract extends StoreContract {
           });
 
   private int deliver() {
-    return engine.events().deliver(Delivery.to(taken::add));
+    return engine.events().deliver(Delivery.to(received::add));
   }
 
   private List<DelayedEvents> delayed() {
@@ -48,12 +48,12 @@ public abstract class EventOutagesContract extends StoreContract {
   }
 
   /** Fails every delivery until the backoff exceeds 30 seconds. */
-  private void failAgainAndAgain() {
+  private void failUntilBackoffIsLong() {
     for (int i = 0; i < 6; i++) {
-      engine.events().deliver(away);
+      engine.events().deliver(unreachable);
       clock.advance(Duration.ofSeconds(1L << i));
     }
-    engine.events().deliver(away);
+    engine.events().deliver(unreachable);
     assertThat(delayed()).hasSize(USERS);
     assertThat(deliver()).as("events before the pause is over").isZero();
   }
@@ -61,7 +61,7 @@ public abstract class EventOutagesContract extends StoreContract {
   @Test
   void successfulNewEventEndsBackoffOfDelayedEvents() {
     register();
-    failAgainAndAgain();
+    failUntilBackoffIsLong();
     user(100);
     assertThat(deliver()).isEqualTo(1 + USERS);
     assertThat(delayed()).isEmpty();
@@ -70,7 +70,7 @@ public abstract class EventOutagesContract extends StoreContract {
   @Test
   void successfulRetryEndsBackoffOfOtherDelayedEvents() {
     register();
-    failAgainAndAgain();
+    failUntilBackoffIsLong();
     assertThat(engine.events().retry(delayed().get(0))).isTrue();
     assertThat(deliver()).isEqualTo(USERS);
   }
@@ -88,7 +88,7 @@ public abstract class EventOutagesContract extends StoreContract {
               if (event.subjectId() == bad.value()) {
                 throw new IllegalStateException("the other system knows no such user");
               }
-              taken.add(event);
+              received.add(event);
             });
     for (int i = 0; i < 5; i++) {
       user(100);
@@ -100,7 +100,7 @@ public abstract class EventOutagesContract extends StoreContract {
   @Test
   void lastErrorAndEventTypeStayVisibleDuringRetry() {
     user(100);
-    engine.events().deliver(away);
+    engine.events().deliver(unreachable);
     clock.advance(Duration.ofSeconds(1));
     Queue<DelayedEvents> seen = new ConcurrentLinkedQueue<>();
     engine.events().deliver(Delivery.to(event -> seen.addAll(delayed())));
@@ -117,7 +117,7 @@ public abstract class EventOutagesContract extends StoreContract {
   @Test
   void retryAllRequeuesEveryDeadLetter() {
     register();
-    engine.events().deliver(away.attempts(1));
+    engine.events().deliver(unreachable.attempts(1));
     assertThat(delayed()).hasSize(USERS).allMatch(DelayedEvents::isSetAside, "is set aside");
     assertThat(engine.events().retryAll()).isEqualTo(USERS);
     assertThat(deliver()).isEqualTo(USERS);

@@ -40,10 +40,10 @@ import org.junit.jupiter.api.Test;
 public abstract class EventsContract extends StoreContract {
   private static final PageRequest ALL = PageRequest.oldestFirst(100);
 
-  private final Queue<OrderingEvent> taken = new ConcurrentLinkedQueue<>();
+  private final Queue<OrderingEvent> received = new ConcurrentLinkedQueue<>();
 
   private int deliver() {
-    return engine.events().deliver(Delivery.to(taken::add));
+    return engine.events().deliver(Delivery.to(received::add));
   }
 
   private OrderId paidLater(UserId user, ProductOptionId option) {
@@ -74,7 +74,7 @@ public abstract class EventsContract extends StoreContract {
 
     assertThat(deliver()).isEqualTo(4);
 
-    assertThat(taken)
+    assertThat(received)
         .extracting(OrderingEvent::type)
         .containsExactlyInAnyOrder(
             EventType.USER_REGISTERED,
@@ -82,7 +82,7 @@ public abstract class EventsContract extends StoreContract {
             EventType.OPTION_ADDED,
             EventType.ORDER_PAID);
     OrderingEvent event =
-        taken.stream().filter(each -> each.version() > 0).findFirst().orElseThrow();
+        received.stream().filter(each -> each.version() > 0).findFirst().orElseThrow();
     assertThat(event.orderId()).isEqualTo(order);
     assertThat(event.userId()).isEqualTo(ada);
     assertThat(event.amount()).isEqualTo(20);
@@ -99,7 +99,7 @@ public abstract class EventsContract extends StoreContract {
       engine.orders().refundItems(order, List.of(ReturnedItem.toStock(red, 1))).orElseThrow();
     }
     assertThat(deliver()).isEqualTo(3 + 40 * 3);
-    taken.stream()
+    received.stream()
         .filter(event -> event.version() > 0)
         .collect(Collectors.groupingBy(OrderingEvent::orderId))
         .forEach(
@@ -120,7 +120,7 @@ public abstract class EventsContract extends StoreContract {
     assertThat(engine.events().waiting()).isEqualTo(new WaitingEvents(0, null));
     reopen();
     assertThat(deliver()).isZero();
-    assertThat(taken).hasSize(2);
+    assertThat(received).hasSize(2);
     assertThat(store.queries().chunk(Table.EVENTS, 0, 9)).isEmpty();
   }
 
@@ -146,13 +146,14 @@ public abstract class EventsContract extends StoreContract {
               if (bad.equals(event.orderId())) {
                 throw new IllegalStateException("the warehouse is closed");
               }
-              taken.add(event);
+              received.add(event);
             });
 
     assertThat(engine.events().deliver(failing)).isEqualTo(5);
     assertThat(engine.events().deliver(failing)).isZero();
 
-    assertThat(typesOf(good, taken)).containsExactly(EventType.ORDER_PLACED, EventType.ORDER_PAID);
+    assertThat(typesOf(good, received))
+        .containsExactly(EventType.ORDER_PLACED, EventType.ORDER_PAID);
     assertThat(delayed())
         .singleElement()
         .satisfies(
@@ -168,7 +169,7 @@ public abstract class EventsContract extends StoreContract {
     assertThat(deliver()).as("events behind the one that failed").isZero();
     clock.advance(Duration.ofSeconds(1));
     assertThat(deliver()).isEqualTo(3);
-    assertThat(typesOf(bad, taken))
+    assertThat(typesOf(bad, received))
         .containsExactly(EventType.ORDER_PLACED, EventType.ORDER_PAID, EventType.ORDER_CANCELLED);
     assertThat(delayed()).isEmpty();
   }
@@ -227,26 +228,27 @@ public abstract class EventsContract extends StoreContract {
     ProductOptionId red = option(10, 5);
     OrderId bad = paidLater(ada, red);
     OrderId good = paidLater(ada, red);
-    var goodIsThrough = new CountDownLatch(2);
+    var goodEventsDelivered = new CountDownLatch(2);
     Delivery hanging =
         Delivery.to(
                 event -> {
                   if (bad.equals(event.orderId())) {
                     new CountDownLatch(1).await();
                   }
-                  taken.add(event);
+                  received.add(event);
                   if (good.equals(event.orderId())) {
-                    goodIsThrough.countDown();
+                    goodEventsDelivered.countDown();
                   }
                 })
             .timeout(Duration.ofMillis(800));
 
     EventRelay relay = engine.events().relay(hanging);
-    Calling.await("the other order's events", () -> goodIsThrough.getCount() == 0);
-    Calling.await("a failure", () -> delayed().stream().anyMatch(one -> one.failures() == 1));
+    BackgroundCall.await("the other order's events", () -> goodEventsDelivered.getCount() == 0);
+    BackgroundCall.await(
+        "a failure", () -> delayed().stream().anyMatch(one -> one.failures() == 1));
     relay.close();
 
-    assertThat(typesOf(bad, taken)).isEmpty();
+    assertThat(typesOf(bad, received)).isEmpty();
     assertThat(delayed())
         .singleElement()
         .extracting(DelayedEvents::reason)
@@ -254,23 +256,24 @@ public abstract class EventsContract extends StoreContract {
         .contains("did not return within 0.8 s");
     clock.advance(Duration.ofSeconds(1));
     deliver();
-    assertThat(typesOf(bad, taken)).containsExactly(EventType.ORDER_PLACED, EventType.ORDER_PAID);
+    assertThat(typesOf(bad, received))
+        .containsExactly(EventType.ORDER_PLACED, EventType.ORDER_PAID);
   }
 
   /** The process crashes after the handler returns, but before the events are deleted. */
   @Test
   void eventsLeasedByCrashedProcessAreRedelivered() {
     OrderId order = paidLater(user(100), option(10, 5));
-    OrderingEngine other = engine(new EndingStore(fixture.open()), clock);
+    OrderingEngine other = engine(new CrashBeforeDeleteStore(fixture.open()), clock);
     Queue<OrderingEvent> lost = new ConcurrentLinkedQueue<>();
     assertThatThrownBy(() -> other.events().deliver(Delivery.to(lost::add)))
-        .isInstanceOf(EndingStore.Ended.class);
+        .isInstanceOf(CrashBeforeDeleteStore.SimulatedCrash.class);
     assertThat(typesOf(order, lost)).hasSize(2);
 
     assertThat(deliver()).as("events while the other's lease lasts").isZero();
     clock.advance(Duration.ofSeconds(30));
     assertThat(deliver()).isEqualTo(lost.size());
-    assertThat(Set.copyOf(taken)).isEqualTo(Set.copyOf(lost));
+    assertThat(Set.copyOf(received)).isEqualTo(Set.copyOf(lost));
   }
 
   /** A lease written by a process whose clock was a year ahead must not block other processes. */
@@ -278,9 +281,9 @@ public abstract class EventsContract extends StoreContract {
   void leaseFromFarFutureIsIgnored() {
     user(100);
     clock.advance(Duration.ofDays(365));
-    OrderingEngine ahead = engine(new EndingStore(fixture.open()), clock);
+    OrderingEngine ahead = engine(new CrashBeforeDeleteStore(fixture.open()), clock);
     assertThatThrownBy(() -> ahead.events().deliver(Delivery.to(event -> {})))
-        .isInstanceOf(EndingStore.Ended.class);
+        .isInstanceOf(CrashBeforeDeleteStore.SimulatedCrash.class);
     clock.set(START);
     assertThat(deliver()).isEqualTo(1);
   }
@@ -307,7 +310,7 @@ public abstract class EventsContract extends StoreContract {
       others.add(other);
     }
     List<List<OrderId>> orders =
-        Crowd.of(
+        ConcurrentCallers.run(
             8,
             i ->
                 Stream.generate(
@@ -318,7 +321,7 @@ public abstract class EventsContract extends StoreContract {
                         })
                     .limit(20)
                     .toList());
-    Calling.await("all events", () -> events.get() >= 8 * 20 * 3 + 3);
+    BackgroundCall.await("all events", () -> events.get() >= 8 * 20 * 3 + 3);
     others.forEach(OrderingEngine::close);
 
     assertThat(events).hasValue(8 * 20 * 3 + 3);
@@ -332,9 +335,9 @@ public abstract class EventsContract extends StoreContract {
   void closedEngineThrowsOnRelayAndDeliver() {
     var events = engine.events();
     engine.close();
-    assertThatThrownBy(() -> events.relay(Delivery.to(taken::add)))
+    assertThatThrownBy(() -> events.relay(Delivery.to(received::add)))
         .isInstanceOf(IllegalStateException.class);
-    assertThatThrownBy(() -> events.deliver(Delivery.to(taken::add)))
+    assertThatThrownBy(() -> events.deliver(Delivery.to(received::add)))
         .isInstanceOf(IllegalStateException.class);
   }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * Tests that, however a {@code RefundHandler} fails, each refund is either sent exactly once or
  * flagged for an operator.
  */
-public abstract class FailingHandlersContract extends LedgerShopContract {
+public abstract class FailingHandlersContract extends AbstractLedgerContract {
   private final List<RefundRequest> requests = new ArrayList<>();
 
   private interface Listing {
@@ -127,16 +127,16 @@ public abstract class FailingHandlersContract extends LedgerShopContract {
   void failedListingsCountTowardsAttemptLimit() {
     received("c", 1_000);
     refund(100);
-    RefundHandler blind =
+    RefundHandler listingFails =
         handler(
             provider,
             paymentId -> {
               throw new IOException("forbidden");
             });
 
-    run(blind, 9);
+    run(listingFails, 9);
     assertThat(pending().get(0).status()).isEqualTo(Status.WAITING);
-    run(blind, 1);
+    run(listingFails, 1);
 
     assertNeedsOperator("forbidden");
   }
@@ -167,7 +167,7 @@ public abstract class FailingHandlersContract extends LedgerShopContract {
     run(handler(provider, paymentId -> Optional.of(List.of(foreign))), 2);
 
     assertThat(requests).isEmpty();
-    assertThat(owed()).containsExactly("c 100");
+    assertThat(pendingRefunds()).containsExactly("c 100");
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngineBuilder;
-import io.orderingengine.contract.StagedStore.Seen;
+import io.orderingengine.contract.GroupInterceptingStore.ObservedGroup;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.user.UserId;
@@ -29,31 +29,31 @@ import org.junit.jupiter.api.BeforeEach;
  * controls which commands form a group.
  */
 public abstract class GroupContract extends StoreContract {
-  static final Grouping ONE_LANE = Grouping.of(1, 1_000);
+  static final Grouping ONE_COMMIT_THREAD = Grouping.of(1, 1_000);
 
   /** The number of rows that a top-up writes: the balance, a history entry and an event. */
-  static final int ROWS_OF_A_TOP_UP = 3;
+  static final int ROWS_PER_TOP_UP = 3;
 
-  private static final int PATIENCE_SECONDS = 120;
-  private static final int A_MOMENT_MILLIS = 50;
+  private static final int TIMEOUT_SECONDS = 120;
+  private static final int QUICK_TIMEOUT_MILLIS = 50;
 
-  private final List<GroupedEngine> opened = new ArrayList<>();
-  GroupedEngine groups;
+  private final List<GroupCommitHarness> opened = new ArrayList<>();
+  GroupCommitHarness harness;
 
   @BeforeEach
-  void openGroups() {
-    groups = open(ONE_LANE, builder -> builder);
+  void openHarness() {
+    harness = open(ONE_COMMIT_THREAD, builder -> builder);
   }
 
   @AfterEach
-  void closeGroups() {
-    opened.forEach(GroupedEngine::close);
+  void closeHarnesses() {
+    opened.forEach(GroupCommitHarness::close);
   }
 
   /** Opens another engine on the same data. The engine is closed after the test. */
-  final GroupedEngine open(Grouping grouping, UnaryOperator<OrderingEngineBuilder> settings) {
-    GroupedEngine more =
-        GroupedEngine.over(
+  final GroupCommitHarness open(Grouping grouping, UnaryOperator<OrderingEngineBuilder> settings) {
+    GroupCommitHarness more =
+        GroupCommitHarness.over(
             fixture.open(),
             builder ->
                 settings.apply(
@@ -67,70 +67,72 @@ public abstract class GroupContract extends StoreContract {
   }
 
   final Supplier<Outcome<?>> topUp(UserId user) {
-    return () -> groups.engine().balances().topUp(user, Money.of(1));
+    return () -> harness.engine().balances().topUp(user, Money.of(1));
   }
 
   final Supplier<Outcome<?>> checkout(Checkout cart) {
-    return () -> groups.engine().orders().checkout(cart);
+    return () -> harness.engine().orders().checkout(cart);
   }
 
   final Supplier<Outcome<?>> checkout(Checkout cart, String key) {
-    return () -> groups.engine().orders().checkout(cart, key);
+    return () -> harness.engine().orders().checkout(cart, key);
   }
 
   /** Runs the calls as one group, and waits until all of them have finished. */
   @SafeVarargs
-  final List<Calling<Outcome<?>>> together(Supplier<Outcome<?>>... calls) {
+  final List<BackgroundCall<Outcome<?>>> runAsGroup(Supplier<Outcome<?>>... calls) {
     List<Supplier<Outcome<?>>> listed = new ArrayList<>();
     for (Supplier<Outcome<?>> call : calls) {
       listed.add(call);
     }
-    return together(listed);
+    return runAsGroup(listed);
   }
 
-  final List<Calling<Outcome<?>>> together(List<Supplier<Outcome<?>>> calls) {
-    List<Calling<Outcome<?>>> group = groups.together(calls);
-    group.forEach(Calling::failure);
+  final List<BackgroundCall<Outcome<?>>> runAsGroup(List<Supplier<Outcome<?>>> calls) {
+    List<BackgroundCall<Outcome<?>>> group = harness.runAsGroup(calls);
+    group.forEach(BackgroundCall::failure);
     return group;
   }
 
   /** Returns the outcome of each call. */
-  static List<Outcome<?>> told(List<Calling<Outcome<?>>> calls) {
-    List<Outcome<?>> told = new ArrayList<>();
-    calls.forEach(call -> told.add(call.told()));
-    return told;
+  static List<Outcome<?>> outcomes(List<BackgroundCall<Outcome<?>>> calls) {
+    List<Outcome<?>> outcomes = new ArrayList<>();
+    calls.forEach(call -> outcomes.add(call.result()));
+    return outcomes;
   }
 
   /** Returns, for each call, whether it was accepted. */
-  static List<Boolean> accepted(List<Calling<Outcome<?>>> calls) {
-    return told(calls).stream().map(Outcome::isAccepted).toList();
+  static List<Boolean> accepted(List<BackgroundCall<Outcome<?>>> calls) {
+    return outcomes(calls).stream().map(Outcome::isAccepted).toList();
   }
 
   /**
    * Returns the user ids of each group that has started since the test last blocked the commit
    * thread.
    */
-  final List<List<Long>> groupsSeen() {
-    return groups.staged().seen().stream().map(Seen::users).toList();
+  final List<List<Long>> userIdsByGroup() {
+    return harness.store().observedGroups().stream().map(ObservedGroup::users).toList();
   }
 
   static List<Long> ids(List<UserId> users) {
     return users.stream().map(UserId::value).toList();
   }
 
-  final void assertLaneWorks() {
-    assertThat(groups.start(topUp(user(0))).told().isAccepted()).as("the lane works").isTrue();
+  final void assertCommitThreadWorks() {
+    assertThat(harness.start(topUp(user(0))).result().isAccepted())
+        .as("the commit thread works")
+        .isTrue();
   }
 
   /**
    * Returns whether any of the futures completes within 50 ms, which is long enough for a call that
    * is not blocked.
    */
-  static boolean oneEndsInAMoment(Stream<? extends CompletableFuture<?>> futures) {
+  static boolean anyCompletesQuickly(Stream<? extends CompletableFuture<?>> futures) {
     CompletableFuture<?> first =
         CompletableFuture.anyOf(futures.toArray(CompletableFuture<?>[]::new));
     try {
-      first.get(A_MOMENT_MILLIS, TimeUnit.MILLISECONDS);
+      first.get(QUICK_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
       return true;
     } catch (ExecutionException e) {
       return true;
@@ -144,9 +146,9 @@ public abstract class GroupContract extends StoreContract {
   /** Waits for the stage and returns its result, or rethrows its exception. */
   static <R> R get(CompletionStage<R> stage) {
     try {
-      return stage.toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      return stage.toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
-      StagedStore.fail(e.getCause());
+      GroupInterceptingStore.throwUnchecked(e.getCause());
       throw new IllegalStateException(e);
     } catch (InterruptedException | TimeoutException e) {
       throw new AssertionError("the stage was not completed", e);
@@ -157,6 +159,7 @@ public abstract class GroupContract extends StoreContract {
   static Throwable failure(CompletionStage<?> stage) {
     return get(
         stage.handle(
-            (told, thrown) -> thrown instanceof CompletionException ? thrown.getCause() : thrown));
+            (outcomes, thrown) ->
+                thrown instanceof CompletionException ? thrown.getCause() : thrown));
   }
 }

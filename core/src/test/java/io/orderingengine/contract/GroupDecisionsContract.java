@@ -40,23 +40,23 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class GroupDecisionsContract extends GroupContract {
   private OrderingEngine engine() {
-    return groups.engine();
+    return harness.engine();
   }
 
   /** Runs the calls, asserts that they formed a single group, and returns their outcomes. */
   @SafeVarargs
-  private List<Outcome<?>> toldTogether(Supplier<Outcome<?>>... calls) {
-    List<Outcome<?>> told = told(together(calls));
-    assertThat(groups.staged().seen()).as("groups").hasSize(1);
-    return told;
+  private List<Outcome<?>> runAsOneGroup(Supplier<Outcome<?>>... calls) {
+    List<Outcome<?>> outcomes = outcomes(runAsGroup(calls));
+    assertThat(harness.store().observedGroups()).as("groups").hasSize(1);
+    return outcomes;
   }
 
-  private static <T> Outcome<T> no(Rejection reason) {
+  private static <T> Outcome<T> rejected(Rejection reason) {
     return Outcome.rejected(reason);
   }
 
   private List<OrderRow> orders() {
-    return Conservation.rows(store.queries(), Table.ORDERS);
+    return StoreInvariants.rows(store.queries(), Table.ORDERS);
   }
 
   @Test
@@ -64,10 +64,10 @@ public abstract class GroupDecisionsContract extends GroupContract {
     ProductOptionId red = option(10, 3);
     UserId ada = user(100);
     Supplier<Outcome<?>> buy = checkout(cart(ada, red, 1));
-    List<Outcome<?>> told = toldTogether(buy, buy, buy, buy, buy);
-    assertThat(told.stream().map(Outcome::isAccepted))
+    List<Outcome<?>> outcomes = runAsOneGroup(buy, buy, buy, buy, buy);
+    assertThat(outcomes.stream().map(Outcome::isAccepted))
         .containsExactly(true, true, true, false, false);
-    assertThat(told.get(3)).isEqualTo(no(new OutOfStock(red, 1, 0)));
+    assertThat(outcomes.get(3)).isEqualTo(rejected(new OutOfStock(red, 1, 0)));
     assertThat(stock(red)).isZero();
     assertThat(balance(ada)).isEqualTo(70);
   }
@@ -76,10 +76,11 @@ public abstract class GroupDecisionsContract extends GroupContract {
   void groupCannotOverdrawBalance() {
     UserId ada = user(10);
     Supplier<Outcome<?>> buy = checkout(cart(ada, option(4, 9), 1));
-    List<Outcome<?>> told =
-        toldTogether(buy, buy, buy, () -> engine().balances().topUp(ada, Money.of(5)), buy);
-    assertThat(told.get(2)).isEqualTo(no(new InsufficientBalance(ada, Money.of(4), Money.of(2))));
-    assertThat(told.get(4).isAccepted()).as("after the top-up").isTrue();
+    List<Outcome<?>> outcomes =
+        runAsOneGroup(buy, buy, buy, () -> engine().balances().topUp(ada, Money.of(5)), buy);
+    assertThat(outcomes.get(2))
+        .isEqualTo(rejected(new InsufficientBalance(ada, Money.of(4), Money.of(2))));
+    assertThat(outcomes.get(4).isAccepted()).as("after the top-up").isTrue();
     assertThat(balance(ada)).isEqualTo(3);
     assertThat(orders()).hasSize(3);
   }
@@ -88,15 +89,15 @@ public abstract class GroupDecisionsContract extends GroupContract {
   void groupCannotIssueMoreCouponsThanRemain() {
     CouponId coupon = coupon(1, 2);
     List<UserId> users = users(4);
-    List<Calling<Outcome<?>>> calls =
-        together(
+    List<BackgroundCall<Outcome<?>>> calls =
+        runAsGroup(
             users.stream()
                 .<Supplier<Outcome<?>>>map(user -> () -> engine().coupons().issue(coupon, user))
                 .toList());
-    assertThat(groups.staged().seen()).as("groups").hasSize(1);
+    assertThat(harness.store().observedGroups()).as("groups").hasSize(1);
     assertThat(accepted(calls)).containsExactly(true, true, false, false);
-    assertThat(told(calls).get(2)).isEqualTo(no(new CouponSoldOut(coupon)));
-    assertThat(Conservation.rows(store.queries(), Table.ISSUED_COUPONS)).hasSize(2);
+    assertThat(outcomes(calls).get(2)).isEqualTo(rejected(new CouponSoldOut(coupon)));
+    assertThat(StoreInvariants.rows(store.queries(), Table.ISSUED_COUPONS)).hasSize(2);
   }
 
   @Test
@@ -104,9 +105,9 @@ public abstract class GroupDecisionsContract extends GroupContract {
     CouponId coupon = coupon(1, 2);
     UserId ada = user(0);
     Supplier<Outcome<?>> ask = () -> engine().coupons().issue(coupon, ada);
-    List<Outcome<?>> told = toldTogether(ask, ask);
-    var held = (IssuedCoupon) told.get(0).orElseThrow();
-    assertThat(told.get(1)).isEqualTo(no(new CouponAlreadyIssued(held)));
+    List<Outcome<?>> outcomes = runAsOneGroup(ask, ask);
+    var held = (IssuedCoupon) outcomes.get(0).orElseThrow();
+    assertThat(outcomes.get(1)).isEqualTo(rejected(new CouponAlreadyIssued(held)));
     assertThat(engine.coupons().find(coupon).orElseThrow().remaining()).isEqualTo(1);
   }
 
@@ -114,8 +115,8 @@ public abstract class GroupDecisionsContract extends GroupContract {
   void checkoutsWithSameKeyCreateOneOrder() {
     UserId ada = user(100);
     Supplier<Outcome<?>> buy = checkout(cart(ada, option(10, 5), 1), "k");
-    List<Outcome<?>> told = toldTogether(buy, buy, buy);
-    assertThat(told).containsOnly(told.get(0)).allMatch(Outcome::isAccepted);
+    List<Outcome<?>> outcomes = runAsOneGroup(buy, buy, buy);
+    assertThat(outcomes).containsOnly(outcomes.get(0)).allMatch(Outcome::isAccepted);
     assertThat(orders()).hasSize(1);
     assertThat(balance(ada)).isEqualTo(90);
   }
@@ -124,13 +125,13 @@ public abstract class GroupDecisionsContract extends GroupContract {
   void sameKeyWithDifferentArgumentsIsRejected() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
-    List<Outcome<?>> told =
-        toldTogether(
+    List<Outcome<?>> outcomes =
+        runAsOneGroup(
             checkout(cart(ada, red, 1), "k"),
             checkout(cart(ada, red, 2), "k"),
             checkout(cart(user(100), red, 2), "k"));
-    assertThat(told.get(1)).isEqualTo(no(new KeyReused("k")));
-    assertThat(told.get(2).isAccepted()).as("another user's key").isTrue();
+    assertThat(outcomes.get(1)).isEqualTo(rejected(new KeyReused("k")));
+    assertThat(outcomes.get(2).isAccepted()).as("another user's key").isTrue();
     assertThat(stock(red)).isEqualTo(2);
   }
 
@@ -139,33 +140,34 @@ public abstract class GroupDecisionsContract extends GroupContract {
   void keyOfRejectedCommandCanBeReused() {
     UserId ada = user(0);
     ProductOptionId red = option(10, 5);
-    List<Outcome<?>> told =
-        toldTogether(
+    List<Outcome<?>> outcomes =
+        runAsOneGroup(
             checkout(cart(ada, red, 1), "k"),
             () -> engine().balances().topUp(ada, Money.of(10)),
             checkout(cart(ada, red, 1), "k"));
-    assertThat(told.stream().map(Outcome::isAccepted)).containsExactly(false, true, true);
+    assertThat(outcomes.stream().map(Outcome::isAccepted)).containsExactly(false, true, true);
   }
 
   @Test
   void secondOrderWithSameExternalIdIsRejected() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
-    List<Outcome<?>> told =
-        toldTogether(
+    List<Outcome<?>> outcomes =
+        runAsOneGroup(
             checkout(cart(ada, red, 1).externalId("x")),
             checkout(cart(ada, red, 2).externalId("x")));
-    OrderId first = ((Order) told.get(0).orElseThrow()).id();
-    assertThat(told.get(1)).isEqualTo(no(new ExternalIdTaken("x", "order", first.value())));
+    OrderId first = ((Order) outcomes.get(0).orElseThrow()).id();
+    assertThat(outcomes.get(1))
+        .isEqualTo(rejected(new ExternalIdTaken("x", "order", first.value())));
   }
 
   @Test
   void registrationsWithSameExternalIdCreateOneUser() {
     NewUser ada = NewUser.named("Ada").externalId("u-1");
     Supplier<Outcome<?>> register = () -> engine().users().register(ada);
-    List<Outcome<?>> told = toldTogether(register, register);
-    assertThat(told.get(1)).isEqualTo(told.get(0)).matches(Outcome::isAccepted);
-    assertThat(Conservation.rows(store.queries(), Table.USERS)).hasSize(1);
+    List<Outcome<?>> outcomes = runAsOneGroup(register, register);
+    assertThat(outcomes.get(1)).isEqualTo(outcomes.get(0)).matches(Outcome::isAccepted);
+    assertThat(StoreInvariants.rows(store.queries(), Table.USERS)).hasSize(1);
   }
 
   @Test
@@ -174,8 +176,8 @@ public abstract class GroupDecisionsContract extends GroupContract {
     IssuedCouponId mine = issued(ada, 3);
     ProductOptionId red = option(10, 5);
     Supplier<Outcome<?>> buy = checkout(cart(ada, red, 1).coupon(mine));
-    List<Outcome<?>> told = toldTogether(buy, buy);
-    assertThat(told.get(1)).isEqualTo(no(new CouponAlreadyUsed(mine)));
+    List<Outcome<?>> outcomes = runAsOneGroup(buy, buy);
+    assertThat(outcomes.get(1)).isEqualTo(rejected(new CouponAlreadyUsed(mine)));
     assertThat(balance(ada)).isEqualTo(93);
   }
 
@@ -190,14 +192,14 @@ public abstract class GroupDecisionsContract extends GroupContract {
     IssuedCouponId mine = engine.coupons().issue(coupon, ada).orElseThrow().id();
     ProductOptionId red = option(10, 1);
     OrderId order = engine.orders().checkout(cart(ada, red, 1).coupon(mine)).orElseThrow().id();
-    List<Outcome<?>> told =
-        toldTogether(
+    List<Outcome<?>> outcomes =
+        runAsOneGroup(
             () -> engine().orders().cancel(order),
             checkout(cart(ada, red, 1).coupon(mine)),
             () -> engine().coupons().issue(coupon, ada));
-    assertThat(told.stream().map(Outcome::isAccepted)).containsExactly(true, true, false);
+    assertThat(outcomes.stream().map(Outcome::isAccepted)).containsExactly(true, true, false);
     IssuedCoupon used = engine.coupons().findIssued(mine).orElseThrow();
-    assertThat(told.get(2)).isEqualTo(no(new CouponAlreadyIssued(used)));
+    assertThat(outcomes.get(2)).isEqualTo(rejected(new CouponAlreadyIssued(used)));
     assertThat(balance(ada)).isEqualTo(93);
     assertThat(stock(red)).isZero();
   }
@@ -207,14 +209,14 @@ public abstract class GroupDecisionsContract extends GroupContract {
   void priceChangeAppliesToLaterCheckoutsInGroup() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
-    List<Outcome<?>> told =
-        toldTogether(
+    List<Outcome<?>> outcomes =
+        runAsOneGroup(
             () -> engine().catalog().changePrice(red, Money.of(7)),
             checkout(cart(ada, red, 1).expectTotal(Money.of(7))),
             () -> engine().catalog().changePrice(red, Money.of(8)),
             checkout(cart(ada, red, 1).expectTotal(Money.of(8))),
             checkout(cart(ada, red, 1).expectTotal(Money.of(10))));
-    assertThat(told.stream().map(Outcome::isAccepted))
+    assertThat(outcomes.stream().map(Outcome::isAccepted))
         .containsExactly(true, true, true, true, false);
     assertThat(balance(ada)).isEqualTo(85);
     assertThat(engine.catalog().findOption(red).orElseThrow().price()).isEqualTo(Money.of(8));
@@ -224,15 +226,15 @@ public abstract class GroupDecisionsContract extends GroupContract {
   void takingOptionOffSaleRejectsLaterCheckoutsInGroup() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
-    List<Outcome<?>> told =
-        toldTogether(
+    List<Outcome<?>> outcomes =
+        runAsOneGroup(
             checkout(cart(ada, red, 1)),
             () -> engine().catalog().setForSale(red, false),
             checkout(cart(ada, red, 1)),
             () -> engine().catalog().setForSale(red, true),
             checkout(cart(ada, red, 1)));
-    assertThat(told.get(2)).isEqualTo(no(new NotForSale(red)));
-    assertThat(told.get(4).isAccepted()).isTrue();
+    assertThat(outcomes.get(2)).isEqualTo(rejected(new NotForSale(red)));
+    assertThat(outcomes.get(4).isAccepted()).isTrue();
     assertThat(stock(red)).isEqualTo(3);
   }
 
@@ -240,13 +242,14 @@ public abstract class GroupDecisionsContract extends GroupContract {
   void addedStockIsAvailableToLaterCheckoutsInGroup() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 0);
-    List<Outcome<?>> told =
-        toldTogether(
+    List<Outcome<?>> outcomes =
+        runAsOneGroup(
             checkout(cart(ada, red, 1)),
             () -> engine().catalog().adjustStock(red, 5),
             checkout(cart(ada, red, 5)),
             () -> engine().catalog().adjustStock(red, -1));
-    assertThat(told.stream().map(Outcome::isAccepted)).containsExactly(false, true, true, false);
+    assertThat(outcomes.stream().map(Outcome::isAccepted))
+        .containsExactly(false, true, true, false);
     assertThat(stock(red)).isZero();
   }
 
@@ -255,18 +258,18 @@ public abstract class GroupDecisionsContract extends GroupContract {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().place(cart(ada, red, 2)).orElseThrow().id();
-    List<Outcome<?>> told =
-        toldTogether(
+    List<Outcome<?>> outcomes =
+        runAsOneGroup(
             () -> engine().orders().pay(order),
             () -> engine().orders().cancel(order),
             () -> engine().orders().pay(order));
-    assertThat(((Order) told.get(0).orElseThrow()).status()).isEqualTo(OrderStatus.PAID);
-    assertThat(((Order) told.get(1).orElseThrow()).status()).isEqualTo(OrderStatus.CANCELLED);
-    assertThat(told.get(2)).isEqualTo(no(new NotPayable(order, OrderStatus.CANCELLED)));
-    assertThat(engine.orders().find(order)).contains((Order) told.get(1).orElseThrow());
+    assertThat(((Order) outcomes.get(0).orElseThrow()).status()).isEqualTo(OrderStatus.PAID);
+    assertThat(((Order) outcomes.get(1).orElseThrow()).status()).isEqualTo(OrderStatus.CANCELLED);
+    assertThat(outcomes.get(2)).isEqualTo(rejected(new NotPayable(order, OrderStatus.CANCELLED)));
+    assertThat(engine.orders().find(order)).contains((Order) outcomes.get(1).orElseThrow());
     assertThat(balance(ada)).isEqualTo(100);
     assertThat(
-            Conservation.rows(store.queries(), Table.EVENTS).stream()
+            StoreInvariants.rows(store.queries(), Table.EVENTS).stream()
                 .filter(event -> event.subjectId() == order.value())
                 .map(EventRow::version))
         .as("versions in the order of ids")
@@ -277,13 +280,14 @@ public abstract class GroupDecisionsContract extends GroupContract {
    * Returns a row interceptor that throws when the given user's balance is looked up, so that this
    * user's decision fails.
    */
-  private static UnaryOperator<Rows> failingFor(UserId user, Supplier<? extends Throwable> what) {
+  private static UnaryOperator<Rows> failingFor(
+      UserId user, Supplier<? extends Throwable> failure) {
     return rows ->
-        new BentRows(rows) {
+        new InterceptingRows(rows) {
           @Override
-          protected <R> R seen(Table<R> table, Object key, R row) {
+          protected <R> R intercept(Table<R> table, Object key, R row) {
             if (table == Table.BALANCES && key.equals(user.value())) {
-              StagedStore.fail(what.get());
+              GroupInterceptingStore.throwUnchecked(failure.get());
             }
             return row;
           }
@@ -292,9 +296,9 @@ public abstract class GroupDecisionsContract extends GroupContract {
 
   private void assertFailsAlone(int member, Supplier<? extends Throwable> failure) {
     List<UserId> users = users(4);
-    groups.staged().through(failingFor(users.get(member), failure));
-    List<Calling<Outcome<?>>> calls = together(users.stream().map(this::topUp).toList());
-    assertThat(groupsSeen()).as("one group").containsExactly(ids(users));
+    harness.store().interceptRows(failingFor(users.get(member), failure));
+    List<BackgroundCall<Outcome<?>>> calls = runAsGroup(users.stream().map(this::topUp).toList());
+    assertThat(userIdsByGroup()).as("one group").containsExactly(ids(users));
     for (int i = 0; i < users.size(); i++) {
       if (i == member) {
         assertThat(calls.get(i).failure())
@@ -302,7 +306,7 @@ public abstract class GroupDecisionsContract extends GroupContract {
             .hasMessage("planted");
         assertThat(balance(users.get(i))).isZero();
       } else {
-        assertThat(calls.get(i).told().isAccepted()).as("member %d", i).isTrue();
+        assertThat(calls.get(i).result().isAccepted()).as("member %d", i).isTrue();
         assertThat(balance(users.get(i))).isEqualTo(1);
       }
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.StagedStore.Step;
+import io.orderingengine.contract.GroupInterceptingStore.Step;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -35,25 +35,26 @@ public abstract class GroupEndsContract extends GroupContract {
 
   @Test
   void closeFinishesRunningGroupAndFailsQueuedAndNewCommands() {
-    groups = open(ONE_LANE, builder -> builder.executor(task -> new Thread(task).start()));
+    harness =
+        open(ONE_COMMIT_THREAD, builder -> builder.executor(task -> new Thread(task).start()));
     List<UserId> users = users(4);
     ProductOptionId red = option(0, 5);
-    Hold commit = groups.holdAt(Step.COMMIT);
+    CommitThreadGate commit = harness.blockAt(Step.COMMIT);
     CompletionStage<Outcome<Order>> running =
-        groups.engine().orders().checkoutAsync(cart(users.get(0), red, 1));
-    commit.awaitHeld(1);
-    Calling<Outcome<?>> queued = groups.queue(topUp(users.get(1)));
+        harness.engine().orders().checkoutAsync(cart(users.get(0), red, 1));
+    commit.awaitBlocked(1);
+    BackgroundCall<Outcome<?>> queued = harness.queue(topUp(users.get(1)));
     CompletionStage<Outcome<Order>> queuedAsync =
-        groups.engine().orders().checkoutAsync(cart(users.get(2), red, 1));
-    Calling<?> closing = groups.start(this::closeEngine);
+        harness.engine().orders().checkoutAsync(cart(users.get(2), red, 1));
+    BackgroundCall<?> closing = harness.start(this::closeEngine);
     assertClosed(queued.failure());
     assertClosed(failure(queuedAsync));
-    assertClosed(groups.start(topUp(users.get(3))).failure());
-    assertClosed(failure(groups.engine().orders().checkoutAsync(cart(users.get(3), red, 1))));
-    assertThat(oneEndsInAMoment(Stream.of(closing.answer(), running.toCompletableFuture())))
+    assertClosed(harness.start(topUp(users.get(3))).failure());
+    assertClosed(failure(harness.engine().orders().checkoutAsync(cart(users.get(3), red, 1))));
+    assertThat(anyCompletesQuickly(Stream.of(closing.future(), running.toCompletableFuture())))
         .as("whether the close, or the running command, ends before the commit")
         .isFalse();
-    commit.letGo();
+    commit.releaseAll();
     assertThat(get(running).isAccepted()).isTrue();
     assertThat(closing.failure()).isNull();
     assertThat(users.stream().map(this::balance)).containsOnly(0L);
@@ -61,75 +62,75 @@ public abstract class GroupEndsContract extends GroupContract {
   }
 
   private Void closeEngine() {
-    groups.engine().close();
+    harness.engine().close();
     return null;
   }
 
   /** {@code close()} must return even if the store hangs. */
   @Test
   void closeStopsWaitingAfterCommandTimeout() {
-    groups = open(ONE_LANE, builder -> builder.commandTimeout(SHORT));
-    Hold read = groups.holdAt(Step.READ);
-    groups.start(topUp(user(0)));
-    read.awaitHeld(1);
+    harness = open(ONE_COMMIT_THREAD, builder -> builder.commandTimeout(SHORT));
+    CommitThreadGate read = harness.blockAt(Step.READ);
+    harness.start(topUp(user(0)));
+    read.awaitBlocked(1);
     long start = System.nanoTime();
-    assertThat(groups.start(this::closeEngine).failure()).isNull();
+    assertThat(harness.start(this::closeEngine).failure()).isNull();
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(SHORT);
   }
 
   /** An interrupted thread must block in {@code close()} rather than busy-wait. */
   @Test
   void closeOnInterruptedThreadWaitsWithoutSpinning() {
-    groups = open(ONE_LANE, builder -> builder.commandTimeout(SHORT));
-    Hold read = groups.holdAt(Step.READ);
-    groups.start(topUp(user(0)));
-    read.awaitHeld(1);
+    harness = open(ONE_COMMIT_THREAD, builder -> builder.commandTimeout(SHORT));
+    CommitThreadGate read = harness.blockAt(Step.READ);
+    harness.start(topUp(user(0)));
+    read.awaitBlocked(1);
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    Calling<Long> closing =
-        groups.start(
+    BackgroundCall<Long> closing =
+        harness.start(
             () -> {
               long before = threads.getCurrentThreadCpuTime();
               Thread.currentThread().interrupt();
               closeEngine();
               return threads.getCurrentThreadCpuTime() - before;
             });
-    assertThat(Duration.ofNanos(closing.told())).as("CPU time").isLessThan(SHORT.dividedBy(2));
+    assertThat(Duration.ofNanos(closing.result())).as("CPU time").isLessThan(SHORT.dividedBy(2));
     assertThat(closing.isInterrupted()).as("the flag on return").isTrue();
   }
 
   @Test
   void commandThatTimesOutInQueueNeverRuns() {
-    groups = open(ONE_LANE, builder -> builder.commandTimeout(SHORT));
+    harness = open(ONE_COMMIT_THREAD, builder -> builder.commandTimeout(SHORT));
     UserId ada = user(10);
     ProductOptionId red = option(1, 5);
-    Hold lane = groups.takeLane();
+    CommitThreadGate gate = harness.blockCommitThread();
     CompletionStage<Outcome<Order>> async =
-        groups.engine().orders().checkoutAsync(cart(ada, red, 1));
-    Calling<Outcome<?>> late = groups.queue(topUp(ada));
+        harness.engine().orders().checkoutAsync(cart(ada, red, 1));
+    BackgroundCall<Outcome<?>> late = harness.queue(topUp(ada));
     List<Row> before = rows();
     assertThat(late.failure())
-        .as("a caller, while the lane is still taken")
+        .as("the queued call, while the commit thread is blocked")
         .isInstanceOf(StoreTimeoutException.class);
-    lane.letGo();
+    gate.releaseAll();
     assertThat(failure(async)).isInstanceOf(StoreTimeoutException.class);
-    assertThat(groups.staged().seen()).as("groups of those who were late").isEmpty();
+    assertThat(harness.store().observedGroups()).as("groups of timed-out commands").isEmpty();
     assertThat(rows()).isEqualTo(before);
-    assertLaneWorks();
+    assertCommitThreadWorks();
   }
 
   @Test
   void timedOutCommandsDoNotBlockLaterCommands() {
-    Duration aWhile = Duration.ofSeconds(3);
-    groups = open(ONE_LANE, builder -> builder.commandTimeout(aWhile));
+    Duration timeout = Duration.ofSeconds(3);
+    harness = open(ONE_COMMIT_THREAD, builder -> builder.commandTimeout(timeout));
     UserId ada = user(10);
     ProductOptionId red = option(1, 5);
-    Hold lane = groups.takeLane();
+    CommitThreadGate gate = harness.blockCommitThread();
     CompletionStage<Outcome<Order>> late =
-        groups.engine().orders().checkoutAsync(cart(ada, red, 1));
-    assertThat(groups.queue(topUp(ada)).failure()).isInstanceOf(StoreTimeoutException.class);
+        harness.engine().orders().checkoutAsync(cart(ada, red, 1));
+    assertThat(harness.queue(topUp(ada)).failure()).isInstanceOf(StoreTimeoutException.class);
     CompletionStage<Outcome<Order>> inTime =
-        groups.engine().orders().checkoutAsync(cart(ada, red, 2));
-    lane.letGo();
+        harness.engine().orders().checkoutAsync(cart(ada, red, 2));
+    gate.releaseAll();
     assertThat(failure(late)).isInstanceOf(StoreTimeoutException.class);
     assertThat(get(inTime).isAccepted()).isTrue();
     assertThat(stock(red)).isEqualTo(3);
@@ -141,7 +142,8 @@ public abstract class GroupEndsContract extends GroupContract {
    * Submits one blocking and one asynchronous command, and collects the exceptions that they fail
    * with.
    */
-  private static void callBack(OrderingEngine engine, UserId user, Queue<Throwable> refusals) {
+  private static void callReentrantly(
+      OrderingEngine engine, UserId user, Queue<Throwable> refusals) {
     try {
       engine.balances().topUp(user, Money.of(1)).orElseThrow();
     } catch (IllegalStateException refused) {
@@ -166,7 +168,7 @@ public abstract class GroupEndsContract extends GroupContract {
   void reentrantCommandFromStoreThrows() {
     Queue<Throwable> refusals = new ConcurrentLinkedQueue<>();
     UserId ada = user(0);
-    groups.staged().at(Step.COMMIT, any -> callBack(groups.engine(), ada, refusals));
+    harness.store().at(Step.COMMIT, any -> callReentrantly(harness.engine(), ada, refusals));
     assertThat(topUp(ada).get().isAccepted()).isTrue();
     assertThat(refusals)
         .hasSize(2)

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.StagedStore.Seen;
-import io.orderingengine.contract.StagedStore.Step;
+import io.orderingengine.contract.GroupInterceptingStore.ObservedGroup;
+import io.orderingengine.contract.GroupInterceptingStore.Step;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.exception.StoreException;
@@ -43,36 +43,37 @@ public abstract class GroupFailuresContract extends GroupContract {
    * The expected sequence of group sizes when the member at index 5 fails every group that contains
    * it: the whole group is split into pairs, and the third pair into single commands.
    */
-  private static final Integer[] FIFTH_ALONE = {16, 2, 2, 2, 1, 1, 2, 2, 2, 2, 2};
+  private static final Integer[] SIZES_WHEN_INDEX_5_FAILS = {16, 2, 2, 2, 1, 1, 2, 2, 2, 2, 2};
 
   /** The group's members. Each user's command tops up that user's balance by one. */
   private List<UserId> users;
 
-  private List<Calling<Outcome<?>>> topUpTogether() {
+  private List<BackgroundCall<Outcome<?>>> topUpTogether() {
     return topUpTogether(users(MEMBERS));
   }
 
-  private List<Calling<Outcome<?>>> topUpTogether(List<UserId> members) {
+  private List<BackgroundCall<Outcome<?>>> topUpTogether(List<UserId> members) {
     users = members;
-    Hold lane = groups.takeLane();
-    List<Calling<Outcome<?>>> calls =
-        users.stream().map(user -> groups.queue(topUp(user))).toList();
-    lane.letGo();
+    CommitThreadGate gate = harness.blockCommitThread();
+    List<BackgroundCall<Outcome<?>>> calls =
+        users.stream().map(user -> harness.queue(topUp(user))).toList();
+    gate.releaseAll();
     return calls;
   }
 
-  private List<Calling<Outcome<?>>> topUpWhere(Step step, Consumer<Seen> fault) {
-    groups.staged().at(step, fault);
-    List<Calling<Outcome<?>>> calls = topUpTogether();
-    calls.forEach(Calling::failure);
+  private List<BackgroundCall<Outcome<?>>> topUpWithFault(
+      Step step, Consumer<ObservedGroup> fault) {
+    harness.store().at(step, fault);
+    List<BackgroundCall<Outcome<?>>> calls = topUpTogether();
+    calls.forEach(BackgroundCall::failure);
     return calls;
   }
 
   /**
    * Returns a fault that throws the first {@code times} times that the whole, unsplit group runs.
    */
-  private static Consumer<Seen> failing(int times, Supplier<? extends Throwable> failure) {
-    Consumer<Seen> failing = StagedStore.failing(times, failure);
+  private static Consumer<ObservedGroup> failing(int times, Supplier<? extends Throwable> failure) {
+    Consumer<ObservedGroup> failing = GroupInterceptingStore.failing(times, failure);
     return group -> {
       if (group.users().size() == MEMBERS) {
         failing.accept(group);
@@ -80,11 +81,11 @@ public abstract class GroupFailuresContract extends GroupContract {
     };
   }
 
-  private List<Integer> sizesSeen() {
-    return groupsSeen().stream().map(List::size).toList();
+  private List<Integer> groupSizes() {
+    return userIdsByGroup().stream().map(List::size).toList();
   }
 
-  private void assertToppedUp(List<Calling<Outcome<?>>> calls) {
+  private void assertToppedUp(List<BackgroundCall<Outcome<?>>> calls) {
     assertThat(accepted(calls)).containsOnly(true);
     users.forEach(user -> assertThat(balance(user)).isEqualTo(1));
   }
@@ -94,18 +95,18 @@ public abstract class GroupFailuresContract extends GroupContract {
    * commit thread still works.
    */
   private void assertAllFail(
-      List<Calling<Outcome<?>>> calls, Class<? extends Throwable> failure, String message) {
+      List<BackgroundCall<Outcome<?>>> calls, Class<? extends Throwable> failure, String message) {
     assertThat(calls)
         .allSatisfy(call -> assertThat(call.failure()).isInstanceOf(failure).hasMessage(message));
     users.forEach(user -> assertThat(balance(user)).isZero());
-    assertLaneWorks();
+    assertCommitThreadWorks();
   }
 
   private void assertRunAgain(Step step) {
-    List<Calling<Outcome<?>>> calls =
-        topUpWhere(step, failing(2, () -> new StoreConflictException("planted")));
+    List<BackgroundCall<Outcome<?>>> calls =
+        topUpWithFault(step, failing(2, () -> new StoreConflictException("planted")));
     assertToppedUp(calls);
-    assertThat(sizesSeen()).containsExactly(MEMBERS, MEMBERS, MEMBERS);
+    assertThat(groupSizes()).containsExactly(MEMBERS, MEMBERS, MEMBERS);
   }
 
   @Test
@@ -124,19 +125,24 @@ public abstract class GroupFailuresContract extends GroupContract {
 
   @Test
   void failedIdReservationFailsCommandsWithStoreException() {
-    List<Calling<Outcome<?>>> calls =
-        topUpWhere(Step.RESERVE, StagedStore.failing(1_000, () -> new StoreException("planted")));
-    groups.staged().at(Step.RESERVE, any -> {});
+    List<BackgroundCall<Outcome<?>>> calls =
+        topUpWithFault(
+            Step.RESERVE,
+            GroupInterceptingStore.failing(1_000, () -> new StoreException("planted")));
+    harness.store().at(Step.RESERVE, any -> {});
     assertAllFail(calls, StoreException.class, "planted");
   }
 
   /** The top-up has committed. If it were reported as failed, the caller would repeat it. */
   @Test
   void failedResultReadAfterCommitGivesUnknownOutcome() {
-    for (Grouping grouping : List.of(ONE_LANE, Grouping.none())) {
-      groups = open(grouping, builder -> builder);
+    for (Grouping grouping : List.of(ONE_COMMIT_THREAD, Grouping.none())) {
+      harness = open(grouping, builder -> builder);
       UserId user = user(0);
-      groups.staged().beforeQueries(() -> StagedStore.fail(new StoreException("planted")));
+      harness
+          .store()
+          .beforeQueries(
+              () -> GroupInterceptingStore.throwUnchecked(new StoreException("planted")));
       assertThatThrownBy(() -> topUp(user).get())
           .as("grouping: %s", grouping)
           .isInstanceOf(OutcomeUnknownException.class);
@@ -148,16 +154,17 @@ public abstract class GroupFailuresContract extends GroupContract {
    * Returns {@code failure} after unparking the current thread, so that the backoff before the
    * retry ends immediately.
    */
-  private static Throwable atOnce(Throwable failure) {
+  private static Throwable skipBackoff(Throwable failure) {
     LockSupport.unpark(Thread.currentThread());
     return failure;
   }
 
   @Test
   void conflictingGroupIsTriedAtMostHundredTimes() {
-    List<Calling<Outcome<?>>> calls =
-        topUpWhere(Step.READ, failing(1_000, () -> atOnce(new StoreConflictException("planted"))));
-    assertThat(sizesSeen()).hasSize(MAX_RUNS).containsOnly(MEMBERS);
+    List<BackgroundCall<Outcome<?>>> calls =
+        topUpWithFault(
+            Step.READ, failing(1_000, () -> skipBackoff(new StoreConflictException("planted"))));
+    assertThat(groupSizes()).hasSize(MAX_RUNS).containsOnly(MEMBERS);
     assertAllFail(calls, StoreConflictException.class, "planted");
   }
 
@@ -167,9 +174,9 @@ public abstract class GroupFailuresContract extends GroupContract {
    */
   private void assertOneFails(
       Step step, int member, Supplier<? extends Throwable> failure, Integer... sizes) {
-    Consumer<Seen> refusing = StagedStore.failing(1_000, failure);
-    List<Calling<Outcome<?>>> calls =
-        topUpWhere(
+    Consumer<ObservedGroup> refusing = GroupInterceptingStore.failing(1_000, failure);
+    List<BackgroundCall<Outcome<?>>> calls =
+        topUpWithFault(
             step,
             group -> {
               if (group.users().contains(users.get(member).value())) {
@@ -184,14 +191,14 @@ public abstract class GroupFailuresContract extends GroupContract {
       }
       assertThat(balance(users.get(i))).isEqualTo(i == member ? 0 : 1);
     }
-    assertThat(sizesSeen()).as("members by group").containsExactly(sizes);
-    groups.staged().at(step, any -> {});
-    assertLaneWorks();
+    assertThat(groupSizes()).as("members by group").containsExactly(sizes);
+    harness.store().at(step, any -> {});
+    assertCommitThreadWorks();
   }
 
   @Test
   void splittingIsolatesCommandWhoseCommitFails() {
-    assertOneFails(Step.COMMIT, 5, () -> new StoreException("planted"), FIFTH_ALONE);
+    assertOneFails(Step.COMMIT, 5, () -> new StoreException("planted"), SIZES_WHEN_INDEX_5_FAILS);
   }
 
   @Test
@@ -211,15 +218,15 @@ public abstract class GroupFailuresContract extends GroupContract {
     assertOneFails(
         Step.COMMIT,
         MEMBERS - 1,
-        () -> atOnce(new StoreGuardException("planted")),
+        () -> skipBackoff(new StoreGuardException("planted")),
         Stream.concat(groups, alone).toArray(Integer[]::new));
   }
 
   private void assertGuardFails(int times, Integer... sizes) {
-    List<Calling<Outcome<?>>> calls =
-        topUpWhere(Step.COMMIT, failing(times, () -> new StoreGuardException("planted")));
+    List<BackgroundCall<Outcome<?>>> calls =
+        topUpWithFault(Step.COMMIT, failing(times, () -> new StoreGuardException("planted")));
     assertToppedUp(calls);
-    assertThat(sizesSeen()).containsExactly(sizes);
+    assertThat(groupSizes()).containsExactly(sizes);
   }
 
   /**
@@ -239,16 +246,16 @@ public abstract class GroupFailuresContract extends GroupContract {
   /** A single command that requests invalid rows can make the read fail for its whole group. */
   @Test
   void splittingIsolatesCommandWhoseReadFails() {
-    assertOneFails(Step.READ, 5, () -> new StoreException("planted"), FIFTH_ALONE);
+    assertOneFails(Step.READ, 5, () -> new StoreException("planted"), SIZES_WHEN_INDEX_5_FAILS);
   }
 
   /** The timeout does not identify a row, so any member could be the cause. */
   @Test
   void commitTimeoutSplitsGroup() {
-    List<Calling<Outcome<?>>> calls =
-        topUpWhere(Step.COMMIT, failing(1, () -> new StoreTimeoutException("planted")));
+    List<BackgroundCall<Outcome<?>>> calls =
+        topUpWithFault(Step.COMMIT, failing(1, () -> new StoreTimeoutException("planted")));
     assertToppedUp(calls);
-    assertThat(sizesSeen()).containsExactly(16, 2, 2, 2, 2, 2, 2, 2, 2);
+    assertThat(groupSizes()).containsExactly(16, 2, 2, 2, 2, 2, 2, 2, 2);
   }
 
   /**
@@ -257,47 +264,48 @@ public abstract class GroupFailuresContract extends GroupContract {
   @Test
   void commandBlockedByUnidentifiedLockIsRetriedAlone() {
     List<UserId> members = users(MEMBERS);
-    long patient = members.get(5).value();
-    Consumer<Seen> timeouts = StagedStore.failing(4, () -> new StoreTimeoutException("planted"));
-    groups
-        .staged()
+    long blockedUser = members.get(5).value();
+    Consumer<ObservedGroup> timeouts =
+        GroupInterceptingStore.failing(4, () -> new StoreTimeoutException("planted"));
+    harness
+        .store()
         .at(
             Step.COMMIT,
             group -> {
-              if (group.users().contains(patient)) {
+              if (group.users().contains(blockedUser)) {
                 timeouts.accept(group);
               }
             });
-    List<Calling<Outcome<?>>> calls = topUpTogether(members);
+    List<BackgroundCall<Outcome<?>>> calls = topUpTogether(members);
     assertToppedUp(calls);
-    assertThat(sizesSeen()).startsWith(FIFTH_ALONE).endsWith(2, 1, 1);
+    assertThat(groupSizes()).startsWith(SIZES_WHEN_INDEX_5_FAILS).endsWith(2, 1, 1);
   }
 
   @Test
   void lockedRowDelaysOnlyCommandsThatNeedIt() {
     List<UserId> members = users(MEMBERS);
     UserId wanted = members.get(5);
-    groups.staged().holdBalances(RowIds.of(wanted.value()));
-    List<Calling<Outcome<?>>> calls = topUpTogether(members);
-    List<Calling<Outcome<?>>> others = new ArrayList<>(calls);
-    Calling<Outcome<?>> delayed = others.remove(5);
+    harness.store().lockBalances(RowIds.of(wanted.value()));
+    List<BackgroundCall<Outcome<?>>> calls = topUpTogether(members);
+    List<BackgroundCall<Outcome<?>>> others = new ArrayList<>(calls);
+    BackgroundCall<Outcome<?>> delayed = others.remove(5);
     assertThat(accepted(others)).containsOnly(true);
-    assertThat(sizesSeen()).as("members by group").startsWith(MEMBERS, MEMBERS);
-    assertThat(accepted(List.of(groups.start(topUp(users.get(0)))))).containsOnly(true);
+    assertThat(groupSizes()).as("members by group").startsWith(MEMBERS, MEMBERS);
+    assertThat(accepted(List.of(harness.start(topUp(users.get(0)))))).containsOnly(true);
     assertThat(delayed.isDone()).as("whether it is answered while its row is held").isFalse();
-    groups.staged().holdBalances(RowIds.none());
-    assertThat(delayed.told().isAccepted()).isTrue();
+    harness.store().lockBalances(RowIds.none());
+    assertThat(delayed.result().isAccepted()).isTrue();
     assertThat(balance(wanted)).isEqualTo(1);
   }
 
   @Test
   void commandWaitingForLockedRowTimesOut() {
-    groups = open(ONE_LANE, builder -> builder.commandTimeout(Duration.ofMillis(300)));
+    harness = open(ONE_COMMIT_THREAD, builder -> builder.commandTimeout(Duration.ofMillis(300)));
     UserId ada = user(0);
-    groups.staged().holdBalances(RowIds.of(ada.value()));
+    harness.store().lockBalances(RowIds.of(ada.value()));
     CompletionStage<Outcome<Order>> async =
-        groups.engine().orders().checkoutAsync(cart(ada, option(0, 1), 1));
-    assertThat(groups.start(topUp(ada)).failure())
+        harness.engine().orders().checkoutAsync(cart(ada, option(0, 1), 1));
+    assertThat(harness.start(topUp(ada)).failure())
         .isInstanceOf(StoreTimeoutException.class)
         .hasRootCauseMessage("planted: a balance is held");
     assertThat(failure(async)).isInstanceOf(StoreTimeoutException.class);
@@ -306,16 +314,16 @@ public abstract class GroupFailuresContract extends GroupContract {
 
   @Test
   void unexpectedStoreExceptionFailsWholeGroup() {
-    List<Calling<Outcome<?>>> calls =
-        topUpWhere(Step.COMMIT, failing(1, () -> new IllegalStateException("planted")));
-    assertThat(sizesSeen()).containsExactly(MEMBERS);
+    List<BackgroundCall<Outcome<?>>> calls =
+        topUpWithFault(Step.COMMIT, failing(1, () -> new IllegalStateException("planted")));
+    assertThat(groupSizes()).containsExactly(MEMBERS);
     assertAllFail(calls, IllegalStateException.class, "planted");
   }
 
   @Test
   void unknownOutcomeIsReportedToAllCallersWithoutRetry() {
-    List<Calling<Outcome<?>>> calls =
-        topUpWhere(Step.END, failing(1, () -> new OutcomeUnknownException("planted", null)));
+    List<BackgroundCall<Outcome<?>>> calls =
+        topUpWithFault(Step.END, failing(1, () -> new OutcomeUnknownException("planted", null)));
     assertThat(calls)
         .allSatisfy(
             call ->
@@ -323,13 +331,13 @@ public abstract class GroupFailuresContract extends GroupContract {
                     .isInstanceOf(OutcomeUnknownException.class)
                     .hasMessage("planted"));
     users.forEach(user -> assertThat(balance(user)).as("topped up once").isEqualTo(1));
-    assertThat(sizesSeen()).containsExactly(MEMBERS);
-    assertLaneWorks();
+    assertThat(groupSizes()).containsExactly(MEMBERS);
+    assertCommitThreadWorks();
   }
 
   private void assertErrorLeavesTheOutcomeUnknown(Step step) {
-    List<Calling<Outcome<?>>> calls =
-        topUpWhere(step, failing(1, () -> new LinkageError("planted")));
+    List<BackgroundCall<Outcome<?>>> calls =
+        topUpWithFault(step, failing(1, () -> new LinkageError("planted")));
     assertThat(calls)
         .allSatisfy(
             call ->
@@ -337,8 +345,8 @@ public abstract class GroupFailuresContract extends GroupContract {
                     .isInstanceOf(OutcomeUnknownException.class)
                     .hasRootCauseMessage("planted"));
     users.forEach(user -> assertThat(balance(user)).isZero());
-    assertThat(sizesSeen()).containsExactly(MEMBERS);
-    assertLaneWorks();
+    assertThat(groupSizes()).containsExactly(MEMBERS);
+    assertCommitThreadWorks();
   }
 
   @Test
@@ -350,8 +358,8 @@ public abstract class GroupFailuresContract extends GroupContract {
   /** After a split, the commands in parts that have already committed must still report success. */
   @Test
   void errorAfterSplitDoesNotAffectCommittedParts() {
-    groups
-        .staged()
+    harness
+        .store()
         .at(
             Step.COMMIT,
             group -> {
@@ -362,7 +370,7 @@ public abstract class GroupFailuresContract extends GroupContract {
                 throw new LinkageError("planted");
               }
             });
-    List<Calling<Outcome<?>>> calls = topUpTogether();
+    List<BackgroundCall<Outcome<?>>> calls = topUpTogether();
     for (int i = 0; i < MEMBERS; i++) {
       boolean committed = i < MEMBERS - PAIR;
       assertThat(calls.get(i).failure() == null).as("member %d", i).isEqualTo(committed);
@@ -381,7 +389,7 @@ public abstract class GroupFailuresContract extends GroupContract {
    * Returns a fault injector that fails half of all groups at random, until the shared budget
    * {@code left} is used up.
    */
-  private static Consumer<Seen> storm(
+  private static Consumer<ObservedGroup> randomFaults(
       long seed, AtomicInteger left, List<Supplier<? extends Throwable>> faults) {
     var random = new Random(seed);
     return group -> {
@@ -390,7 +398,7 @@ public abstract class GroupFailuresContract extends GroupContract {
         next = random.nextInt(2 * faults.size());
       }
       if (next < faults.size() && left.getAndDecrement() > 0) {
-        StagedStore.fail(faults.get(next).get());
+        GroupInterceptingStore.throwUnchecked(faults.get(next).get());
       }
     };
   }
@@ -400,25 +408,25 @@ public abstract class GroupFailuresContract extends GroupContract {
 
   @Test
   void resultsMatchStoredOrdersUnderRandomFaults() {
-    groups = open(Grouping.of(2, 60), builder -> builder);
+    harness = open(Grouping.of(2, 60), builder -> builder);
     ProductOptionId red = option(1, 100);
     List<UserId> buyers = IntStream.range(0, CALLERS).mapToObj(i -> user(4)).toList();
     var left = new AtomicInteger(FAULTS);
-    groups
-        .staged()
+    harness
+        .store()
         .at(
             Step.READ,
-            storm(
+            randomFaults(
                 1,
                 left,
                 List.of(
                     () -> new StoreConflictException("planted"),
                     () -> new StoreTimeoutException("planted"))));
-    groups
-        .staged()
+    harness
+        .store()
         .at(
             Step.COMMIT,
-            storm(
+            randomFaults(
                 2,
                 left,
                 List.of(
@@ -427,52 +435,54 @@ public abstract class GroupFailuresContract extends GroupContract {
                     () -> new StoreException("planted"),
                     () -> new IllegalStateException("planted"),
                     () -> new LinkageError("planted"))));
-    groups
-        .staged()
-        .at(Step.END, storm(3, left, List.of(() -> new OutcomeUnknownException("planted", null))));
-    var answers = new AtomicInteger();
-    List<CallResult> told =
-        Crowd.of(CALLERS, i -> buy(buyers.get(i), red, answers)).stream()
+    harness
+        .store()
+        .at(
+            Step.END,
+            randomFaults(3, left, List.of(() -> new OutcomeUnknownException("planted", null))));
+    var completions = new AtomicInteger();
+    List<CallResult> results =
+        ConcurrentCallers.run(CALLERS, i -> buy(buyers.get(i), red, completions)).stream()
             .flatMap(List::stream)
             .toList();
     assertThat(left.get()).as("faults left").isLessThan(FAULTS / 2);
-    assertThat(answers).as("answers").hasValue(CALLERS * CALLS);
-    told.forEach(this::assertAsTold);
+    assertThat(completions).as("answers").hasValue(CALLERS * CALLS);
+    results.forEach(this::assertMatchesStore);
     long sold = 100 - stock(red);
-    assertThat(told.stream().filter(call -> call.outcome != null && call.outcome.isAccepted()))
+    assertThat(results.stream().filter(call -> call.outcome != null && call.outcome.isAccepted()))
         .as("accepted, of %d sold", sold)
         .hasSizeLessThanOrEqualTo((int) sold)
         .isNotEmpty();
-    assertThat(told.stream().filter(call -> call.failure != null)).as("failed").isNotEmpty();
+    assertThat(results.stream().filter(call -> call.failure != null)).as("failed").isNotEmpty();
   }
 
-  private List<CallResult> buy(UserId user, ProductOptionId option, AtomicInteger answers) {
-    List<CallResult> told = new ArrayList<>();
+  private List<CallResult> buy(UserId user, ProductOptionId option, AtomicInteger completions) {
+    List<CallResult> results = new ArrayList<>();
     for (int i = 0; i < CALLS; i++) {
       String key = "k" + i;
       Checkout cart = cart(user, option, 1);
       try {
         Outcome<?> outcome =
             i % 2 == 0
-                ? groups.engine().orders().checkout(cart, key)
+                ? harness.engine().orders().checkout(cart, key)
                 : get(
-                    groups
+                    harness
                         .engine()
                         .orders()
                         .checkoutAsync(cart, key)
-                        .whenComplete((order, thrown) -> answers.incrementAndGet()));
-        told.add(new CallResult(user, key, outcome, null));
+                        .whenComplete((order, thrown) -> completions.incrementAndGet()));
+        results.add(new CallResult(user, key, outcome, null));
       } catch (RuntimeException | LinkageError failure) {
-        told.add(new CallResult(user, key, null, failure));
+        results.add(new CallResult(user, key, null, failure));
       }
       if (i % 2 == 0) {
-        answers.incrementAndGet();
+        completions.incrementAndGet();
       }
     }
-    return told;
+    return results;
   }
 
-  private void assertAsTold(CallResult call) {
+  private void assertMatchesStore(CallResult call) {
     boolean exists = engine.orders().forUser(call.user).findByKey(call.key).isPresent();
     if (call.outcome != null) {
       assertThat(exists).as("order of %s", call).isEqualTo(call.outcome.isAccepted());
@@ -487,8 +497,8 @@ public abstract class GroupFailuresContract extends GroupContract {
     var cause = new IllegalStateException("the disk is full");
     var shared = new StoreException("the commit failed", cause);
     List<Throwable> failures =
-        topUpWhere(Step.COMMIT, StagedStore.failing(MAX_RUNS, () -> shared)).stream()
-            .map(Calling::failure)
+        topUpWithFault(Step.COMMIT, GroupInterceptingStore.failing(MAX_RUNS, () -> shared)).stream()
+            .map(BackgroundCall::failure)
             .toList();
     assertThat(failures)
         .doesNotHaveDuplicates()

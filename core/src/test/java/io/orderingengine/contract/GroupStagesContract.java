@@ -3,7 +3,7 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.StagedStore.Seen;
+import io.orderingengine.contract.GroupInterceptingStore.ObservedGroup;
 import io.orderingengine.order.Order;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
@@ -18,38 +18,42 @@ public abstract class GroupStagesContract extends GroupContract {
   private static final String TASK = "host-task";
 
   private CompletionStage<Outcome<Order>> checkoutAsync(UserId user, ProductOptionId option) {
-    return groups.engine().orders().checkoutAsync(cart(user, option, 1));
+    return harness.engine().orders().checkoutAsync(cart(user, option, 1));
   }
 
   @Test
   void asyncCommandsRunOnCommitThreadAndCompleteOnExecutor() {
     ExecutorService pool = Executors.newFixedThreadPool(2, work -> new Thread(work, TASK));
-    groups = open(ONE_LANE, builder -> builder.executor(pool));
+    harness = open(ONE_COMMIT_THREAD, builder -> builder.executor(pool));
     UserId ada = user(10);
     ProductOptionId red = option(1, 5);
-    Hold lane = groups.takeLane();
+    CommitThreadGate gate = harness.blockCommitThread();
     CompletionStage<String> first =
-        checkoutAsync(ada, red).thenApply(told -> Thread.currentThread().getName());
-    Calling<Outcome<?>> caller = groups.queue(topUp(ada));
+        checkoutAsync(ada, red).thenApply(outcome -> Thread.currentThread().getName());
+    BackgroundCall<Outcome<?>> caller = harness.queue(topUp(ada));
     CompletionStage<String> last =
-        checkoutAsync(ada, red).thenApply(told -> Thread.currentThread().getName());
-    lane.letGo();
+        checkoutAsync(ada, red).thenApply(outcome -> Thread.currentThread().getName());
+    gate.releaseAll();
     assertThat(get(first)).isEqualTo(TASK);
     assertThat(get(last)).isEqualTo(TASK);
-    assertThat(caller.told().isAccepted()).isTrue();
-    assertThat(groups.staged().seen()).as("groups").hasSize(1);
-    Thread lanes = groups.staged().seen().stream().map(Seen::thread).findFirst().orElseThrow();
-    assertThat(lanes).isNotSameAs(caller.thread());
-    assertThat(lanes.getName()).isNotEqualTo(TASK);
+    assertThat(caller.result().isAccepted()).isTrue();
+    assertThat(harness.store().observedGroups()).as("groups").hasSize(1);
+    Thread commitThread =
+        harness.store().observedGroups().stream()
+            .map(ObservedGroup::thread)
+            .findFirst()
+            .orElseThrow();
+    assertThat(commitThread).isNotSameAs(caller.thread());
+    assertThat(commitThread.getName()).isNotEqualTo(TASK);
     assertThat(stock(red)).isEqualTo(3);
     pool.shutdown();
   }
 
   @Test
   void noResultIsLostIfTheExecutorRejectsTasks() {
-    groups =
+    harness =
         open(
-            ONE_LANE,
+            ONE_COMMIT_THREAD,
             builder ->
                 builder.executor(
                     task -> {
@@ -59,6 +63,6 @@ public abstract class GroupStagesContract extends GroupContract {
     assertThat(get(checkoutAsync(user(1), red)).isAccepted()).isTrue();
     assertThat(get(checkoutAsync(user(0), red)).isAccepted()).isFalse();
     assertThat(stock(red)).isEqualTo(4);
-    assertLaneWorks();
+    assertCommitThreadWorks();
   }
 }

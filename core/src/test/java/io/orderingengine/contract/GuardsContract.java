@@ -54,7 +54,7 @@ public abstract class GuardsContract extends StoreContract {
     engine.payments().open(order, "open").orElseThrow();
     engine.orders().acceptUnpaid(order).orElseThrow();
     engine.orders().ship(order, NewShipment.ofRest(), "parcel").orElseThrow();
-    owe(order);
+    insertPendingRefund(order);
     delayEvents();
   }
 
@@ -62,7 +62,7 @@ public abstract class GuardsContract extends StoreContract {
    * Returns the table's first row, read through {@code OrderingStore.read} as a command would read
    * it.
    */
-  private <R extends Row> R present(Table<R> table) {
+  private <R extends Row> R currentRow(Table<R> table) {
     long id = store.queries().chunk(table, 0, 1).get(0).id();
     return store.read(RowKeys.builder().row(table, id).build()).find(table, id);
   }
@@ -71,11 +71,11 @@ public abstract class GuardsContract extends StoreContract {
     store.commit(Changes.builder().update(table, before, after).build());
   }
 
-  private <R extends Row> void assertRefused(MutableColumn<R> column, R before, R after) {
-    assertRefused(column.table(), before, after, column + " is guarded");
+  private <R extends Row> void assertGuardFails(MutableColumn<R> column, R before, R after) {
+    assertGuardFails(column.table(), before, after, column + " is guarded");
   }
 
-  private <R extends Row> void assertRefused(Table<R> table, R before, R after, String what) {
+  private <R extends Row> void assertGuardFails(Table<R> table, R before, R after, String what) {
     List<Row> rows = rows();
     assertThat(catchThrowable(() -> commit(table, before, after)))
         .as("%s: %s in place of %s", what, after, before)
@@ -95,7 +95,7 @@ public abstract class GuardsContract extends StoreContract {
    * row.
    */
   final <R extends Row> void assertGuarded(MutableColumn<R> column) {
-    R seen = present(column.table());
+    R seen = currentRow(column.table());
     switch (column.guard()) {
       case COUNTER -> assertCounter(column, seen);
       case STATE -> assertState(column, seen);
@@ -111,12 +111,14 @@ public abstract class GuardsContract extends StoreContract {
     Table<R> table = column.table();
     commit(table, five, column.with(five, 3L));
     commit(table, five, column.with(five, 4L));
-    assertThat(column.get(present(table))).as("%s: five less two less one", column).isEqualTo(2L);
-    assertRefused(column, five, column.with(five, 2L));
+    assertThat(column.get(currentRow(table)))
+        .as("%s: five less two less one", column)
+        .isEqualTo(2L);
+    assertGuardFails(column, five, column.with(five, 2L));
     commit(table, five, column.with(five, 3L));
-    R zero = present(table);
+    R zero = currentRow(table);
     commit(table, zero, column.with(zero, FIVE));
-    assertRefused(column, zero, column.with(zero, Long.MAX_VALUE));
+    assertGuardFails(column, zero, column.with(zero, Long.MAX_VALUE));
   }
 
   /**
@@ -124,12 +126,12 @@ public abstract class GuardsContract extends StoreContract {
    * changes nothing.
    */
   private <R extends Row> void assertState(MutableColumn<R> column, R seen) {
-    R stale = column.with(seen, another(column.column(), seen));
-    assertRefused(column, stale, seen);
-    R changed = balanced(column, stale);
+    R stale = column.with(seen, differentValue(column.column(), seen));
+    assertGuardFails(column, stale, seen);
+    R changed = withConsistentAmounts(column, stale);
     commit(column.table(), seen, changed);
-    assertRefused(column, seen, changed);
-    assertRefused(column, seen, seen);
+    assertGuardFails(column, seen, changed);
+    assertGuardFails(column, seen, seen);
     commit(column.table(), changed, seen);
   }
 
@@ -137,7 +139,7 @@ public abstract class GuardsContract extends StoreContract {
    * Adjusts an order's other amount so that discount and payment amount still add up to the total,
    * as the databases' constraints require. Returns other rows unchanged.
    */
-  private static <R extends Row> R balanced(MutableColumn<R> changed, R row) {
+  private static <R extends Row> R withConsistentAmounts(MutableColumn<R> changed, R row) {
     List<String> amounts = List.of("discount_amount", "payment_amount");
     if (!(row instanceof OrderRow order) || !amounts.contains(changed.column().name())) {
       return row;
@@ -160,13 +162,13 @@ public abstract class GuardsContract extends StoreContract {
   private <R extends Row> void assertLatest(
       MutableColumn<R> column, R seen, int written, int latest) {
     commit(column.table(), seen, column.with(seen, START.plusSeconds(written)));
-    assertThat(column.get(present(column.table())))
+    assertThat(column.get(currentRow(column.table())))
         .as("%s: the latest time", column)
         .isEqualTo(START.plusSeconds(latest));
   }
 
   /** Returns a different value for the column that still satisfies the databases' constraints. */
-  private static <R> Object another(TableColumn<R> column, R row) {
+  private static <R> Object differentValue(TableColumn<R> column, R row) {
     Object value = column.get(row);
     if (column.type().isEnum()) {
       Object[] constants = column.type().getEnumConstants();
@@ -191,19 +193,21 @@ public abstract class GuardsContract extends StoreContract {
   }
 
   private <R extends Row> void assertFixed(Table<R> table) {
-    R seen = present(table);
-    R other = table.row(table.columns().stream().map(column -> bent(column, seen)).toArray());
+    R seen = currentRow(table);
+    R other =
+        table.row(
+            table.columns().stream().map(column -> changedIfImmutable(column, seen)).toArray());
     commit(table, seen, other);
-    assertThat(present(table)).as("the row of " + table).isEqualTo(seen);
+    assertThat(currentRow(table)).as("the row of " + table).isEqualTo(seen);
   }
 
   /**
    * Returns a different value if the column is immutable, and the current value otherwise. The id
    * is kept, because it identifies the row.
    */
-  private static <R> Object bent(TableColumn<R> column, R row) {
+  private static <R> Object changedIfImmutable(TableColumn<R> column, R row) {
     boolean isFixed = column.guard() == Kind.FIXED || column.guard() == Kind.KEY;
-    return isFixed && !column.name().equals("id") ? another(column, row) : column.get(row);
+    return isFixed && !column.name().equals("id") ? differentValue(column, row) : column.get(row);
   }
 
   /**
@@ -213,10 +217,10 @@ public abstract class GuardsContract extends StoreContract {
   @Test
   void secondUpdateOfSameOrderVersionFails() {
     addRows();
-    OrderRow seen = present(Table.ORDERS);
+    OrderRow seen = currentRow(Table.ORDERS);
     OrderRow next = seen.next(OrderStatus.PLACED, START);
     commit(Table.ORDERS, seen, next);
-    assertRefused(Table.ORDERS, seen, next, "the second update of version 1");
+    assertGuardFails(Table.ORDERS, seen, next, "the second update of version 1");
     commit(Table.ORDERS, next, seen);
   }
 }

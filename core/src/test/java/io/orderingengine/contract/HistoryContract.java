@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests an order's history, with an advancing clock and with a frozen clock. */
 public abstract class HistoryContract extends StoreContract {
-  private final FakeProvider provider = new FakeProvider();
+  private final FakeRefundProvider provider = new FakeRefundProvider();
   private Duration pause = Duration.ofMinutes(1);
   private UserId ada;
   private ProductOptionId mug;
@@ -114,7 +114,7 @@ public abstract class HistoryContract extends StoreContract {
     assertThat(engine.orders().history(order))
         .extracting(OrderHistoryEntry::time)
         .containsExactly(START, START, START.plusSeconds(60), START.plusSeconds(120));
-    assertThat(Conservation.rows(store.queries(), Table.ORDER_CHANGES)).isEmpty();
+    assertThat(StoreInvariants.rows(store.queries(), Table.ORDER_CHANGES)).isEmpty();
   }
 
   @ParameterizedTest
@@ -261,11 +261,11 @@ public abstract class HistoryContract extends StoreContract {
   @Test
   void refundCommittedDuringHistoryReadAppearsCompletely() {
     order = engine.orders().checkout(cart(ada, mug, 4)).orElseThrow().id();
-    var overtaken = new OvertakingStore(store);
-    overtaken.beforeTheNextQuery(
+    var interleaving = new InterleavingStore(store);
+    interleaving.beforeNextQuery(
         "refunds", () -> orders().refund(order, Money.of(5)).orElseThrow());
 
-    assertThat(engine(overtaken, clock).orders().history(order))
+    assertThat(engine(interleaving, clock).orders().history(order))
         .hasSize(3)
         .isEqualTo(engine.orders().history(order));
   }

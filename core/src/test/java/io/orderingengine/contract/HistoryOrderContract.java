@@ -39,7 +39,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   private void sendRefunds() {
-    MaintenanceSettings.of(engine.maintenance()).refundHandler(new FakeProvider());
+    MaintenanceSettings.of(engine.maintenance()).refundHandler(new FakeRefundProvider());
     engine.maintenance().runOnce(MaintenanceTask.REFUNDS).orElseThrow();
   }
 

@@ -34,14 +34,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests how recorded payment events determine an order's amount due and pending refunds. */
-public abstract class LedgerContract extends LedgerShopContract {
+public abstract class LedgerContract extends AbstractLedgerContract {
   @Test
   void partialPaymentsAddUpToPayOrder() {
     assertThat(received("a", 300).toPay()).isEqualTo(Money.of(700));
     assertThat(received("a", 100).toPay()).isEqualTo(Money.of(700));
     Order paid = received("b", 900);
     assertThat(paid.awaitsShipping()).isTrue();
-    assertThat(owed()).containsExactly("b 200");
+    assertThat(pendingRefunds()).containsExactly("b 200");
     assertThat(received("b", 900)).isEqualTo(paid);
   }
 
@@ -49,7 +49,7 @@ public abstract class LedgerContract extends LedgerShopContract {
   void everyChangeIncrementsTheVersion() {
     long paid = received("a", 1_000).version();
     assertThat(received("b", 1_000).version()).isEqualTo(paid + 1);
-    send();
+    sendRefunds();
     assertThat(current().version()).isGreaterThan(paid + 1);
   }
 
@@ -57,7 +57,7 @@ public abstract class LedgerContract extends LedgerShopContract {
   void partialReinstatementLeavesTheRestDue() {
     received("c", 1_000);
     refund(300);
-    send();
+    sendRefunds();
     reversed("dp", 1_000);
     Order reinstated = reinstated("dp", 300);
     assertThat(reinstated.toPay()).isEqualTo(Money.of(700));
@@ -71,8 +71,8 @@ public abstract class LedgerContract extends LedgerShopContract {
     reinstated("dp", 1_000);
     reversed("dp SECOND_CHARGEBACK", 1_000);
     engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 2))).orElseThrow();
-    assertThat(owed()).isEmpty();
-    assertThat(due()).isZero();
+    assertThat(pendingRefunds()).isEmpty();
+    assertThat(amountDue()).isZero();
   }
 
   @Test
@@ -82,7 +82,7 @@ public abstract class LedgerContract extends LedgerShopContract {
     record(PaymentEvent.refunded("a", "re", Money.of(1_000)));
     received("b", 400);
     received("a", 1_000);
-    assertThat(owed()).containsExactly("b 400");
+    assertThat(pendingRefunds()).containsExactly("b 400");
   }
 
   @Test
@@ -90,10 +90,10 @@ public abstract class LedgerContract extends LedgerShopContract {
     received("a", 1_000);
     received("b", 1_000);
     provider.refund("a", 1_000);
-    send();
+    sendRefunds();
     assertThat(provider.refunds()).containsExactly("a 1000");
-    assertThat(owed()).isEmpty();
-    assertThat(due()).isZero();
+    assertThat(pendingRefunds()).isEmpty();
+    assertThat(amountDue()).isZero();
   }
 
   @Test
@@ -173,7 +173,7 @@ public abstract class LedgerContract extends LedgerShopContract {
       clock.advance(UNPAID_FOR);
       assertThat(expire(second)).isOne();
     }
-    send();
+    sendRefunds();
     assertThat(provider.refunds()).containsExactlyInAnyOrder("c 100", "c 900", "part 400");
   }
 
@@ -181,7 +181,7 @@ public abstract class LedgerContract extends LedgerShopContract {
   void concurrentFirstPaymentsAreEachRecordedOnce() {
     List<OrderId> orders = Stream.generate(() -> place(0)).limit(20).toList();
     assertThat(
-            Crowd.of(
+            ConcurrentCallers.run(
                 40,
                 i ->
                     engine
@@ -223,7 +223,7 @@ public abstract class LedgerContract extends LedgerShopContract {
         long expectedDue =
             wasPaid ? Math.min(shortfall, sum(events, LedgerContract::netReversal)) : shortfall;
         long owed = pending().stream().mapToLong(refund -> refund.amount().amount()).sum();
-        assertThat(List.of(due(), owed))
+        assertThat(List.of(amountDue(), owed))
             .as("due and owed for seed %s: %s", seed, events)
             .containsExactly(expectedDue, Math.max(0, held - entitled));
       }
@@ -297,7 +297,7 @@ public abstract class LedgerContract extends LedgerShopContract {
     RepaymentRow sent = store.queries().repayments(order.value()).get(0);
     store.commit(Changes.builder().update(Table.REPAYMENTS, sent, sent.failed(START)).build());
     cancel();
-    assertThat(owed()).containsExactly("c 700");
+    assertThat(pendingRefunds()).containsExactly("c 700");
     store.commit(Changes.builder().update(Table.REPAYMENTS, sent.failed(START), sent).build());
   }
 

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests provider payments that are partial, excessive, duplicated, late or reversed. */
-public abstract class MoneyFromOutsideContract extends LedgerShopContract {
+public abstract class MoneyFromOutsideContract extends AbstractLedgerContract {
   @Test
   void runningTotalsPayOrderAndStaleTotalIsIgnored() {
     Order part = received("t", 600);
@@ -22,7 +22,7 @@ public abstract class MoneyFromOutsideContract extends LedgerShopContract {
         .containsExactly(OrderStatus.PLACED, Money.of(400));
     assertThat(received("t", 1_000).status()).isEqualTo(OrderStatus.PAID);
     assertThat(received("t", 600).toPay()).isEqualTo(Money.ZERO);
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
     assertThat(engine.orders().findByPaymentReference("t").orElseThrow().id()).isEqualTo(order);
   }
 
@@ -30,7 +30,7 @@ public abstract class MoneyFromOutsideContract extends LedgerShopContract {
    * Records a payment concurrently with the order's expiry, and returns whether the order ends up
    * paid.
    */
-  private boolean meetsTheExpiry(String reference, long amount) {
+  private boolean payWhileExpiring(String reference, long amount) {
     clock.advance(UNPAID_FOR);
     CompletableFuture<Integer> expiry = CompletableFuture.supplyAsync(() -> expire(engine));
     received(reference, amount);
@@ -45,17 +45,17 @@ public abstract class MoneyFromOutsideContract extends LedgerShopContract {
       String first = "a" + i;
       String rest = "b" + i;
       received(first, 600);
-      boolean isPaid = meetsTheExpiry(rest, 400);
-      assertThat(owed()).hasSize(isPaid ? 0 : 2);
+      boolean isPaid = payWhileExpiring(rest, 400);
+      assertThat(pendingRefunds()).hasSize(isPaid ? 0 : 2);
     }
   }
 
   @Test
   void underpaymentRacingWithExpiryIsRefunded() {
     received("a", 600);
-    assertThat(meetsTheExpiry("b", 300)).isFalse();
+    assertThat(payWhileExpiring("b", 300)).isFalse();
     expire(engine);
-    assertThat(owed()).containsExactlyInAnyOrder("a 600", "b 300");
+    assertThat(pendingRefunds()).containsExactlyInAnyOrder("a 600", "b 300");
   }
 
   @Test
@@ -78,10 +78,10 @@ public abstract class MoneyFromOutsideContract extends LedgerShopContract {
   void payingFromBalanceRefundsEarlierPartialPayment() {
     received("a", 600);
     engine.orders().pay(order).orElseThrow();
-    assertThat(owed()).containsExactly("a 600");
+    assertThat(pendingRefunds()).containsExactly("a 600");
     assertThat(balance(ada)).isEqualTo(4_000);
     cancel();
-    assertThat(owed()).containsExactly("a 600");
+    assertThat(pendingRefunds()).containsExactly("a 600");
     assertThat(balance(ada)).isEqualTo(5_000);
   }
 
@@ -90,9 +90,9 @@ public abstract class MoneyFromOutsideContract extends LedgerShopContract {
     received("c", 1_000);
     assertThat(reversed("r1", 1_000).toPay()).isEqualTo(Money.of(1_000));
     assertThat(received("transfer", 1_000).toPay()).isEqualTo(Money.ZERO);
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
     cancel();
-    assertThat(owed()).containsExactly("transfer 1000");
+    assertThat(pendingRefunds()).containsExactly("transfer 1000");
   }
 
   @Test
@@ -100,21 +100,21 @@ public abstract class MoneyFromOutsideContract extends LedgerShopContract {
     received("c", 1_000);
     assertThat(reversed("correction", 900).toPay()).isEqualTo(Money.of(900));
     cancel();
-    assertThat(owed()).containsExactly("c 100");
+    assertThat(pendingRefunds()).containsExactly("c 100");
   }
 
   @Test
   void excessDuplicateAndLatePaymentsAreRefunded() {
     received("c", 1_200);
-    assertThat(owed()).containsExactly("c 200");
-    send();
+    assertThat(pendingRefunds()).containsExactly("c 200");
+    sendRefunds();
     received("again", 1_000);
-    assertThat(owed()).containsExactly("again 1000");
-    send();
+    assertThat(pendingRefunds()).containsExactly("again 1000");
+    sendRefunds();
     cancel();
-    send();
+    sendRefunds();
     assertThat(received("late", 50).status()).isEqualTo(OrderStatus.CANCELLED);
     assertThat(received("late", 80).toPay()).isEqualTo(Money.ZERO);
-    assertThat(owed()).containsExactly("late 50", "late 30");
+    assertThat(pendingRefunds()).containsExactly("late 50", "late 30");
   }
 }

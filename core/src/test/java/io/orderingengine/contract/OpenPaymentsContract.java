@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * Tests that an open payment keeps its order from expiring, and is closed at the provider once the
  * order no longer needs it.
  */
-public abstract class OpenPaymentsContract extends LedgerShopContract {
+public abstract class OpenPaymentsContract extends AbstractLedgerContract {
   private static final Duration DAY = Duration.ofDays(1);
   private static final CloseResult PAID =
       CloseResult.paid(List.of(PaymentEvent.received("c", Money.of(1_000))));
@@ -105,7 +105,7 @@ public abstract class OpenPaymentsContract extends LedgerShopContract {
     Order paid = current();
     assertThat(received("c", 1_000)).isEqualTo(paid);
     assertThat(engine.payments().openPayments(order)).isEmpty();
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
   }
 
   @Test
@@ -146,7 +146,7 @@ public abstract class OpenPaymentsContract extends LedgerShopContract {
     assertThat(stateAfter(DAY, PAID)).isEqualTo(OrderState.CANCELLED);
 
     assertThat(requests).hasSize(2).containsOnly(new CloseRequest(order, "c", false));
-    assertThat(owed()).containsExactly("c 1000");
+    assertThat(pendingRefunds()).containsExactly("c 1000");
   }
 
   @Test
@@ -261,7 +261,7 @@ public abstract class OpenPaymentsContract extends LedgerShopContract {
 
   @Test
   void paymentsOpenedConcurrentlyWithCancellationAreAllClosed() {
-    Crowd.of(9, i -> i == 4 ? cancel() : open("pi_" + i));
+    ConcurrentCallers.run(9, i -> i == 4 ? cancel() : open("pi_" + i));
 
     stateAfter(Duration.ZERO, CloseResult.cancelled());
 

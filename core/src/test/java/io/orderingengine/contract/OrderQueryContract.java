@@ -239,7 +239,7 @@ public abstract class OrderQueryContract extends StoreContract {
       IssuedCouponId other = engine.coupons().issue(campaigns.get(1), user).orElseThrow().id();
       placing.orders().checkout(cart(user, options.get(0), 1).coupon(other)).orElseThrow();
     }
-    assertThat(Conservation.rows(store.queries(), Table.ORDERS))
+    assertThat(StoreInvariants.rows(store.queries(), Table.ORDERS))
         .filteredOn(row -> row.couponId() == null)
         .hasSize(4);
     OrderId returned = ship(ids.remove(4));
@@ -287,7 +287,7 @@ public abstract class OrderQueryContract extends StoreContract {
   /**
    * A store that uses the default implementation of every {@link StoreQueries} method that has one.
    */
-  private static final class DefaultQueriesStore extends PlantedStore {
+  private static final class DefaultQueriesStore extends SeededBugStore {
     DefaultQueriesStore(OrderingStore store) {
       super(store);
     }
@@ -305,7 +305,7 @@ public abstract class OrderQueryContract extends StoreContract {
   }
 
   /** A store that inserts orders without {@code coupon_id}, as version 5 does. */
-  private static final class OlderOrdersStore extends PlantedStore {
+  private static final class OlderOrdersStore extends SeededBugStore {
     OlderOrdersStore(OrderingStore store) {
       super(store);
     }

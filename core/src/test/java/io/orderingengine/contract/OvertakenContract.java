@@ -43,27 +43,27 @@ import org.junit.jupiter.api.Test;
  * second.
  */
 public abstract class OvertakenContract extends StoreContract {
-  private OvertakingStore overtaking;
+  private InterleavingStore interleaving;
   private OrderingEngine slow;
 
   @BeforeEach
   void openSlowEngine() {
-    overtaking = new OvertakingStore(store);
-    slow = engine(overtaking, clock);
+    interleaving = new InterleavingStore(store);
+    slow = engine(interleaving, clock);
   }
 
-  private void assertRefusedOnce() {
-    assertThat(overtaking.refusals()).as("commits that the store has refused").isEqualTo(1);
+  private void assertOneGuardFailure() {
+    assertThat(interleaving.guardFailures()).as("guard failures").isEqualTo(1);
   }
 
   @Test
   void payIsRejectedAfterConcurrentCancellation() {
     UserId ada = user(100);
     OrderId order = engine.orders().place(cart(ada, option(10, 5), 1)).orElseThrow().id();
-    overtaking.beforeTheNextCommit(() -> engine.orders().cancel(order).orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.orders().cancel(order).orElseThrow());
     assertThat(slow.orders().pay(order))
         .isEqualTo(Outcome.rejected(new NotPayable(order, OrderStatus.CANCELLED)));
-    assertRefusedOnce();
+    assertOneGuardFailure();
     assertThat(balance(ada)).isEqualTo(100);
   }
 
@@ -71,9 +71,9 @@ public abstract class OvertakenContract extends StoreContract {
   @Test
   void concurrentSetStockCallsApplyDifferenceOnce() {
     ProductOptionId red = option(10, 5);
-    overtaking.beforeTheNextCommit(() -> engine.catalog().setStock(red, 12).orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.catalog().setStock(red, 12).orElseThrow());
     assertThat(slow.catalog().setStock(red, 12).orElseThrow().stock()).isEqualTo(12);
-    assertRefusedOnce();
+    assertOneGuardFailure();
     assertThat(stock(red)).isEqualTo(12);
   }
 
@@ -82,7 +82,7 @@ public abstract class OvertakenContract extends StoreContract {
   void checkoutDuringSetStockIsSubtractedFromNewStock() {
     ProductOptionId red = option(10, 5);
     UserId ada = user(100);
-    overtaking.beforeTheNextCommit(() -> engine.orders().checkout(cart(ada, red, 2)).orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.orders().checkout(cart(ada, red, 2)).orElseThrow());
     slow.catalog().setStock(red, 12).orElseThrow();
     assertThat(stock(red)).isEqualTo(10);
   }
@@ -91,11 +91,11 @@ public abstract class OvertakenContract extends StoreContract {
   void balanceIsNotChargedAfterConcurrentCardPayment() {
     UserId ada = user(100);
     OrderId order = engine.orders().place(cart(ada, option(10, 5), 2)).orElseThrow().id();
-    overtaking.beforeTheNextCommit(() -> receive(engine, order, "card 1", 20));
+    interleaving.beforeNextCommit(() -> receive(engine, order, "card 1", 20));
     assertThat(slow.orders().payFromBalance(order, Money.of(5)).orElseThrow().balanceAmount())
         .as("nothing was left to pay")
         .isEqualTo(Money.ZERO);
-    assertRefusedOnce();
+    assertOneGuardFailure();
     assertThat(balance(ada)).isEqualTo(100);
   }
 
@@ -104,7 +104,7 @@ public abstract class OvertakenContract extends StoreContract {
     UserId ada = user(100);
     OrderId order = engine.orders().place(cart(ada, option(10, 5), 2)).orElseThrow().id();
     clock.advance(UNPAID_FOR);
-    overtaking.beforeTheNextCommit(
+    interleaving.beforeNextCommit(
         () -> {
           clock.set(START);
           engine.orders().payFromBalance(order, Money.of(5)).orElseThrow();
@@ -118,7 +118,7 @@ public abstract class OvertakenContract extends StoreContract {
   void expirySkipsConcurrentlyAcceptedOrder() {
     OrderId order = engine.orders().place(cart(user(0), option(10, 5), 2)).orElseThrow().id();
     clock.advance(UNPAID_FOR);
-    overtaking.beforeTheNextCommit(() -> engine.orders().acceptUnpaid(order).orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.orders().acceptUnpaid(order).orElseThrow());
     assertThat(expire(slow)).as("expired orders").isZero();
     assertThat(engine.orders().find(order).orElseThrow().awaitsShipping()).isTrue();
   }
@@ -127,9 +127,9 @@ public abstract class OvertakenContract extends StoreContract {
   void cancellationRefundsConcurrentPayment() {
     UserId ada = user(100);
     OrderId order = engine.orders().place(cart(ada, option(10, 5), 1)).orElseThrow().id();
-    overtaking.beforeTheNextCommit(() -> engine.orders().pay(order).orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.orders().pay(order).orElseThrow());
     Order cancelled = slow.orders().cancel(order).orElseThrow();
-    assertRefusedOnce();
+    assertOneGuardFailure();
     assertThat(cancelled.payment().status()).isEqualTo(PaymentStatus.REFUNDED);
     assertThat(cancelled.version()).isEqualTo(3);
     assertThat(balance(ada)).isEqualTo(100);
@@ -141,9 +141,9 @@ public abstract class OvertakenContract extends StoreContract {
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 3)).orElseThrow().id();
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(red, 1));
-    overtaking.beforeTheNextCommit(() -> engine.orders().refundItems(order, one).orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.orders().refundItems(order, one).orElseThrow());
     slow.orders().cancel(order).orElseThrow();
-    assertRefusedOnce();
+    assertOneGuardFailure();
     assertThat(balance(ada)).isEqualTo(100);
     assertThat(stock(red)).isEqualTo(5);
   }
@@ -154,10 +154,10 @@ public abstract class OvertakenContract extends StoreContract {
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 1)).orElseThrow().id();
     List<ReturnedItem> one = List.of(ReturnedItem.discarded(red, 1));
-    overtaking.beforeTheNextCommit(() -> engine.orders().refundItems(order, one).orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.orders().refundItems(order, one).orElseThrow());
     assertThat(slow.orders().refundItems(order, one))
         .isEqualTo(Outcome.rejected(new TooManyReturned(order, red, 1, 0)));
-    assertRefusedOnce();
+    assertOneGuardFailure();
     assertThat(balance(ada)).isEqualTo(100);
   }
 
@@ -165,10 +165,10 @@ public abstract class OvertakenContract extends StoreContract {
   void checkoutUsesConcurrentlyChangedPrice() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
-    overtaking.beforeTheNextCommit(
+    interleaving.beforeNextCommit(
         () -> engine.catalog().changePrice(red, Money.of(7)).orElseThrow());
     slow.orders().checkout(cart(ada, red, 1)).orElseThrow();
-    assertRefusedOnce();
+    assertOneGuardFailure();
     assertThat(balance(ada)).isEqualTo(93);
   }
 
@@ -177,11 +177,11 @@ public abstract class OvertakenContract extends StoreContract {
     ProductOptionId red = option(10, 5);
     Checkout cart = cart(user(100), red, 1);
     ProductId mug = engine.catalog().findOption(red).orElseThrow().productId();
-    overtaking.beforeTheNextCommit(() -> engine.catalog().rename(mug, "Cup").orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.catalog().rename(mug, "Cup").orElseThrow());
     assertThat(slow.orders().checkout(cart).orElseThrow().items())
         .extracting(OrderItem::name)
         .containsExactly("Acme Cup, red");
-    assertRefusedOnce();
+    assertOneGuardFailure();
   }
 
   @Test
@@ -191,12 +191,12 @@ public abstract class OvertakenContract extends StoreContract {
     List<ProductOptionId> options = List.of(red, option(10, 9));
     for (int limit = 3; limit > 1; limit--) { // first sets the limit, then lowers it
       int most = limit;
-      overtaking.beforeTheNextCommit(
+      interleaving.beforeNextCommit(
           () -> engine.catalog().limitPerCustomer(options, most).orElseThrow());
       assertThat(slow.orders().checkout(cart(ada, red, limit + 1L)))
           .isEqualTo(Outcome.rejected(new CustomerLimitReached(red, limit + 1L, limit)));
     }
-    overtaking.beforeTheNextCommit(() -> engine.catalog().liftLimit(options).orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.catalog().liftLimit(options).orElseThrow());
     slow.orders().checkout(cart(ada, red, 2)).orElseThrow();
     slow.orders().checkout(cart(ada, red, 3)).orElseThrow();
   }
@@ -209,12 +209,12 @@ public abstract class OvertakenContract extends StoreContract {
   void optionAddedDuringRenameGetsNewProductName() {
     ProductId mug = engine.catalog().findOption(option(10, 5)).orElseThrow().productId();
     NewProductOption blue = NewProductOption.of("blue", Money.of(1), 1);
-    overtaking.beforeTheNextCommit(() -> engine.catalog().addOption(mug, blue).orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.catalog().addOption(mug, blue).orElseThrow());
     slow.catalog().rename(mug, "Cup").orElseThrow();
-    assertThat(Conservation.rows(store.queries(), Table.PRODUCT_OPTIONS))
+    assertThat(StoreInvariants.rows(store.queries(), Table.PRODUCT_OPTIONS))
         .extracting(ProductOptionRow::itemName)
         .containsExactly("Acme Cup, red", "Acme Cup, blue");
-    overtaking.beforeTheNextCommit(() -> engine.catalog().rename(mug, "Bowl").orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.catalog().rename(mug, "Bowl").orElseThrow());
     ProductOption green =
         slow.catalog().addOption(mug, NewProductOption.of("green", Money.of(1), 1)).orElseThrow();
     assertThat(store.queries().find(Table.PRODUCT_OPTIONS, green.id().value()).itemName())
@@ -227,10 +227,10 @@ public abstract class OvertakenContract extends StoreContract {
     CouponId coupon = coupon(5, 2);
     IssuedCouponId mine = engine.coupons().issue(coupon, ada).orElseThrow().id();
     Checkout cart = cart(ada, option(10, 5), 1).coupon(mine);
-    overtaking.beforeTheNextCommit(() -> engine.coupons().stop(coupon).orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.coupons().stop(coupon).orElseThrow());
     assertThat(slow.orders().checkout(cart))
         .isEqualTo(Outcome.rejected(new CouponExpired(mine, START)));
-    assertRefusedOnce();
+    assertOneGuardFailure();
   }
 
   /**
@@ -244,9 +244,9 @@ public abstract class OvertakenContract extends StoreContract {
     IssuedCouponId mine = engine.coupons().issue(coupon, ada).orElseThrow().id();
     Checkout cart = cart(ada, option(10, 5), 1).coupon(mine);
     List<Outcome<Order>> meanwhile = new ArrayList<>();
-    overtaking.beforeTheNextCommit(
+    interleaving.beforeNextCommit(
         () ->
-            overtaking.beforeTheNextCommit(
+            interleaving.beforeNextCommit(
                 () -> meanwhile.add(engine(store, clock).orders().checkout(cart))));
     slow.coupons().stop(coupon).orElseThrow();
     assertThat(meanwhile).containsExactly(Outcome.rejected(new CouponExpired(mine, START)));
@@ -256,19 +256,19 @@ public abstract class OvertakenContract extends StoreContract {
   void issueIsRejectedAfterCouponIsConcurrentlyStopped() {
     UserId ada = user(100);
     CouponId coupon = coupon(5, 2);
-    overtaking.beforeTheNextCommit(() -> engine.coupons().stop(coupon).orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.coupons().stop(coupon).orElseThrow());
     assertThat(slow.coupons().issue(coupon, ada))
         .isEqualTo(Outcome.rejected(new CouponNotOpen(coupon, null, START)));
-    assertRefusedOnce();
+    assertOneGuardFailure();
   }
 
   @Test
   void cancellationIsRejectedAfterConcurrentShipment() {
     OrderId order = engine.orders().checkout(cart(user(100), option(10, 5), 1)).orElseThrow().id();
-    overtaking.beforeTheNextCommit(() -> engine.orders().ship(order).orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.orders().ship(order).orElseThrow());
     assertThat(slow.orders().cancel(order))
         .isEqualTo(Outcome.rejected(new AlreadyShipped(order, START)));
-    assertRefusedOnce();
+    assertOneGuardFailure();
   }
 
   /**
@@ -277,9 +277,9 @@ public abstract class OvertakenContract extends StoreContract {
   @Test
   void redundantSetForSaleIsReappliedAfterConcurrentChange() {
     ProductOptionId red = option(10, 5);
-    overtaking.beforeTheNextCommit(() -> engine.catalog().setForSale(red, false).orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.catalog().setForSale(red, false).orElseThrow());
     assertThat(slow.catalog().setForSale(red, true).orElseThrow().forSale()).isTrue();
-    assertRefusedOnce();
+    assertOneGuardFailure();
   }
 
   /** Stock and balance are counters, so concurrent decrements do not fail each other's guards. */
@@ -287,9 +287,9 @@ public abstract class OvertakenContract extends StoreContract {
   void concurrentCheckoutsOfSameOptionDoNotConflict() {
     UserId ada = user(100);
     Checkout cart = cart(ada, option(10, 5), 1);
-    overtaking.beforeTheNextCommit(() -> engine.orders().checkout(cart).orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.orders().checkout(cart).orElseThrow());
     slow.orders().checkout(cart).orElseThrow();
-    assertThat(overtaking.refusals()).as("commits that the store has refused").isZero();
+    assertThat(interleaving.guardFailures()).as("guard failures").isZero();
     assertThat(balance(ada)).isEqualTo(80);
   }
 
@@ -297,12 +297,12 @@ public abstract class OvertakenContract extends StoreContract {
   @Test
   void retryIsNotRejectedForItsOwnExternalId() {
     NewCoupon coupon = NewCoupon.of(Money.of(1), 5).externalId("launch");
-    overtaking.beforeTheNextCommit(() -> engine.coupons().create(coupon, "k").orElseThrow());
-    Coupon told = slow.coupons().create(coupon, "k").orElseThrow();
-    assertThat(engine.coupons().findByExternalId("launch")).contains(told);
+    interleaving.beforeNextCommit(() -> engine.coupons().create(coupon, "k").orElseThrow());
+    Coupon retried = slow.coupons().create(coupon, "k").orElseThrow();
+    assertThat(engine.coupons().findByExternalId("launch")).contains(retried);
     NewProduct product =
         NewProduct.of("Acme", "Mug").option("red", Money.of(1), 1).externalId("mug");
-    overtaking.beforeTheNextCommit(() -> engine.catalog().add(product, "k").orElseThrow());
+    interleaving.beforeNextCommit(() -> engine.catalog().add(product, "k").orElseThrow());
     assertThat(slow.catalog().add(product, "k").orElseThrow())
         .isEqualTo(engine.catalog().findByExternalId("mug").orElseThrow());
   }
@@ -313,14 +313,14 @@ public abstract class OvertakenContract extends StoreContract {
    */
   private void assertRetryGetsTheOrder(boolean readsKeyFirst) {
     Checkout cart = cart(user(100), option(10, 1), 1);
-    Runnable firstTry =
+    Runnable firstAttempt =
         () ->
             CompletableFuture.runAsync(() -> engine.orders().checkout(cart, "k").orElseThrow())
                 .join();
-    var split = new SplitReadStore(store, readsKeyFirst, firstTry);
-    Outcome<Order> told = engine(split, clock).orders().checkout(cart, "k");
+    var split = new SplitReadStore(store, readsKeyFirst, firstAttempt);
+    Outcome<Order> retried = engine(split, clock).orders().checkout(cart, "k");
     Order first = engine.orders().forUser(cart.userId()).findByKey("k").orElseThrow();
-    assertThat(told).as("what the retry is told").isEqualTo(Outcome.accepted(first));
+    assertThat(retried).as("outcome of the retry").isEqualTo(Outcome.accepted(first));
   }
 
   @Test
@@ -333,6 +333,6 @@ public abstract class OvertakenContract extends StoreContract {
   void readingTheKeyTooEarlyRejectsTheRetryAsOutOfStock() {
     assertThatThrownBy(() -> assertRetryGetsTheOrder(true))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("what the retry is told", "OutOfStock");
+        .hasMessageContainingAll("outcome of the retry", "OutOfStock");
   }
 }

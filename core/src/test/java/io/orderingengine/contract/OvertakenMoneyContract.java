@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class OvertakenMoneyContract extends StoreContract {
   private final List<EndedCommand> ended = new CopyOnWriteArrayList<>();
-  private OvertakingStore overtaking;
+  private InterleavingStore interleaving;
   private OrderingEngine fast;
   private OrderingEngine slow;
   private UserId ada;
@@ -45,9 +45,9 @@ public abstract class OvertakenMoneyContract extends StoreContract {
             ended.add(command);
           }
         };
-    overtaking = new OvertakingStore(store);
+    interleaving = new InterleavingStore(store);
     fast = builder(store).build();
-    slow = builder(overtaking).listener(listener).build();
+    slow = builder(interleaving).listener(listener).build();
     ada = user(5_000);
     shoes = option(500, 10);
     order = fast.orders().place(cart(ada, shoes, 2)).orElseThrow().id();
@@ -75,7 +75,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
 
   @Test
   void asyncPayRefundsConcurrentPartialPayment() {
-    overtaking.beforeTheNextCommit(() -> pay("a", 600));
+    interleaving.beforeNextCommit(() -> pay("a", 600));
     Order paid =
         slow.orders().forUser(ada).payAsync(order, "k").toCompletableFuture().join().orElseThrow();
     assertThat(paid.status()).isEqualTo(OrderStatus.PAID);
@@ -86,7 +86,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
 
   @Test
   void retriedCommandIsReportedToListenerOnceAsAccepted() {
-    overtaking.beforeTheNextCommit(() -> pay("a", 600));
+    interleaving.beforeNextCommit(() -> pay("a", 600));
     slow.orders().cancel(order).orElseThrow();
     assertThat(ended).extracting(EndedCommand::result).containsExactly("ACCEPTED");
     assertThat(due()).containsExactly("a 600");
@@ -95,7 +95,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   @Test
   void expiryRefundsConcurrentPartialPayment() {
     clock.advance(UNPAID_FOR);
-    overtaking.beforeTheNextCommit(() -> pay("a", 600));
+    interleaving.beforeNextCommit(() -> pay("a", 600));
     assertThat(expire(slow)).as("expired orders").isOne();
     assertThat(due()).containsExactly("a 600");
   }
@@ -107,7 +107,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   void overpaymentDuringCancellationLookupIsRefundedOnce() {
     pay("a", 600);
     pay("b", 400);
-    overtaking.beforeTheNextQuery("repayments", () -> pay("a", 800));
+    interleaving.beforeNextQuery("repayments", () -> pay("a", 800));
     slow.orders().cancel(order).orElseThrow();
     assertThat(due()).containsExactlyInAnyOrder("a 200", "a 600", "b 400");
   }
@@ -115,7 +115,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   @Test
   void refundEventSettlesConcurrentOverpayment() {
     pay("c", 1_000);
-    overtaking.beforeTheNextCommit(() -> pay("c", 1_200));
+    interleaving.beforeNextCommit(() -> pay("c", 1_200));
     Order after =
         slow.payments()
             .record(order, PaymentEvent.refunded("c", "r1", Money.of(200)))
@@ -128,7 +128,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   void secondPaymentIsRefundedInFullDespiteConcurrentReturn() {
     pay("c", 1_000);
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(shoes, 1));
-    overtaking.beforeTheNextCommit(() -> fast.orders().refundItems(order, one).orElseThrow());
+    interleaving.beforeNextCommit(() -> fast.orders().refundItems(order, one).orElseThrow());
     Order after = receive(slow, order, "d", 1_000);
     assertThat(after.refundedAmount()).isEqualTo(Money.of(500));
     assertThat(due()).containsExactlyInAnyOrder("c 500", "d 1000");

@@ -40,22 +40,22 @@ public abstract class PagesContract extends StoreContract {
    * Sets the clock for creating the row with the given index. Rows share timestamps in pairs, and
    * row 5 is out of chronological order.
    */
-  private void timeOf(int row) {
+  private void setClockForRow(int row) {
     Duration late = Duration.ofSeconds(row == 5 ? 0 : row / 2);
     clock.set(START.plus(Duration.ofHours(1)).plus(late));
   }
 
   private <T> void assertPages(
-      Function<PageRequest, Page<T>> list, Function<T, Position> place, int rows) {
+      Function<PageRequest, Page<T>> list, Function<T, Position> position, int rows) {
     List<T> all = list.apply(PageRequest.oldestFirst(PageRequest.MAX_SIZE)).items();
-    assertThat(all).hasSize(rows).isSortedAccordingTo(Comparator.comparing(place));
+    assertThat(all).hasSize(rows).isSortedAccordingTo(Comparator.comparing(position));
     List<T> reversed = new ArrayList<>(all);
     Collections.reverse(reversed);
     for (int size = 1; size <= rows; size++) {
-      assertThat(walk(list, PageRequest.oldestFirst(size))).isEqualTo(all);
-      assertThat(walk(list, PageRequest.newestFirst(size))).isEqualTo(reversed);
+      assertThat(readAllPages(list, PageRequest.oldestFirst(size))).isEqualTo(all);
+      assertThat(readAllPages(list, PageRequest.newestFirst(size))).isEqualTo(reversed);
     }
-    Position first = place.apply(all.get(0));
+    Position first = position.apply(all.get(0));
     PageRequest beyond =
         PageRequest.oldestFirst(9).after(new Position(START.plus(Duration.ofDays(9)), 1));
     assertThat(list.apply(beyond).items()).isEmpty();
@@ -64,11 +64,11 @@ public abstract class PagesContract extends StoreContract {
     assertThat(list.apply(afterTheTime).items())
         .isEqualTo(
             all.stream()
-                .filter(row -> place.apply(row).createdAt().isAfter(first.createdAt()))
+                .filter(row -> position.apply(row).createdAt().isAfter(first.createdAt()))
                 .toList());
   }
 
-  private static <T> List<T> walk(Function<PageRequest, Page<T>> list, PageRequest begin) {
+  private static <T> List<T> readAllPages(Function<PageRequest, Page<T>> list, PageRequest begin) {
     List<T> rows = new ArrayList<>();
     Optional<PageRequest> next = Optional.of(begin);
     while (next.isPresent()) {
@@ -84,7 +84,7 @@ public abstract class PagesContract extends StoreContract {
   @Test
   void productsArePaginatedInBothDirections() {
     for (int i = 0; i < ROWS; i++) {
-      timeOf(i);
+      setClockForRow(i);
       option(1, 1);
     }
     assertPages(
@@ -96,7 +96,7 @@ public abstract class PagesContract extends StoreContract {
   @Test
   void couponsArePaginatedInBothDirections() {
     for (int i = 0; i < ROWS; i++) {
-      timeOf(i);
+      setClockForRow(i);
       coupon(1, 1);
     }
     assertPages(
@@ -109,7 +109,7 @@ public abstract class PagesContract extends StoreContract {
   void issuedCouponsArePaginatedInBothDirections() {
     UserId ada = user(0);
     for (int i = 0; i < ROWS; i++) {
-      timeOf(i);
+      setClockForRow(i);
       issued(ada, 1);
       issued(user(0), 1);
     }
@@ -123,7 +123,7 @@ public abstract class PagesContract extends StoreContract {
   void ordersOfUserArePaginatedInBothDirections() {
     UserId ada = user(100);
     for (int i = 0; i < ROWS; i++) {
-      timeOf(i);
+      setClockForRow(i);
       engine.orders().place(cart(ada, option(1, 1), 1)).orElseThrow();
       engine.orders().place(cart(user(0), option(1, 1), 1)).orElseThrow();
     }
@@ -138,7 +138,7 @@ public abstract class PagesContract extends StoreContract {
     UserId ada = user(1_000);
     ProductOptionId red = option(1, 100);
     for (int i = 0; i < 2 * ROWS; i++) {
-      timeOf(i / 2);
+      setClockForRow(i / 2);
       OrderId order = engine.orders().place(cart(ada, red, 1)).orElseThrow().id();
       if (i % 2 == 0) {
         engine.orders().cancel(order).orElseThrow();
@@ -183,7 +183,7 @@ public abstract class PagesContract extends StoreContract {
   void balanceHistoryIsPaginatedInBothDirections() {
     UserId ada = user(0);
     for (int i = 0; i < ROWS - 1; i++) {
-      timeOf(i);
+      setClockForRow(i);
       engine.balances().topUp(ada, Money.of(1)).orElseThrow();
     }
     assertPages(

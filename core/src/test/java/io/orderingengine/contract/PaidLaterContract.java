@@ -66,7 +66,7 @@ public abstract class PaidLaterContract extends StoreContract {
     assertThat(shipped.status()).isEqualTo(OrderStatus.PLACED);
     Order paid = receive(engine, order, "cash 1", 20);
     assertThat(paid.status()).isEqualTo(OrderStatus.PAID);
-    assertThat(Conservation.rows(store.queries(), Table.EVENTS))
+    assertThat(StoreInvariants.rows(store.queries(), Table.EVENTS))
         .filteredOn(event -> event.subjectId() == order.value())
         .extracting(EventRow::type)
         .containsExactlyInAnyOrder(

@@ -89,7 +89,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   private List<EventType> eventsAfterCheckout() {
-    return Conservation.rows(store.queries(), Table.EVENTS).stream()
+    return StoreInvariants.rows(store.queries(), Table.EVENTS).stream()
         .filter(event -> event.subjectId() == order.value() && event.version() > 1)
         .sorted(Comparator.comparingLong(EventRow::version))
         .map(EventRow::type)
@@ -144,7 +144,8 @@ public abstract class ParcelsContract extends StoreContract {
   @Test
   void concurrentParcelsShipEachUnitOnce() {
     List<Boolean> accepted =
-        Crowd.of(6, i -> engine.orders().ship(order, NewShipment.of(mug, 1), "k" + i).isAccepted());
+        ConcurrentCallers.run(
+            6, i -> engine.orders().ship(order, NewShipment.of(mug, 1), "k" + i).isAccepted());
 
     assertThat(accepted).filteredOn(each -> each).hasSize(4);
     assertThat(engine.orders().shipments(order)).hasSize(4);
@@ -323,9 +324,9 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   private void countWhile(long units, Runnable other) {
-    var overtaking = new OvertakingStore(store);
-    OrderingEngine counting = engine(overtaking, clock);
-    overtaking.beforeTheNextCommit(other);
+    var interleaving = new InterleavingStore(store);
+    OrderingEngine counting = engine(interleaving, clock);
+    interleaving.beforeNextCommit(other);
     counting.catalog().setStockOnHand(mug, units).orElseThrow();
   }
 

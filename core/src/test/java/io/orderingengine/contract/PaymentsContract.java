@@ -340,7 +340,7 @@ public abstract class PaymentsContract extends StoreContract {
       Order placed = engine.orders().place(cart(ada, red, 1)).orElseThrow();
       OrderId order = placed.id();
       List<Boolean> accepted =
-          Crowd.of(
+          ConcurrentCallers.run(
               2,
               caller ->
                   (caller == 0

@@ -22,10 +22,10 @@ public abstract class PlantedBugsContract {
   /** Returns a fixture with a new, empty store. */
   protected abstract StoreFixture newFixture();
 
-  private void assertFound(
-      UnaryOperator<OrderingStore> bug, Consumer<Races> race, String assertion) {
+  private void assertDetected(
+      UnaryOperator<OrderingStore> bug, Consumer<RaceScenarios> race, String assertion) {
     try (StoreFixture fixture = newFixture();
-        var races = new Races(() -> bug.apply(fixture.open()))) {
+        var races = new RaceScenarios(() -> bug.apply(fixture.open()))) {
       assertThatThrownBy(() -> race.accept(races))
           .isInstanceOf(AssertionError.class)
           .hasMessageContaining(assertion);
@@ -34,58 +34,70 @@ public abstract class PlantedBugsContract {
 
   @Test
   void detectsOversoldStock() {
-    assertFound(GuardForgettingStore::new, Races::oneSku, Races.SOLD_IS_TAKEN);
+    assertDetected(
+        GuardSkippingStore::new, RaceScenarios::oneSku, RaceScenarios.SOLD_MATCHES_STOCK);
   }
 
   @Test
   void detectsCouponSpentTwice() {
-    assertFound(GuardForgettingStore::new, Races::oneCoupon, Races.COUPON_ONCE);
+    assertDetected(GuardSkippingStore::new, RaceScenarios::oneCoupon, RaceScenarios.COUPON_ONCE);
   }
 
   @Test
   void detectsExceededPurchaseLimit() {
-    assertFound(GuardForgettingStore::new, races -> races.oneCustomer(64), Races.WITHIN_LIMIT);
+    assertDetected(
+        GuardSkippingStore::new, races -> races.oneCustomer(64), RaceScenarios.WITHIN_LIMIT);
   }
 
   @Test
   void detectsBalanceSpentTwice() {
-    assertFound(GuardForgettingStore::new, Races::oneBalance, Races.SPENT_ONCE);
+    assertDetected(GuardSkippingStore::new, RaceScenarios::oneBalance, RaceScenarios.SPENT_ONCE);
   }
 
   @Test
   void detectsCouponsIssuedBeyondQuantity() {
-    assertFound(
-        GuardForgettingStore::new, races -> races.firstComeFirstServed(400), Races.ISSUED_TO_LIMIT);
+    assertDetected(
+        GuardSkippingStore::new,
+        races -> races.firstComeFirstServed(400),
+        RaceScenarios.ISSUED_TO_LIMIT);
   }
 
   @Test
   void detectsDuplicateOrderForSameKey() {
-    assertFound(KeyForgettingStore::new, races -> races.equalKeys(100), Races.ONE_ORDER);
+    assertDetected(KeyDroppingStore::new, races -> races.sameKey(100), RaceScenarios.ONE_ORDER);
   }
 
   @Test
   void detectsDoubleCancellation() {
-    assertFound(GuardForgettingStore::new, Races::cancelAgainstPay, Races.CANCELLED_ONCE);
+    assertDetected(
+        GuardSkippingStore::new, RaceScenarios::cancelAgainstPay, RaceScenarios.CANCELLED_ONCE);
   }
 
   @Test
   void detectsDoubleExpiry() {
-    assertFound(GuardForgettingStore::new, Races::twoExpirers, Races.EXPIRED_ONCE);
+    assertDetected(
+        GuardSkippingStore::new, RaceScenarios::concurrentExpiry, RaceScenarios.EXPIRED_ONCE);
   }
 
   @Test
   void detectsDeadlock() {
-    assertFound(DisorderlyStore::new, Races::shuffledCarts, Races.NO_DEADLOCK);
+    assertDetected(DeadlockingStore::new, RaceScenarios::shuffledCarts, RaceScenarios.NO_DEADLOCK);
   }
 
   @Test
   void detectsNonAtomicCommit() {
-    assertFound(TearingStore::new, Races::readersAmongWriters, Races.WHOLE);
+    assertDetected(
+        NonAtomicCommitStore::new,
+        RaceScenarios::readersAmongWriters,
+        RaceScenarios.ATOMIC_COMMITS);
   }
 
   @Test
   void detectsStaleCounterInCommandResult() {
-    assertFound(DecidedResultsStore::new, Races::shownCounters, Races.SHOWN_AFTERWARDS);
+    assertDetected(
+        StaleResultsStore::new,
+        RaceScenarios::returnedCounters,
+        RaceScenarios.INCLUDES_OWN_INCREMENT);
   }
 
   /**
@@ -94,17 +106,17 @@ public abstract class PlantedBugsContract {
    * until the order exists.
    */
   private static OrderingStore readingKeysFirst(OrderingStore store) {
-    var bothHaveLooked = new CountDownLatch(2);
+    var keyReads = new CountDownLatch(2);
     var isFirst = new AtomicBoolean(true);
     return new SplitReadStore(
         store,
         true,
         () -> {
-          bothHaveLooked.countDown();
+          keyReads.countDown();
           if (isFirst.getAndSet(false)) {
-            Calling.await("looks for the key", () -> bothHaveLooked.getCount() == 0);
+            BackgroundCall.await("looks for the key", () -> keyReads.getCount() == 0);
           } else {
-            Calling.await(
+            BackgroundCall.await(
                 "has made the order", () -> !store.queries().chunk(Table.ORDERS, 0, 1).isEmpty());
           }
         });
@@ -112,8 +124,10 @@ public abstract class PlantedBugsContract {
 
   @Test
   void detectsIdempotencyKeyReadBeforeOtherRows() {
-    assertFound(
-        PlantedBugsContract::readingKeysFirst, races -> races.equalKeys(1), Races.EQUAL_ANSWERS);
+    assertDetected(
+        PlantedBugsContract::readingKeysFirst,
+        races -> races.sameKey(1),
+        RaceScenarios.SAME_OUTCOME);
   }
 
   static Stream<MutableColumn<?>> mutableColumns() {
@@ -123,23 +137,23 @@ public abstract class PlantedBugsContract {
   /** Also checks that the guards of the table's other columns still work. */
   @ParameterizedTest
   @MethodSource("mutableColumns")
-  <R extends Row> void detectsSkippedGuardOfEachColumn(MutableColumn<R> forgotten) {
+  <R extends Row> void detectsSkippedGuardOfEachColumn(MutableColumn<R> skipped) {
     try (StoreFixture good = newFixture()) {
       GuardsContract guards =
           new GuardsContract() {
             @Override
             protected StoreFixture newFixture() {
-              return () -> new GuardForgettingStore(good.open(), forgotten::equals);
+              return () -> new GuardSkippingStore(good.open(), skipped::equals);
             }
           };
       guards.open();
       guards.addRows();
-      MutableColumn.of(forgotten.table()).stream()
-          .filter(column -> !column.equals(forgotten))
+      MutableColumn.of(skipped.table()).stream()
+          .filter(column -> !column.equals(skipped))
           .forEach(guards::assertGuarded);
-      assertThatThrownBy(() -> guards.assertGuarded(forgotten))
+      assertThatThrownBy(() -> guards.assertGuarded(skipped))
           .isInstanceOf(AssertionError.class)
-          .hasMessageContaining(forgotten.toString());
+          .hasMessageContaining(skipped.toString());
       guards.engine.close();
     }
   }

@@ -18,20 +18,20 @@ public abstract class RacesContract {
     return 10_000;
   }
 
-  private void race(Consumer<Races> race) {
-    try (var races = new Races(newFixture())) {
+  private void race(Consumer<RaceScenarios> race) {
+    try (var races = new RaceScenarios(newFixture())) {
       race.accept(races);
     }
   }
 
   @Test
   void concurrentCheckoutsDoNotOversell() {
-    race(Races::oneSku);
+    race(RaceScenarios::oneSku);
   }
 
   @Test
   void concurrentCheckoutsSpendCouponOnce() {
-    race(Races::oneCoupon);
+    race(RaceScenarios::oneCoupon);
   }
 
   @Test
@@ -41,17 +41,17 @@ public abstract class RacesContract {
 
   @Test
   void couponStoppedDuringUseIsUnusableForAllHolders() {
-    race(Races::stoppedCoupon);
+    race(RaceScenarios::stoppedCoupon);
   }
 
   @Test
   void ordersNeverRevertToOlderProductName() {
-    race(Races::renamedProduct);
+    race(RaceScenarios::renamedProduct);
   }
 
   @Test
   void concurrentCheckoutsDoNotOverdrawBalance() {
-    race(Races::oneBalance);
+    race(RaceScenarios::oneBalance);
   }
 
   @Test
@@ -61,36 +61,36 @@ public abstract class RacesContract {
 
   @Test
   void concurrentCheckoutsWithSameKeyCreateOneOrder() {
-    race(races -> races.equalKeys(100));
+    race(races -> races.sameKey(100));
   }
 
   @Test
   void concurrentRetriesForLastUnitAllReturnSameOrder() {
-    race(races -> races.equalKeys(1));
+    race(races -> races.sameKey(1));
   }
 
   @Test
   void returnedCounterIncludesCallersOwnIncrement() {
-    race(Races::shownCounters);
+    race(RaceScenarios::returnedCounters);
   }
 
   @Test
   void cancellationsRacingWithPaymentsCancelOrderOnce() {
-    race(Races::cancelAgainstPay);
+    race(RaceScenarios::cancelAgainstPay);
   }
 
   @Test
   void concurrentExpiryTasksExpireEachOrderOnce() {
-    race(Races::twoExpirers);
+    race(RaceScenarios::concurrentExpiry);
   }
 
   @Test
   void cartsWithShuffledLinesDoNotDeadlock() {
-    race(Races::shuffledCarts);
+    race(RaceScenarios::shuffledCarts);
   }
 
   @Test
   void readersNeverSeePartialCommits() {
-    race(Races::readersAmongWriters);
+    race(RaceScenarios::readersAmongWriters);
   }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 public abstract class RandomMoneyContract extends StoreContract {
   private static final int CALLERS = 3;
   private static final int STEPS = 4;
-  private static final long RICH = 1_000_000;
+  private static final long OPENING_BALANCE = 1_000_000;
 
   /**
    * Returns the number of random orders to test. Override with a smaller number if commits are
@@ -77,7 +77,7 @@ public abstract class RandomMoneyContract extends StoreContract {
   }
 
   private static <T> Optional<T> value(Outcome<T> outcome) {
-    return outcome.fold(Optional::of, no -> Optional.empty());
+    return outcome.fold(Optional::of, rejection -> Optional.empty());
   }
 
   private static long[] split(Refund refund) {
@@ -93,16 +93,16 @@ public abstract class RandomMoneyContract extends StoreContract {
     try {
       List<ProductOptionId> options =
           List.of(option(997, 1_000_000), option(10, 1_000_000), option(333, 1_000_000));
-      UserId user = user(RICH);
+      UserId user = user(OPENING_BALANCE);
       for (int i = 0; i < orders(); i++) {
-        assertAllGoesBack(engine, user, options, seed + i, callers);
+        assertFullyRefunded(engine, user, options, seed + i, callers);
       }
     } finally {
       callers.shutdown();
     }
   }
 
-  private void assertAllGoesBack(
+  private void assertFullyRefunded(
       OrderingEngine shop,
       UserId user,
       List<ProductOptionId> options,
@@ -116,11 +116,11 @@ public abstract class RandomMoneyContract extends StoreContract {
       value(shop.orders().payFromBalance(id, money(random, 4_000)));
     }
     Order placed = shop.orders().find(id).orElseThrow();
-    long outside = placed.toPay().amount();
+    long paidByCard = placed.toPay().amount();
     if (random.nextInt(5) > 0 && placed.awaitsPayment()) {
-      receive(shop, id, "card " + id, outside);
+      receive(shop, id, "card " + id, paidByCard);
     } else {
-      outside = 0;
+      paidByCard = 0;
     }
     List<Future<long[]>> steps = new ArrayList<>();
     for (int i = random.nextInt(STEPS); i > 0; i--) {
@@ -135,8 +135,8 @@ public abstract class RandomMoneyContract extends StoreContract {
     assertThat(before.refundedAmount()).as(repeat).isLessThanOrEqualTo(before.paymentAmount());
     assertThat(owed(shop, id)).as(repeat).isEqualTo(toCard);
     shop.orders().cancel(id).orElseThrow();
-    assertThat(owed(shop, id)).as(repeat).isEqualTo(outside);
-    assertThat(balance(user)).as(repeat).isEqualTo(RICH);
+    assertThat(owed(shop, id)).as(repeat).isEqualTo(paidByCard);
+    assertThat(balance(user)).as(repeat).isEqualTo(OPENING_BALANCE);
   }
 
   private static long owed(OrderingEngine shop, OrderId order) {

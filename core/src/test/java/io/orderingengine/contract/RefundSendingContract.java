@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests that the provider makes each refund exactly once, even if requests or responses are lost.
  */
-public abstract class RefundSendingContract extends LedgerShopContract {
+public abstract class RefundSendingContract extends AbstractLedgerContract {
   private static final Duration HOUR = Duration.ofHours(1);
 
   @BeforeEach
@@ -36,10 +36,10 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   @Test
   void webhookForSentRefundChangesNothing() {
     refund(300);
-    assertThat(send()).isOne();
+    assertThat(sendRefunds()).isOne();
     Order sent = current();
     assertThat(record(PaymentEvent.refunded("c", "re_1", Money.of(300)))).isEqualTo(sent);
-    assertThat(send()).isZero();
+    assertThat(sendRefunds()).isZero();
     assertThat(provider.refunds()).containsExactly("c 300");
   }
 
@@ -48,18 +48,18 @@ public abstract class RefundSendingContract extends LedgerShopContract {
     for (boolean forgets : List.of(false, true)) {
       refund(200);
       provider.responsesToLose = 1;
-      send();
+      sendRefunds();
       assertThat(pending()).extracting(PendingRefund::lastError).containsExactly("timeout");
       clock.advance(Duration.ofSeconds(-2));
       refund(200);
       if (forgets) {
-        provider.forgetKeys();
+        provider.expireKeys();
       }
-      sendFor(HOUR);
+      sendRefundsFor(HOUR);
     }
     assertThat(provider.refunds()).containsExactly("c 200", "c 200", "c 200", "c 200");
-    assertThat(owed()).isEmpty();
-    assertThat(due()).isZero();
+    assertThat(pendingRefunds()).isEmpty();
+    assertThat(amountDue()).isZero();
   }
 
   @Test
@@ -67,18 +67,18 @@ public abstract class RefundSendingContract extends LedgerShopContract {
     refund(300);
     refund(300);
     provider.beforeResponse = this::record;
-    sendFor(HOUR);
+    sendRefundsFor(HOUR);
     assertThat(provider.refunds()).containsExactly("c 300", "c 300");
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
   }
 
   @Test
   void concurrentSendersSendOnce() {
     refund(300);
     cancel();
-    provider.beforeResponse = refund -> provider.forgetKeys();
-    Crowd.of(8, i -> send());
-    sendFor(Duration.ZERO);
+    provider.beforeResponse = refund -> provider.expireKeys();
+    ConcurrentCallers.run(8, i -> sendRefunds());
+    sendRefundsFor(Duration.ZERO);
     assertThat(provider.refunds()).containsExactly("c 300", "c 700");
   }
 
@@ -86,60 +86,60 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   void failedAttemptIsReplacedAfterDashboardRefundLowersAmount() {
     refund(500);
     provider.isDown = true;
-    send();
+    sendRefunds();
     provider.isDown = false;
     record(provider.refund("c", 200));
-    sendFor(HOUR);
+    sendRefundsFor(HOUR);
     assertThat(provider.refunds()).containsExactly("c 200", "c 300");
   }
 
   @Test
   void attemptIsRetriedWithSameKeyIfProviderCannotListRefunds() {
-    provider.lists = false;
+    provider.supportsListing = false;
     provider.responsesToLose = 2;
     refund(300);
-    sendFor(HOUR);
+    sendRefundsFor(HOUR);
     assertThat(provider.requests()).hasSize(3).containsOnly(provider.requests().get(0));
     assertThat(provider.refunds()).containsExactly("c 300");
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
   }
 
   @Test
   void expiredKeyNeedsOperatorIfProviderCannotListRefunds() {
-    provider.lists = false;
+    provider.supportsListing = false;
     provider.isDown = true;
     refund(300);
-    send();
+    sendRefunds();
     provider.isDown = false;
     clock.advance(HOUR);
-    sendFor(HOUR);
+    sendRefundsFor(HOUR);
     assertThat(provider.requests()).hasSize(1);
     PendingRefund stuck = pending().get(0);
     assertThat(stuck.status()).isEqualTo(Status.NEEDS_OPERATOR);
     assertThat(stuck.lastError()).contains(provider.requests().get(0).key());
     engine.payments().retryRefund(stuck.id()).orElseThrow();
-    send();
+    sendRefunds();
     assertThat(provider.refunds()).containsExactly("c 300");
   }
 
   @Test
   void operatorRetryDoesNotClearLaterUnknownOutcome() {
-    provider.lists = false;
+    provider.supportsListing = false;
     provider.isDown = true;
     refund(300);
     refund(200);
-    send();
+    sendRefunds();
     provider.isDown = false;
     clock.advance(HOUR);
-    sendFor(HOUR);
+    sendRefundsFor(HOUR);
     List<PendingRefund> stuck = pending();
     engine.payments().retryRefund(stuck.get(0).id()).orElseThrow();
     provider.responsesToLose = 1;
-    send();
-    provider.forgetKeys();
+    sendRefunds();
+    provider.expireKeys();
     clock.advance(HOUR);
     engine.payments().retryRefund(stuck.get(1).id()).orElseThrow();
-    sendFor(HOUR);
+    sendRefundsFor(HOUR);
     assertThat(provider.refunds()).containsExactly("c 300");
     assertThat(pending()).extracting(PendingRefund::status).containsOnly(Status.NEEDS_OPERATOR);
   }
@@ -148,23 +148,23 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   void operatorRetryWaitsForLeaseOfPreviousAttempt() {
     provider.isDown = true;
     refund(300);
-    send();
+    sendRefunds();
     provider.isDown = false;
     engine.payments().retryRefund(pending().get(0).id()).orElseThrow();
-    assertThat(send()).isZero();
+    assertThat(sendRefunds()).isZero();
     clock.advance(provider.lease());
-    send();
+    sendRefunds();
     assertThat(provider.refunds()).containsExactly("c 300");
   }
 
   @Test
   void unresolvedWithdrawnAttemptBlocksNextRefundUntilItsWebhook() {
-    provider.lists = false;
+    provider.supportsListing = false;
     provider.responsesToLose = 1;
     refund(500);
-    send();
+    sendRefunds();
     record(provider.refund("c", 200));
-    sendFor(HOUR);
+    sendRefundsFor(HOUR);
     assertThat(pending())
         .extracting(PendingRefund::amount, PendingRefund::status)
         .containsExactly(tuple(Money.of(300), Status.NEEDS_OPERATOR));
@@ -172,7 +172,7 @@ public abstract class RefundSendingContract extends LedgerShopContract {
         PaymentEvent.refunded("c", "re_1", Money.of(500))
             .withRefundKey(provider.requests().get(0).key()));
     cancel();
-    send();
+    sendRefunds();
     assertThat(provider.refunds()).containsExactly("c 500", "c 200", "c 300");
   }
 
@@ -181,8 +181,8 @@ public abstract class RefundSendingContract extends LedgerShopContract {
     refund(300);
     provider.isDown = true;
     for (int day = 0; day < 12; day++) {
-      send();
-      assertThat(send()).as("attempts before the pause is over").isZero();
+      sendRefunds();
+      assertThat(sendRefunds()).as("attempts before the pause is over").isZero();
       clock.advance(Duration.ofDays(1));
     }
     assertThat(provider.requests()).hasSize(10);
@@ -194,21 +194,21 @@ public abstract class RefundSendingContract extends LedgerShopContract {
   @Test
   void failedRefundIsSentAgainUnderANewKey() {
     refund(300);
-    send();
+    sendRefunds();
     record(PaymentEvent.refundFailed("c", "re_1", Money.of(300)));
-    assertThat(send()).as("attempts before the pause is over").isZero();
-    sendFor(HOUR);
+    assertThat(sendRefunds()).as("attempts before the pause is over").isZero();
+    sendRefundsFor(HOUR);
     assertThat(provider.requests())
         .extracting(RefundRequest::key)
         .hasSize(2)
         .doesNotHaveDuplicates();
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
   }
 
   @Test
   void noRefundIsSentIfProviderListingFails() {
     refund(300);
-    RefundHandler blind =
+    RefundHandler listingFails =
         new RefundHandler() {
           @Override
           public String refund(RefundRequest request) throws IOException {
@@ -220,7 +220,7 @@ public abstract class RefundSendingContract extends LedgerShopContract {
             throw new IOException("429\0" + "x".repeat(1_000));
           }
         };
-    send(blind);
+    sendRefunds(listingFails);
     assertThat(provider.requests()).isEmpty();
     assertThat(pending().get(0).lastError()).startsWith("429 x").hasSize(255);
   }
@@ -232,11 +232,11 @@ public abstract class RefundSendingContract extends LedgerShopContract {
     var during = new AtomicReference<Outcome<Order>>();
     provider.beforeResponse = refund -> during.set(engine.payments().recordManualRefund(id));
     provider.responsesToLose = 1;
-    send();
+    sendRefunds();
     assertThat(during.get().rejection()).containsInstanceOf(RefundInProgress.class);
     Order paid = engine.payments().recordManualRefund(id).orElseThrow();
     assertThat(engine.payments().recordManualRefund(id).orElseThrow()).isEqualTo(paid);
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
     assertRejected(() -> engine.payments().retryRefund(id), new RefundNotPending(id));
   }
 
@@ -248,8 +248,8 @@ public abstract class RefundSendingContract extends LedgerShopContract {
     provider.refund("c", 300);
     provider.refund("c", 200);
     cancel();
-    sendFor(HOUR);
+    sendRefundsFor(HOUR);
     assertThat(provider.refunds()).containsExactly("c 300", "c 200", "c 500");
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
   }
 }

@@ -149,7 +149,7 @@ public abstract class RefundsContract extends StoreContract {
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 5)).orElseThrow().id();
     List<Boolean> accepted =
-        Crowd.of(10, i -> engine.orders().refundItems(order, one(red)).isAccepted());
+        ConcurrentCallers.run(10, i -> engine.orders().refundItems(order, one(red)).isAccepted());
     assertThat(accepted).filteredOn(yes -> yes).hasSize(5);
     assertThat(balance(ada)).isEqualTo(1_000);
     assertThat(stock(red)).isEqualTo(5);
@@ -161,7 +161,7 @@ public abstract class RefundsContract extends StoreContract {
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 5)).orElseThrow().id();
     List<Boolean> accepted =
-        Crowd.of(
+        ConcurrentCallers.run(
             11,
             i ->
                 i == 5

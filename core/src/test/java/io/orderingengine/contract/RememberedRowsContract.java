@@ -33,17 +33,17 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class RememberedRowsContract extends StoreContract {
   private static final int ORDERS = 50;
-  private static final String PRICE_IN_FORCE = "the price in force";
-  private static final String NAME_IN_FORCE = "the name in force";
+  private static final String CURRENT_PRICE = "the current price";
+  private static final String CURRENT_NAME = "the current name";
   private static final String STOPPED = "the use of a stopped coupon";
 
-  private OrderingEngine lone(OrderingStore another) {
-    return lone(another, Duration.ofSeconds(10));
+  private OrderingEngine cachingEngine(OrderingStore cachedStore) {
+    return cachingEngine(cachedStore, Duration.ofSeconds(10));
   }
 
-  private OrderingEngine lone(OrderingStore another, Duration timeout) {
+  private OrderingEngine cachingEngine(OrderingStore cachedStore, Duration timeout) {
     return OrderingEngine.builder()
-        .store(another)
+        .store(cachedStore)
         .grouping(Grouping.of(2, 1_000))
         .clock(clock)
         .events(true)
@@ -56,15 +56,15 @@ public abstract class RememberedRowsContract extends StoreContract {
    * Buys through a caching engine, while the base class's engine acts as another process and
    * changes the price.
    */
-  private void buyWhilePricesChange(OrderingStore another) {
+  private void buyWhilePricesChange(OrderingStore cachedStore) {
     UserId ada = user(1_000_000);
     ProductOptionId red = option(1, 1_000);
-    try (OrderingEngine buying = lone(another)) {
+    try (OrderingEngine buying = cachingEngine(cachedStore)) {
       for (int i = 0; i < ORDERS; i++) {
         Money price = Money.of(1 + i % 7);
         engine.catalog().changePrice(red, price).orElseThrow();
         assertThat(buying.orders().checkout(cart(ada, red, 1)).orElseThrow().paymentAmount())
-            .as(PRICE_IN_FORCE)
+            .as(CURRENT_PRICE)
             .isEqualTo(price);
       }
     }
@@ -77,9 +77,9 @@ public abstract class RememberedRowsContract extends StoreContract {
 
   @Test
   void detectsStoreThatSkipsPriceGuard() {
-    assertThatThrownBy(() -> buyWhilePricesChange(forgetting("price")))
+    assertThatThrownBy(() -> buyWhilePricesChange(skippingGuardOf("price")))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContaining(PRICE_IN_FORCE);
+        .hasMessageContaining(CURRENT_PRICE);
   }
 
   /**
@@ -90,7 +90,7 @@ public abstract class RememberedRowsContract extends StoreContract {
   void setStockUsesCurrentStockDespiteCachedRow() {
     ProductOptionId red = option(1, 10);
     UserId ada = user(10);
-    try (OrderingEngine counting = lone(fixture.open())) {
+    try (OrderingEngine counting = cachingEngine(fixture.open())) {
       counting.orders().checkout(cart(ada, red, 1)).orElseThrow();
       engine.orders().checkout(cart(ada, red, 4)).orElseThrow();
       assertThat(counting.catalog().setStock(red, 12).orElseThrow().stock()).isEqualTo(12);
@@ -98,25 +98,25 @@ public abstract class RememberedRowsContract extends StoreContract {
     assertThat(stock(red)).isEqualTo(12);
   }
 
-  private void buyAfterARename(OrderingStore another) {
+  private void buyAfterARename(OrderingStore cachedStore) {
     UserId ada = user(10);
     ProductOptionId red = option(1, 10);
     ProductId mug = engine.catalog().findOption(red).orElseThrow().productId();
-    try (OrderingEngine buying = lone(another)) {
+    try (OrderingEngine buying = cachingEngine(cachedStore)) {
       buying.orders().checkout(cart(ada, red, 1)).orElseThrow();
       engine.catalog().rename(mug, "Cup").orElseThrow();
       assertThat(buying.orders().checkout(cart(ada, red, 1)).orElseThrow().items())
-          .as(NAME_IN_FORCE)
+          .as(CURRENT_NAME)
           .extracting(OrderItem::name)
           .containsExactly("Acme Cup, red");
     }
   }
 
-  private void useAStoppedCoupon(OrderingStore another) {
+  private void useAStoppedCoupon(OrderingStore cachedStore) {
     UserId ada = user(10);
     ProductOptionId red = option(1, 10);
     CouponId coupon = coupon(1, 1);
-    try (OrderingEngine buying = lone(another)) {
+    try (OrderingEngine buying = cachingEngine(cachedStore)) {
       buying.orders().checkout(cart(ada, red, 1)).orElseThrow();
       IssuedCouponId mine = buying.coupons().issue(coupon, ada).orElseThrow().id();
       engine.coupons().stop(coupon).orElseThrow();
@@ -134,16 +134,16 @@ public abstract class RememberedRowsContract extends StoreContract {
 
   @Test
   void detectsStoreThatSkipsNameOrExpiryGuard() {
-    assertThatThrownBy(() -> buyAfterARename(forgetting("item_name")))
+    assertThatThrownBy(() -> buyAfterARename(skippingGuardOf("item_name")))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContaining(NAME_IN_FORCE);
-    assertThatThrownBy(() -> useAStoppedCoupon(forgetting("expired_at")))
+        .hasMessageContaining(CURRENT_NAME);
+    assertThatThrownBy(() -> useAStoppedCoupon(skippingGuardOf("expired_at")))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(STOPPED);
   }
 
-  private OrderingStore forgetting(String column) {
-    return new GuardForgettingStore(
+  private OrderingStore skippingGuardOf(String column) {
+    return new GuardSkippingStore(
         fixture.open(), guarded -> guarded.column().name().equals(column));
   }
 
@@ -151,7 +151,7 @@ public abstract class RememberedRowsContract extends StoreContract {
   void checkoutSeesCurrentKeysAvailabilityCouponsAndBalance() {
     UserId ada = user(10);
     ProductOptionId red = option(1, 5);
-    try (OrderingEngine buying = lone(fixture.open())) {
+    try (OrderingEngine buying = cachingEngine(fixture.open())) {
       buying.orders().checkout(cart(ada, red, 1), "cart").orElseThrow();
       assertThat(buying.orders().checkout(cart(ada, red, 1), "cart").orElseThrow().version())
           .as("the same order again")
@@ -178,7 +178,7 @@ public abstract class RememberedRowsContract extends StoreContract {
   /** A store that counts the reads made for commands, and can simulate an outage on commit. */
   private static final class CountingStore extends ForwardingStore {
     final AtomicInteger reads = new AtomicInteger();
-    private volatile boolean isAway;
+    private volatile boolean isUnavailable;
 
     CountingStore(OrderingStore store) {
       super(store);
@@ -192,7 +192,7 @@ public abstract class RememberedRowsContract extends StoreContract {
 
     @Override
     public void commit(Changes changes) {
-      if (isAway) {
+      if (isUnavailable) {
         throw new StoreUnavailableException("away");
       }
       super.commit(changes);
@@ -204,7 +204,7 @@ public abstract class RememberedRowsContract extends StoreContract {
     UserId ada = user(100);
     ProductOptionId red = option(1, 50);
     var counting = new CountingStore(fixture.open());
-    try (OrderingEngine buying = lone(counting)) {
+    try (OrderingEngine buying = cachingEngine(counting)) {
       buying.orders().checkout(cart(ada, red, 1)).orElseThrow();
       int first = counting.reads.get();
       for (int i = 0; i < 10; i++) {
@@ -222,7 +222,7 @@ public abstract class RememberedRowsContract extends StoreContract {
     ProductId mug = engine.catalog().findOption(red).orElseThrow().productId();
     IssuedCouponId coupon = engine.coupons().issue(coupon(1, 1), ada).orElseThrow().id();
     var counting = new CountingStore(fixture.open());
-    try (OrderingEngine buying = lone(counting)) {
+    try (OrderingEngine buying = cachingEngine(counting)) {
       assertThat(buying.catalog().find(mug)).isPresent();
       assertThat(buying.coupons().page(PageRequest.newestFirst(10)).items()).hasSize(1);
       assertThat(buying.coupons().issuedTo(ada, PageRequest.newestFirst(10)).items()).hasSize(1);
@@ -237,12 +237,12 @@ public abstract class RememberedRowsContract extends StoreContract {
     UserId ada = user(100);
     ProductOptionId red = option(1, 50);
     var counting = new CountingStore(fixture.open());
-    try (OrderingEngine buying = lone(counting, Duration.ofSeconds(1))) {
+    try (OrderingEngine buying = cachingEngine(counting, Duration.ofSeconds(1))) {
       buying.orders().checkout(cart(ada, red, 1)).orElseThrow();
-      counting.isAway = true;
+      counting.isUnavailable = true;
       assertThatThrownBy(() -> buying.orders().checkout(cart(ada, red, 1)))
           .isInstanceOf(StoreUnavailableException.class);
-      counting.isAway = false;
+      counting.isUnavailable = false;
       int before = counting.reads.get();
       buying.orders().checkout(cart(ada, red, 1)).orElseThrow();
       assertThat(counting.reads.get() - before).as("reads after the failure").isOne();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * Tests which provider refunds become pending after refunds, cancellations, chargebacks and
  * dashboard refunds.
  */
-public abstract class RepaymentsContract extends LedgerShopContract {
+public abstract class RepaymentsContract extends AbstractLedgerContract {
   private void refundInDashboard(long amount) {
     record(provider.refund("c", amount));
   }
@@ -25,10 +25,10 @@ public abstract class RepaymentsContract extends LedgerShopContract {
     received("a", 400);
     assertThat(received("b", 100).status()).isEqualTo(OrderStatus.PAID);
     refund(450);
-    assertThat(owed()).containsExactly("a 400", "b 50");
-    send();
+    assertThat(pendingRefunds()).containsExactly("a 400", "b 50");
+    sendRefunds();
     cancel();
-    assertThat(owed()).containsExactly("b 50");
+    assertThat(pendingRefunds()).containsExactly("b 50");
     assertThat(balance(ada)).isEqualTo(5_000);
   }
 
@@ -39,9 +39,9 @@ public abstract class RepaymentsContract extends LedgerShopContract {
     assertThat(disputed.toPay()).isEqualTo(Money.of(1_000));
     assertThat(disputed.state()).isEqualTo(OrderState.PAYMENT_REVERSED);
     cancel();
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
     reinstated("d1", 1_000);
-    assertThat(owed()).containsExactly("c 1000");
+    assertThat(pendingRefunds()).containsExactly("c 1000");
   }
 
   @Test
@@ -49,9 +49,9 @@ public abstract class RepaymentsContract extends LedgerShopContract {
     received("c", 1_000);
     refundInDashboard(100);
     refund(100);
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
     cancel();
-    assertThat(owed()).containsExactly("c 900");
+    assertThat(pendingRefunds()).containsExactly("c 900");
   }
 
   /**
@@ -62,11 +62,11 @@ public abstract class RepaymentsContract extends LedgerShopContract {
   void dashboardRefundReducesNewestPendingRefund() {
     received("c", 1_000);
     refund(600);
-    PendingRefund underWay = pending().get(0);
+    PendingRefund inFlight = pending().get(0);
     cancel();
     refundInDashboard(100);
-    assertThat(owed()).containsExactly("c 600", "c 300");
-    assertThat(pending().get(0)).isEqualTo(underWay);
+    assertThat(pendingRefunds()).containsExactly("c 600", "c 300");
+    assertThat(pending().get(0)).isEqualTo(inFlight);
   }
 
   @Test
@@ -74,9 +74,9 @@ public abstract class RepaymentsContract extends LedgerShopContract {
     received("c", 1_000);
     refund(40);
     cancel();
-    assertThat(owed()).containsExactly("c 40", "c 960");
+    assertThat(pendingRefunds()).containsExactly("c 40", "c 960");
     refundInDashboard(1_000);
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
   }
 
   /**
@@ -90,14 +90,14 @@ public abstract class RepaymentsContract extends LedgerShopContract {
     order = place(300);
     received("c", 700);
     refund(100);
-    assertThat(owed()).containsExactly("c 70");
+    assertThat(pendingRefunds()).containsExactly("c 70");
     assertThat(balance(ada)).isEqualTo(4_730);
     refund(1);
     refund(1);
-    assertThat(owed()).containsExactly("c 70", "c 1");
+    assertThat(pendingRefunds()).containsExactly("c 70", "c 1");
     assertThat(balance(ada)).isEqualTo(4_731);
     cancel();
-    assertThat(owed()).containsExactly("c 70", "c 1", "c 629");
+    assertThat(pendingRefunds()).containsExactly("c 70", "c 1", "c 629");
     assertThat(balance(ada)).isEqualTo(5_000);
   }
 
@@ -112,7 +112,7 @@ public abstract class RepaymentsContract extends LedgerShopContract {
       received("c" + i, 1_001);
       reopen();
     }
-    send();
+    sendRefunds();
     assertThat(provider.requests())
         .extracting(request -> request.key().substring(0, 18))
         .as("the parts that say which engine has made the key")
@@ -127,6 +127,6 @@ public abstract class RepaymentsContract extends LedgerShopContract {
     assertThat(engine.orders().find(order).orElseThrow().toPay()).isEqualTo(Money.of(300));
     IntStream.range(0, 20).parallel().forEach(i -> reinstated("d1", 300));
     assertThat(engine.orders().find(order).orElseThrow().toPay()).isEqualTo(Money.ZERO);
-    assertThat(owed()).isEmpty();
+    assertThat(pendingRefunds()).isEmpty();
   }
 }

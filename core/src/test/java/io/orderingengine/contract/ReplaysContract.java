@@ -134,7 +134,7 @@ public abstract class ReplaysContract extends StoreContract {
   @Test
   void concurrentCallsWithSameKeyAreReplaysExceptOne() {
     List<Outcome<Order>> outcomes =
-        Crowd.of(16, caller -> engine.orders().checkout(cart(ada, mug, 1), "k"));
+        ConcurrentCallers.run(16, caller -> engine.orders().checkout(cart(ada, mug, 1), "k"));
 
     assertThat(outcomes)
         .allMatch(Outcome::isAccepted)

@@ -54,10 +54,10 @@ public abstract class ReportsContract extends StoreContract {
     return new Amounts(Money.of(balance), Money.of(provider));
   }
 
-  private OrderId place(long points) {
+  private OrderId place(long fromBalance) {
     return engine
         .orders()
-        .place(cart(ada, mug, 1).fromBalance(Money.of(points)))
+        .place(cart(ada, mug, 1).fromBalance(Money.of(fromBalance)))
         .orElseThrow()
         .id();
   }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the engine's stock levels with a {@link Shelf} in random warehouse simulations. {@code
- * -Dshelf.seeds=N} sets the number of simulations, and {@code -Dshelf.from=SEED} sets the first
- * seed.
+ * Compares the engine's stock levels with a {@link ShelfModel} in random warehouse simulations.
+ * {@code -Dshelf.seeds=N} sets the number of simulations, and {@code -Dshelf.from=SEED} sets the
+ * first seed.
  */
 public abstract class ShelfContract extends StoreContract {
   /**
@@ -25,7 +25,7 @@ public abstract class ShelfContract extends StoreContract {
     for (long seed = from; seed < from + Long.getLong("shelf.seeds", histories()); seed++) {
       if (seed > from && seed % 10 == 0) {
         // Switch to an empty store, so that the audit stays fast in a long run.
-        proveAndClose();
+        verifyAndClose();
         open();
       }
       run(seed);
@@ -33,8 +33,8 @@ public abstract class ShelfContract extends StoreContract {
   }
 
   private void run(long seed) {
-    var overtaking = new OvertakingStore(store);
-    var history = new ShelfHistory(seed, this, engine(overtaking, clock), overtaking);
+    var interleaving = new InterleavingStore(store);
+    var history = new WarehouseSimulation(seed, this, engine(interleaving, clock), interleaving);
     try {
       history.run();
       assertThat(engine.audit().drifts()).isEmpty();

@@ -35,7 +35,7 @@ public abstract class ShipmentsContract extends StoreContract {
     assertThat(shipped.awaitsShipping()).isFalse();
     assertThat(shipped.status()).isEqualTo(OrderStatus.PAID);
     assertThat(shipped.version()).isEqualTo(2);
-    assertThat(Conservation.rows(store.queries(), Table.EVENTS))
+    assertThat(StoreInvariants.rows(store.queries(), Table.EVENTS))
         .filteredOn(event -> event.subjectId() == paid.id().value())
         .extracting(EventRow::type)
         .containsExactlyInAnyOrder(EventType.ORDER_PAID, EventType.ORDER_SHIPPED);

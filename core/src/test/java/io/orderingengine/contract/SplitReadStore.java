@@ -12,7 +12,7 @@ import io.orderingengine.spi.UniqueKey;
  * A store that reads a command's idempotency key and its other rows separately, and runs a hook
  * between the two reads. Reading the key last is correct; reading it first is a seeded bug.
  */
-final class SplitReadStore extends PlantedStore {
+final class SplitReadStore extends SeededBugStore {
   private final boolean keyFirst;
   private final Runnable between;
 

@@ -58,8 +58,8 @@ public abstract class StatementsContract extends StoreContract {
     clock.advance(Duration.ofHours(1));
     PageRequest second = second(PageRequest.newestFirst(2));
     engine.balances().topUp(ada, Money.of(1)).orElseThrow();
-    var watched = new OvertakingStore(store);
-    watched.beforeTheNextQuery(
+    var watched = new InterleavingStore(store);
+    watched.beforeNextQuery(
         "statement",
         () -> {
           throw new AssertionError("the store had to sum");

@@ -109,9 +109,9 @@ public abstract class StockOnHandContract extends StoreContract {
   }
 
   private void countWhile(long units, Runnable other) {
-    var overtaking = new OvertakingStore(store);
-    overtaking.beforeTheNextCommit(other);
-    engine(overtaking, clock).catalog().setStockOnHand(mug, units).orElseThrow();
+    var interleaving = new InterleavingStore(store);
+    interleaving.beforeNextCommit(other);
+    engine(interleaving, clock).catalog().setStockOnHand(mug, units).orElseThrow();
   }
 
   @Test
@@ -130,7 +130,7 @@ public abstract class StockOnHandContract extends StoreContract {
   @Test
   void concurrentCountsOrdersAndCancellationsDoNotOversell() {
     count(12);
-    Crowd.of(
+    ConcurrentCallers.run(
         10,
         i -> {
           for (int round = 0; round < 4; round++) {

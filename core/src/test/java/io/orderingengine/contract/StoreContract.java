@@ -61,9 +61,9 @@ public abstract class StoreContract {
   }
 
   @AfterEach
-  void proveAndClose() {
+  void verifyAndClose() {
     reopen();
-    Conservation.assertHolds(store);
+    StoreInvariants.assertHolds(store);
     engine.close();
     fixture.close();
   }
@@ -139,19 +139,19 @@ public abstract class StoreContract {
 
   /** Fails one delivery of all waiting events, so that their next delivery is delayed. */
   final void delayEvents() {
-    Delivery inVain =
+    Delivery failing =
         Delivery.to(
             event -> {
               throw new IllegalStateException("the other system is closed");
             });
-    assertThat(engine.events().deliver(inVain)).as("delivered events").isZero();
+    assertThat(engine.events().deliver(failing)).as("delivered events").isZero();
   }
 
   /**
    * Inserts an unusable provider payment and its pending refund, as an engine with refund tracking
    * would.
    */
-  final void owe(OrderId order) {
+  final void insertPendingRefund(OrderId order) {
     long id = store.reserveIds(2);
     String reason = RepaymentReason.UNUSABLE_PAYMENT.name();
     store.commit(
@@ -168,7 +168,7 @@ public abstract class StoreContract {
   /** Returns all rows of all tables that have an id column. */
   final List<Row> rows() {
     List<Row> rows = new ArrayList<>();
-    Table.WITH_ID.forEach(table -> rows.addAll(Conservation.rows(store.queries(), table)));
+    Table.WITH_ID.forEach(table -> rows.addAll(StoreInvariants.rows(store.queries(), table)));
     return rows;
   }
 

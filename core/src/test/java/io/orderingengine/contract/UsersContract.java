@@ -66,7 +66,8 @@ public abstract class UsersContract extends StoreContract {
   @Test
   void concurrentRegistrationsWithSameExternalIdCreateOneUser() {
     NewUser user = NewUser.named("Ada").externalId("u-1").openingBalance(Money.of(5));
-    List<UserId> ids = Crowd.of(16, i -> engine.users().register(user).orElseThrow().id());
+    List<UserId> ids =
+        ConcurrentCallers.run(16, i -> engine.users().register(user).orElseThrow().id());
     assertThat(ids).containsOnly(ids.get(0));
     assertThat(balance(ids.get(0))).isEqualTo(5);
   }

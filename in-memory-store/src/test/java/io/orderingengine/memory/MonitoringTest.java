@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.Calling;
-import io.orderingengine.contract.GroupedEngine;
+import io.orderingengine.contract.BackgroundCall;
+import io.orderingengine.contract.GroupCommitHarness;
 import io.orderingengine.monitoring.EndedCommand;
 import io.orderingengine.monitoring.EngineListener;
 import io.orderingengine.order.Checkout;
@@ -95,8 +95,8 @@ final class MonitoringTest {
 
   @Test
   void listenerReceivesGroupSizesAndFailures() {
-    try (GroupedEngine groups =
-        GroupedEngine.over(
+    try (GroupCommitHarness groups =
+        GroupCommitHarness.over(
             InMemoryStore.create(),
             builder -> builder.grouping(Grouping.of(1, 1_000)).listener(log))) {
       UserId ada = user(groups.engine(), 0);
@@ -106,8 +106,8 @@ final class MonitoringTest {
       for (int i = 0; i < 3; i++) {
         topUps.add(() -> groups.engine().balances().topUp(ada, Money.of(1)));
       }
-      groups.together(topUps).forEach(Calling::told);
-      groups.seeThrough(
+      groups.runAsGroup(topUps).forEach(BackgroundCall::result);
+      groups.interceptRows(
           rows -> {
             throw new IllegalStateException("the store is broken");
           });

@@ -2,8 +2,8 @@ package io.orderingengine.contract.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.contract.Calling;
-import io.orderingengine.contract.GroupedEngine;
+import io.orderingengine.contract.BackgroundCall;
+import io.orderingengine.contract.GroupCommitHarness;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,9 +16,9 @@ import java.util.function.Supplier;
  * @param withLedger the orders that may have provider payments
  */
 record GroupedCallRunner(
-    EngineDriver driver, GroupedEngine groups, boolean autoTracking, Set<Long> withLedger)
+    EngineDriver driver, GroupCommitHarness groups, boolean autoTracking, Set<Long> withLedger)
     implements CallRunner {
-  GroupedCallRunner(EngineDriver driver, GroupedEngine groups, List<Call> calls) {
+  GroupedCallRunner(EngineDriver driver, GroupCommitHarness groups, List<Call> calls) {
     this(driver, groups, Call.usesAutoTracking(calls), new HashSet<>());
   }
 
@@ -69,9 +69,9 @@ record GroupedCallRunner(
     }
     List<Supplier<Supplier<String>>> made =
         calls.stream().<Supplier<Supplier<String>>>map(call -> () -> driver.execute(call)).toList();
-    List<Calling<Supplier<String>>> group = groups.together(made);
-    List<Supplier<String>> answers = group.stream().map(Calling::told).toList();
-    assertThat(groups.groups()).as("groups of calls made together").isLessThanOrEqualTo(1);
+    List<BackgroundCall<Supplier<String>>> group = groups.runAsGroup(made);
+    List<Supplier<String>> answers = group.stream().map(BackgroundCall::result).toList();
+    assertThat(groups.groupCount()).as("groups of calls made together").isLessThanOrEqualTo(1);
     return answers.stream().map(Supplier::get).toList();
   }
 }

@@ -4,7 +4,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.audit.Drift;
 import io.orderingengine.contract.ContractClock;
-import io.orderingengine.contract.GroupedEngine;
+import io.orderingengine.contract.GroupCommitHarness;
 import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.Rows;
@@ -99,17 +99,17 @@ final class ModelComparison {
   Optional<String> differenceInGroups(List<Call> calls, UnaryOperator<Rows> rowsDecorator) {
     var clock = new ContractClock(START);
     try (StoreFixture fixture = stores.get();
-        GroupedEngine groups = grouped(fixture, clock, calls)) {
-      groups.seeThrough(rowsDecorator);
+        GroupCommitHarness groups = grouped(fixture, clock, calls)) {
+      groups.interceptRows(rowsDecorator);
       var driver = new EngineDriver(groups.engine(), clock, false);
       var runner = new GroupedCallRunner(driver, groups, calls);
       return difference(calls, runner, () -> rows(fixture, groups.engine(), driver));
     }
   }
 
-  private static GroupedEngine grouped(
+  private static GroupCommitHarness grouped(
       StoreFixture fixture, ContractClock clock, List<Call> calls) {
-    return GroupedEngine.over(
+    return GroupCommitHarness.over(
         fixture.open(), builder -> settings(builder, clock, calls).grouping(Grouping.of(1, 1_000)));
   }
 

@@ -2,7 +2,7 @@ package io.orderingengine.contract.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.contract.BentRows;
+import io.orderingengine.contract.InterceptingRows;
 import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.Rows;
@@ -177,9 +177,9 @@ public abstract class ModelContract {
    */
   private static Rows soldOutWhenSeenAgain(Rows rows) {
     Set<Object> seen = new HashSet<>();
-    return new BentRows(rows) {
+    return new InterceptingRows(rows) {
       @Override
-      protected <R> R seen(Table<R> table, Object key, R row) {
+      protected <R> R intercept(Table<R> table, Object key, R row) {
         return row instanceof ProductOptionRow option && !seen.add(key)
             ? table.rowType().cast(option.plus(-option.stock(), option.modifiedAt()))
             : row;

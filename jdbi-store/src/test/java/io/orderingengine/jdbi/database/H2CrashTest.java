@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.contract.Conservation;
+import io.orderingengine.contract.StoreInvariants;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.fixture.ChildJvm;
 import io.orderingengine.jdbi.fixture.H2Databases;
@@ -46,7 +46,7 @@ class H2CrashTest {
             .extracting(OrderRow::id)
             .as("stored orders")
             .containsAll(acknowledged);
-        Conservation.assertHolds(verificationStore);
+        StoreInvariants.assertHolds(verificationStore);
       }
     }
     assertThat(acknowledged)

@@ -3,7 +3,7 @@ package io.orderingengine.jdbi.multiprocess;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.Crowd;
+import io.orderingengine.contract.ConcurrentCallers;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.jdbi.JdbiStore;
@@ -77,7 +77,7 @@ final class SellerProcessMain {
       var main = new SellerProcessMain(store, Integer.parseInt(arguments[2]));
       System.out.println(READY);
       new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
-      List<List<CallResult>> results = Crowd.of(CALLERS, main::sell);
+      List<List<CallResult>> results = ConcurrentCallers.run(CALLERS, main::sell);
       results.forEach(one -> one.forEach(System.out::println));
       store.conflicts().forEach(lost -> System.out.println(CallResult.failed("conflict", lost)));
       main.engine.close();

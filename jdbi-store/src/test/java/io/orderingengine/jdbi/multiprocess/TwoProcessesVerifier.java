@@ -7,7 +7,7 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.balance.BalanceEntryType;
-import io.orderingengine.contract.Conservation;
+import io.orderingengine.contract.StoreInvariants;
 import io.orderingengine.event.EventType;
 import io.orderingengine.jdbi.multiprocess.CallResult.Status;
 import io.orderingengine.spi.EventRow;
@@ -89,7 +89,7 @@ final class TwoProcessesVerifier {
     assertUniqueIds();
     assertEventsInOrder();
     assertProcessesCompeted();
-    Conservation.assertHolds(verificationStore);
+    StoreInvariants.assertHolds(verificationStore);
   }
 
   private static Stream<CallResult> acceptedOrders(List<CallResult> results) {

@@ -9,7 +9,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.AuditReport;
-import io.orderingengine.contract.Crowd;
+import io.orderingengine.contract.ConcurrentCallers;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
@@ -77,7 +77,7 @@ class PoolExhaustionTest {
         MugShopFixture shop = new MugShopFixture(store(database, pool))) {
       Jdbi requests = Jdbi.create(pool);
       var left = new AtomicInteger(ORDERS);
-      Crowd.of(
+      ConcurrentCallers.run(
           CALLERS,
           i -> {
             while (left.getAndDecrement() > 0) {

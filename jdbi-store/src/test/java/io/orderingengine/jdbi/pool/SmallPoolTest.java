@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.pool;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import io.orderingengine.contract.Crowd;
+import io.orderingengine.contract.ConcurrentCallers;
 import io.orderingengine.jdbi.JdbiStoreBuilder;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
@@ -39,7 +39,7 @@ class SmallPoolTest {
       JdbiStoreBuilder builder = transactions.joining().lockTimeout(TIMEOUT);
       try (MugShopFixture joined =
           shop.restartedWith(builder.tablePrefix(database.prefix()).build())) {
-        Crowd.of(
+        ConcurrentCallers.run(
             THREADS,
             i -> {
               while (left.getAndDecrement() > 0) {

@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.contract.Crowd;
+import io.orderingengine.contract.ConcurrentCallers;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
@@ -38,7 +38,8 @@ class UniqueKeyInsertOrderTest {
         List<String> backward = new ArrayList<>(names);
         Collections.reverse(backward);
         List<String> results =
-            Crowd.of(2, caller -> insertCoupons(store, caller == 0 ? names : backward));
+            ConcurrentCallers.run(
+                2, caller -> insertCoupons(store, caller == 0 ? names : backward));
         assertThat(results)
             .as("round %d", i)
             .containsExactlyInAnyOrder("committed", StoreGuardException.class.getSimpleName());

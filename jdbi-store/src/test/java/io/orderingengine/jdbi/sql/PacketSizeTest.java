@@ -6,7 +6,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
-import io.orderingengine.contract.Conservation;
+import io.orderingengine.contract.StoreInvariants;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -76,7 +76,7 @@ class PacketSizeTest {
       clock.advance(Duration.ofHours(1));
       assertThat(List.of(engine.orders().expireUnpaid(1_000), engine.orders().expireUnpaid(1_000)))
           .containsExactly(ORDERS, 0);
-      Conservation.assertHolds(store);
+      StoreInvariants.assertHolds(store);
     } finally {
       setPacket(database, before);
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.Conservation;
-import io.orderingengine.contract.Crowd;
+import io.orderingengine.contract.ConcurrentCallers;
+import io.orderingengine.contract.StoreInvariants;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.jdbi.fixture.ConflictRecordingStore;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -109,7 +109,7 @@ class ApplicationForeignKeysTest {
 
     void run() {
       try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
-        Crowd.of(
+        ConcurrentCallers.run(
             CALLERS + APPLICATION_THREADS,
             i -> {
               try {
@@ -255,7 +255,7 @@ class ApplicationForeignKeysTest {
         List<OrderRow> kept =
             verificationStore.queries().chunk(Table.ORDERS, 0, CALLERS * MAX_TRANSACTIONS);
         assertThat(kept).as("orders").hasSize(checkouts.get());
-        Conservation.assertHolds(verificationStore);
+        StoreInvariants.assertHolds(verificationStore);
       }
     }
   }

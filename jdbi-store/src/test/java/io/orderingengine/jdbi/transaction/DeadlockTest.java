@@ -3,7 +3,7 @@ package io.orderingengine.jdbi.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.contract.Conservation;
+import io.orderingengine.contract.StoreInvariants;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MultiOptionShopFixture;
@@ -48,7 +48,7 @@ class DeadlockTest {
       boolean bobCommitted = tryCheckoutAndCommit(engine, cart(shop, 0, 0), bobsConnection);
       assertThat(ada.get().isAccepted()).isTrue();
 
-      Conservation.assertHolds(verificationStore);
+      StoreInvariants.assertHolds(verificationStore);
       int bob = bobCommitted ? 1 : 0;
       assertThat(shop.skus)
           .extracting(

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.AgroalDataSourceListener;
-import io.orderingengine.contract.Crowd;
+import io.orderingengine.contract.ConcurrentCallers;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.JdbiStoreBuilder;
@@ -259,7 +259,8 @@ class JoinedJtaTransactionTest {
   @OnEachDatabase
   void moreCallersThanConnectionsAllSucceed(DatabaseKind kind) throws Exception {
     open(kind);
-    Crowd.of(40, i -> i % 2 == 0 ? shop.buy().orElseThrow() : inTransaction(shop::buy));
+    ConcurrentCallers.run(
+        40, i -> i % 2 == 0 ? shop.buy().orElseThrow() : inTransaction(shop::buy));
     assertSold(40);
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.catalog.ProductOption;
-import io.orderingengine.contract.Crowd;
+import io.orderingengine.contract.ConcurrentCallers;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -159,7 +159,7 @@ class JoinedLockWaitsTest {
   void hotRowLogsOneWarning(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     ProductOption mug = shop.option(100);
-    List<UserId> users = Crowd.of(40, i -> shop.user(200));
+    List<UserId> users = ConcurrentCallers.run(40, i -> shop.user(200));
     String table = shop.tables.prefix() + "product_details";
     try (var warnings = new StoreWarningCollector()) {
       users.forEach(user -> shop.inTransaction(() -> buy(user, mug).orElseThrow()));

@@ -6,8 +6,8 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.Conservation;
-import io.orderingengine.contract.Crowd;
+import io.orderingengine.contract.ConcurrentCallers;
+import io.orderingengine.contract.StoreInvariants;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.jdbi.JdbiStore;
@@ -119,7 +119,7 @@ final class JoinedTransactionRace implements AutoCloseable {
                 .store(joining.joining(CURRENT::get).build())
                 .events(true)
                 .build()) {
-      Crowd.of(
+      ConcurrentCallers.run(
           APPLICATION_THREADS + CALLERS,
           i -> {
             var random = new Random(i);
@@ -223,7 +223,7 @@ final class JoinedTransactionRace implements AutoCloseable {
           .as("stored orders")
           .extracting(row -> OrderId.of(row.id()))
           .containsExactlyInAnyOrderElementsOf(orders);
-      Conservation.assertHolds(verificationStore);
+      StoreInvariants.assertHolds(verificationStore);
     }
   }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.contract.Conservation;
-import io.orderingengine.contract.Crowd;
+import io.orderingengine.contract.ConcurrentCallers;
+import io.orderingengine.contract.StoreInvariants;
 import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MultiOptionShopFixture;
@@ -65,7 +65,7 @@ class LockedRowTest {
       assertThat(verificationStore.queries().chunk(Table.ORDERS, 0, Integer.MAX_VALUE))
           .as("orders")
           .hasSize(sold);
-      Conservation.assertHolds(verificationStore);
+      StoreInvariants.assertHolds(verificationStore);
     }
   }
 
@@ -83,7 +83,7 @@ class LockedRowTest {
           CompletableFuture.runAsync(
               () -> free.set(true),
               CompletableFuture.delayedExecutor(LOCK_DURATION.toMillis(), TimeUnit.MILLISECONDS));
-      Crowd.of(
+      ConcurrentCallers.run(
           CALLERS + 1,
           i -> {
             UserId user = shop.users.get(i == CALLERS ? 0 : 1 + i % (shop.users.size() - 1));

@@ -12,7 +12,7 @@ import io.orderingengine.catalog.CustomerLimitReached;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.Crowd;
+import io.orderingengine.contract.ConcurrentCallers;
 import io.orderingengine.coupon.CouponAlreadyIssued;
 import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.CouponId;
@@ -287,7 +287,7 @@ class StaleSnapshotTest {
     for (int i = 0; i < 50; i++) {
       String key = "request " + i;
       List<OrderId> both =
-          Crowd.of(
+          ConcurrentCallers.run(
               2,
               side ->
                   side == 0

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.Crowd;
+import io.orderingengine.contract.ConcurrentCallers;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -37,7 +37,7 @@ class TransactionalSaleTest {
 
   private void open(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
-    users = Crowd.of(BUYERS, i -> shop.user(100));
+    users = ConcurrentCallers.run(BUYERS, i -> shop.user(100));
   }
 
   @AfterEach
@@ -47,7 +47,7 @@ class TransactionalSaleTest {
 
   /** Runs all requests concurrently, and counts their outcomes by rejection type. */
   private Map<String, Long> race(IntFunction<Outcome<?>> request) {
-    return Crowd.of(BUYERS, i -> shop.inTransaction(() -> request.apply(i))).stream()
+    return ConcurrentCallers.run(BUYERS, i -> shop.inTransaction(() -> request.apply(i))).stream()
         .map(
             outcome ->
                 outcome.fold(value -> ACCEPTED, rejection -> rejection.getClass().getSimpleName()))
@@ -83,7 +83,7 @@ class TransactionalSaleTest {
     List<ProductOption> options = Stream.generate(() -> shop.option(limited)).limit(4).toList();
     CouponId coupon = shop.coupon(BUYERS);
     List<IssuedCouponId> issued =
-        Crowd.of(
+        ConcurrentCallers.run(
             BUYERS / 2,
             i -> shop.otherProcess.coupons().issue(coupon, users.get(i)).orElseThrow().id());
     Map<String, Long> outcomes =

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.Conservation;
+import io.orderingengine.contract.StoreInvariants;
 import io.orderingengine.contract.books.OrderHistoryInvariants;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
@@ -128,7 +128,7 @@ class ReleasedDataTest {
                       == EventSubject.of(rows.queries().find(Table.EVENTS, delay.eventId())))
           .extracting(EventDelayRow::reason)
           .containsOnly("java.lang.IllegalStateException: " + SampleShopData.NAME);
-      Conservation.assertHolds(rows);
+      StoreInvariants.assertHolds(rows);
     }
   }
 

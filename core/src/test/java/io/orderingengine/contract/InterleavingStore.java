@@ -16,42 +16,42 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A store that runs a competing command at a chosen point: just before the next commit, or just
  * before a given query. It also counts the commits that fail a guard.
  */
-final class OvertakingStore extends PlantedStore {
+final class InterleavingStore extends SeededBugStore {
   /**
    * The competing commands that have not run yet, keyed by the name of the store method that
    * triggers them.
    */
-  private final Map<String, Runnable> others = new ConcurrentHashMap<>();
+  private final Map<String, Runnable> pendingCommands = new ConcurrentHashMap<>();
 
-  private final AtomicInteger refusals = new AtomicInteger();
+  private final AtomicInteger guardFailures = new AtomicInteger();
 
-  OvertakingStore(OrderingStore store) {
+  InterleavingStore(OrderingStore store) {
     super(store);
   }
 
   /** Runs {@code command} once, just before the next commit. */
-  void beforeTheNextCommit(Runnable command) {
-    others.put("commit", command);
+  void beforeNextCommit(Runnable command) {
+    pendingCommands.put("commit", command);
   }
 
   /**
    * Runs {@code command} once, just before the next call of the named {@link StoreQueries} method.
    */
-  void beforeTheNextQuery(String method, Runnable command) {
-    others.put(method, command);
+  void beforeNextQuery(String method, Runnable command) {
+    pendingCommands.put(method, command);
   }
 
   /** Discards the competing commands that have not run. */
-  void letNothingOvertake() {
-    others.clear();
+  void clearPendingCommands() {
+    pendingCommands.clear();
   }
 
-  int refusals() {
-    return refusals.get();
+  int guardFailures() {
+    return guardFailures.get();
   }
 
-  private void overtake(String method) {
-    Runnable command = others.remove(method);
+  private void runPendingCommand(String method) {
+    Runnable command = pendingCommands.remove(method);
     if (command != null) {
       CompletableFuture.runAsync(command).join();
     }
@@ -59,9 +59,9 @@ final class OvertakingStore extends PlantedStore {
 
   @Override
   public StoreQueries queries() {
-    InvocationHandler overtaken =
+    InvocationHandler handler =
         (proxy, method, arguments) -> {
-          overtake(method.getName());
+          runPendingCommand(method.getName());
           try {
             return method.invoke(store().queries(), arguments);
           } catch (InvocationTargetException failure) {
@@ -69,17 +69,17 @@ final class OvertakingStore extends PlantedStore {
           }
         };
     Class<?>[] types = {StoreQueries.class};
-    return (StoreQueries) Proxy.newProxyInstance(getClass().getClassLoader(), types, overtaken);
+    return (StoreQueries) Proxy.newProxyInstance(getClass().getClassLoader(), types, handler);
   }
 
   @Override
   public void commit(Changes changes) {
-    overtake("commit");
+    runPendingCommand("commit");
     try {
       store().commit(changes);
-    } catch (StoreGuardException refused) {
-      refusals.incrementAndGet();
-      throw refused;
+    } catch (StoreGuardException guardFailure) {
+      guardFailures.incrementAndGet();
+      throw guardFailure;
     }
   }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
  * tracking and a placed order that costs 1,000. Tests use the payment reference {@code "c"} by
  * default.
  */
-abstract class DeprecatedShopContract extends StoreContract {
+abstract class AbstractRepaymentsContract extends StoreContract {
   static final long PRICE = 1_000;
 
   OrderingEngine shop;
@@ -55,12 +55,12 @@ abstract class DeprecatedShopContract extends StoreContract {
     return shop.orders().reportPayment(order, reference, Money.of(amount)).orElseThrow();
   }
 
-  final Order returned(String movement, long amount) {
-    return shop.repayments().returned("c", movement, Money.of(amount)).orElseThrow();
+  final Order returned(String eventId, long amount) {
+    return shop.repayments().returned("c", eventId, Money.of(amount)).orElseThrow();
   }
 
-  final Order failed(String movement, long amount) {
-    return shop.repayments().failed("c", movement, Money.of(amount)).orElseThrow();
+  final Order failed(String eventId, long amount) {
+    return shop.repayments().failed("c", eventId, Money.of(amount)).orElseThrow();
   }
 
   final Order cancel() {

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
  * Base class for payment ledger tests. Provides a default engine, a fake provider and a placed
  * order that costs 1,000.
  */
-abstract class LedgerShopContract extends StoreContract {
-  final FakeProvider provider = new FakeProvider();
+abstract class AbstractLedgerContract extends StoreContract {
+  final FakeRefundProvider provider = new FakeRefundProvider();
   UserId ada;
   ProductOptionId mug;
   OrderId order;
@@ -38,11 +38,11 @@ abstract class LedgerShopContract extends StoreContract {
     order = place(0);
   }
 
-  /** Places an order for two mugs, and pays {@code points} of it from the balance. */
-  final OrderId place(long points) {
+  /** Places an order for two mugs, and pays {@code fromBalance} of it from the balance. */
+  final OrderId place(long fromBalance) {
     return engine
         .orders()
-        .place(cart(ada, mug, 2).fromBalance(Money.of(points)))
+        .place(cart(ada, mug, 2).fromBalance(Money.of(fromBalance)))
         .orElseThrow()
         .id();
   }
@@ -75,7 +75,7 @@ abstract class LedgerShopContract extends StoreContract {
     return engine.orders().find(order).orElseThrow();
   }
 
-  final long due() {
+  final long amountDue() {
     return current().toPay().amount();
   }
 
@@ -84,16 +84,16 @@ abstract class LedgerShopContract extends StoreContract {
   }
 
   /** Returns each pending refund, formatted as {@code "<paymentId> <amount>"}. */
-  final List<String> owed() {
+  final List<String> pendingRefunds() {
     return pending().stream().map(refund -> refund.paymentId() + " " + refund.amount()).toList();
   }
 
-  final int send() {
-    return send(provider);
+  final int sendRefunds() {
+    return sendRefunds(provider);
   }
 
   /** Runs the refund task once, and returns the number of refunds that were sent or that failed. */
-  final int send(RefundHandler handler) {
+  final int sendRefunds(RefundHandler handler) {
     MaintenanceSettings.of(engine.maintenance()).refundHandler(handler);
     MaintenanceReport report = engine.maintenance().runOnce(MaintenanceTask.REFUNDS);
     assertThat(report.failures())
@@ -103,9 +103,9 @@ abstract class LedgerShopContract extends StoreContract {
   }
 
   /** Runs the refund task every ten simulated minutes for the given duration. */
-  final void sendFor(Duration time) {
+  final void sendRefundsFor(Duration time) {
     for (long minute = 0; minute <= time.toMinutes(); minute += 10) {
-      send();
+      sendRefunds();
       clock.advance(Duration.ofMinutes(10));
     }
   }

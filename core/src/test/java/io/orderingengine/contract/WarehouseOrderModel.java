@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A model of one order in a {@link ShelfHistory}, which behaves as the public Javadoc specifies.
- * Not thread-safe.
+ * A model of one order in a {@link WarehouseSimulation}, which behaves as the public Javadoc
+ * specifies. Not thread-safe.
  */
-final class ShelfOrder {
+final class WarehouseOrderModel {
   /** A recorded shipment. If it was recorded by mistake, its units are still on the shelf. */
   static final class Parcel {
     final long id;
@@ -44,12 +44,12 @@ final class ShelfOrder {
 
   /** An item of the order. */
   final class Line {
-    final Shelf shelf;
+    final ShelfModel shelf;
     final long quantity;
     long returned;
     long neverShipped;
 
-    Line(Shelf shelf, long quantity) {
+    Line(ShelfModel shelf, long quantity) {
       this.shelf = shelf;
       this.quantity = quantity;
     }
@@ -67,7 +67,7 @@ final class ShelfOrder {
     }
 
     long toShip() {
-      return end == null ? quantity - neverShipped - shipped() : 0;
+      return finalState == null ? quantity - neverShipped - shipped() : 0;
     }
 
     private long unitsIn(Predicate<Parcel> wanted) {
@@ -83,9 +83,9 @@ final class ShelfOrder {
   private @Nullable Instant shippedAt;
 
   /** The final state, CANCELLED or EXPIRED, or null if the order has reached neither. */
-  @Nullable OrderState end;
+  @Nullable OrderState finalState;
 
-  ShelfOrder(OrderId id, Map<Shelf, Long> cart, boolean isPaid) {
+  WarehouseOrderModel(OrderId id, Map<ShelfModel, Long> cart, boolean isPaid) {
     this.id = id;
     this.isPaid = isPaid;
     cart.forEach((shelf, quantity) -> lines.add(new Line(shelf, quantity)));
@@ -112,12 +112,12 @@ final class ShelfOrder {
   }
 
   long debited() {
-    return isPaid && end == null ? value() : 0;
+    return isPaid && finalState == null ? value() : 0;
   }
 
   OrderState state() {
-    if (end != null) {
-      return end;
+    if (finalState != null) {
+      return finalState;
     } else if (!isPaid && !isAccepted) {
       return OrderState.AWAITING_PAYMENT;
     } else if (value() == 0) {

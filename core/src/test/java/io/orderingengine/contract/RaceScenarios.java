@@ -47,23 +47,24 @@ import java.util.stream.Stream;
  * Scenarios in which many callers race, each with its own assertions. After the race, a scenario
  * reopens the store, checks the stored rows, and audits the whole store.
  */
-final class Races implements AutoCloseable {
-  static final String SOLD_IS_TAKEN = "units sold = units taken from the stock";
+final class RaceScenarios implements AutoCloseable {
+  static final String SOLD_MATCHES_STOCK = "units sold = units taken from the stock";
   static final String COUPON_ONCE = "orders that use the one coupon";
   static final String SPENT_ONCE = "money spent of the one balance";
   static final String ISSUED_TO_LIMIT = "coupons issued = the limit";
   static final String ONE_ORDER = "orders made under the one key";
-  static final String EQUAL_ANSWERS = "what the callers of the one key were told";
+  static final String SAME_OUTCOME = "outcomes of the callers with the same key";
   static final String CANCELLED_ONCE = "stock and balance after the one cancellation";
   static final String EXPIRED_ONCE =
       "orders expired, as the callers counted and as the stock shows";
   static final String NO_DEADLOCK = "callers that failed";
-  static final String WHOLE = "reads that saw half of a transaction";
-  static final String SHOWN_AFTERWARDS = "numbers told that came before the caller's own change";
+  static final String ATOMIC_COMMITS = "reads that saw half of a transaction";
+  static final String INCLUDES_OWN_INCREMENT =
+      "returned values that lack the caller's own increment";
 
   static final String WITHIN_LIMIT = "units that the one customer has";
   static final String STOPPED_FOR_ALL = "coupons that can still be used after the stop";
-  static final String NAMES_IN_ORDER = "names that came back after the next one";
+  static final String NAMES_IN_ORDER = "item names, from oldest to newest";
 
   private static final int CALLERS = 64;
 
@@ -78,7 +79,7 @@ final class Races implements AutoCloseable {
   private OrderingStore store;
   private OrderingEngine engine;
 
-  Races(StoreFixture fixture) {
+  RaceScenarios(StoreFixture fixture) {
     this.fixture = fixture;
     store = fixture.open();
     engine = StoreContract.engine(store, clock);
@@ -119,7 +120,7 @@ final class Races implements AutoCloseable {
   }
 
   private <R extends Row> List<R> rows(Table<R> table) {
-    return Conservation.rows(store.queries(), table);
+    return StoreInvariants.rows(store.queries(), table);
   }
 
   private static <T> long accepted(Collection<Outcome<T>> outcomes) {
@@ -134,9 +135,9 @@ final class Races implements AutoCloseable {
   void oneSku() {
     ProductOptionId sku = options(1, 200).get(0);
     List<UserId> users = users(CALLERS);
-    List<Outcome<Order>> told =
+    List<Outcome<Order>> results =
         all(
-            Crowd.of(
+            ConcurrentCallers.run(
                 CALLERS,
                 i ->
                     IntStream.rangeClosed(1, 3)
@@ -148,10 +149,12 @@ final class Races implements AutoCloseable {
                         .toList()));
     reopen();
     long sold = rows(Table.ORDER_ITEMS).stream().mapToLong(OrderItemRow::quantity).sum();
-    assertThat(sold).as(SOLD_IS_TAKEN).isEqualTo(200 - stock(sku)).isLessThanOrEqualTo(200);
-    assertThat(rows(Table.ORDERS)).as("orders told = orders kept").hasSize((int) accepted(told));
-    assertThat(accepted(told)).as("some were refused").isPositive().isLessThan(told.size());
-    Conservation.assertHolds(store);
+    assertThat(sold).as(SOLD_MATCHES_STOCK).isEqualTo(200 - stock(sku)).isLessThanOrEqualTo(200);
+    assertThat(rows(Table.ORDERS))
+        .as("accepted checkouts = stored orders")
+        .hasSize((int) accepted(results));
+    assertThat(accepted(results)).as("some were refused").isPositive().isLessThan(results.size());
+    StoreInvariants.assertHolds(store);
   }
 
   /**
@@ -164,18 +167,18 @@ final class Races implements AutoCloseable {
     IntFunction<Outcome<Order>> buy =
         i -> engine.orders().checkout(Checkout.by(ada).item(sizes.get(i % 2), 1));
     engine.catalog().limitPerCustomer(sizes, 2).orElseThrow();
-    List<Outcome<Order>> told = Crowd.of(callers, buy);
-    assertThat(accepted(told)).as(WITHIN_LIMIT).isEqualTo(2);
+    List<Outcome<Order>> results = ConcurrentCallers.run(callers, buy);
+    assertThat(accepted(results)).as(WITHIN_LIMIT).isEqualTo(2);
     engine.catalog().limitPerCustomer(sizes, 3).orElseThrow();
-    told.stream()
+    results.stream()
         .filter(Outcome::isAccepted)
         .forEach(order -> engine.orders().cancel(order.orElseThrow().id()).orElseThrow());
-    List<Outcome<Order>> again = Crowd.of(CALLERS, buy);
+    List<Outcome<Order>> again = ConcurrentCallers.run(CALLERS, buy);
     reopen();
     assertThat(accepted(again)).as(WITHIN_LIMIT).isEqualTo(3);
     long left = sizes.stream().mapToLong(this::stock).sum();
     assertThat(2L * callers - left).as(WITHIN_LIMIT).isEqualTo(3);
-    Conservation.assertHolds(store);
+    StoreInvariants.assertHolds(store);
   }
 
   /**
@@ -188,8 +191,8 @@ final class Races implements AutoCloseable {
     CouponId coupon = engine.coupons().create(NewCoupon.of(Money.of(1), 99)).orElseThrow().id();
     List<UserId> holders = users.subList(0, CALLERS / 2);
     holders.forEach(user -> engine.coupons().issue(coupon, user).orElseThrow());
-    List<Boolean> told =
-        Crowd.of(
+    List<Boolean> results =
+        ConcurrentCallers.run(
             CALLERS + 1,
             i ->
                 i == CALLERS
@@ -197,14 +200,14 @@ final class Races implements AutoCloseable {
                     : i < holders.size()
                         ? useUntilStopped(coupon, users.get(i), sku)
                         : engine.coupons().issue(coupon, users.get(i)).isAccepted());
-    assertThat(told.get(CALLERS)).isTrue();
+    assertThat(results.get(CALLERS)).isTrue();
     reopen();
     assertThat(rows(Table.ISSUED_COUPONS))
         .as(STOPPED_FOR_ALL)
         .hasSizeGreaterThanOrEqualTo(holders.size())
         .allMatch(issued -> !issued.expiredAt().isAfter(clock.instant()));
     assertThat(users).as(STOPPED_FOR_ALL).noneMatch(user -> use(coupon, user, sku));
-    Conservation.assertHolds(store);
+    StoreInvariants.assertHolds(store);
   }
 
   private boolean useUntilStopped(CouponId coupon, UserId user, ProductOptionId sku) {
@@ -242,16 +245,16 @@ final class Races implements AutoCloseable {
     List<UserId> users = IntStream.range(0, 9).mapToObj(i -> user(1_000_000)).toList();
     renameAndOrder(mug, 0, users.get(8), sku);
     var isRenaming = new AtomicBoolean(true);
-    List<List<String>> told =
-        Crowd.of(
+    List<List<String>> results =
+        ConcurrentCallers.run(
             users.size(),
             i ->
                 i < 8
                     ? namesOfOrders(users.get(i), sku, isRenaming)
-                    : renameAgainAndAgain(isRenaming, mug, users.get(i), sku));
-    assertThat(told).as(NAMES_IN_ORDER).allSatisfy(names -> assertThat(names).isSorted());
+                    : renameRepeatedly(isRenaming, mug, users.get(i), sku));
+    assertThat(results).as(NAMES_IN_ORDER).allSatisfy(names -> assertThat(names).isSorted());
     reopen();
-    Conservation.assertHolds(store);
+    StoreInvariants.assertHolds(store);
   }
 
   /**
@@ -264,7 +267,7 @@ final class Races implements AutoCloseable {
     return List.of("Acme " + name + ", colour 0", nameOfOrder(user, sku));
   }
 
-  private List<String> renameAgainAndAgain(
+  private List<String> renameRepeatedly(
       AtomicBoolean isRenaming, ProductId mug, UserId user, ProductOptionId sku) {
     try {
       return IntStream.rangeClosed(1, 40)
@@ -295,30 +298,31 @@ final class Races implements AutoCloseable {
     List<ProductOptionId> options = options(CALLERS, 1);
     CouponId coupon = engine.coupons().create(NewCoupon.of(Money.of(1), 1)).orElseThrow().id();
     IssuedCouponId mine = engine.coupons().issue(coupon, ada).orElseThrow().id();
-    List<Outcome<Order>> told =
-        Crowd.of(
+    List<Outcome<Order>> results =
+        ConcurrentCallers.run(
             CALLERS,
             i -> engine.orders().checkout(Checkout.by(ada).item(options.get(i), 1).coupon(mine)));
     reopen();
     List<OrderRow> using =
         rows(Table.ORDERS).stream().filter(order -> order.issuedCouponId() != null).toList();
     assertThat(using).as(COUPON_ONCE).hasSize(1);
-    assertThat(accepted(told)).as(COUPON_ONCE).isEqualTo(1);
-    Conservation.assertHolds(store);
+    assertThat(accepted(results)).as(COUPON_ONCE).isEqualTo(1);
+    StoreInvariants.assertHolds(store);
   }
 
   /** Runs 64 checkouts against a balance that can pay for only ten. */
   void oneBalance() {
     UserId ada = user(10);
     List<ProductOptionId> options = options(CALLERS, 1);
-    List<Outcome<Order>> told =
-        Crowd.of(CALLERS, i -> engine.orders().checkout(Checkout.by(ada).item(options.get(i), 1)));
+    List<Outcome<Order>> results =
+        ConcurrentCallers.run(
+            CALLERS, i -> engine.orders().checkout(Checkout.by(ada).item(options.get(i), 1)));
     reopen();
     long spent = rows(Table.ORDERS).stream().mapToLong(OrderRow::paymentAmount).sum();
     long left = engine.balances().find(ada).orElseThrow().amount().amount();
     assertThat(List.of(spent, left)).as(SPENT_ONCE).isEqualTo(List.of(10L, 0L));
-    assertThat(accepted(told)).as(SPENT_ONCE).isEqualTo(10);
-    Conservation.assertHolds(store);
+    assertThat(accepted(results)).as(SPENT_ONCE).isEqualTo(10);
+    StoreInvariants.assertHolds(store);
   }
 
   /**
@@ -329,55 +333,58 @@ final class Races implements AutoCloseable {
     CouponId coupon = engine.coupons().create(NewCoupon.of(Money.of(1), 100)).orElseThrow().id();
     List<UserId> users = users(people);
     var next = new AtomicInteger();
-    List<Outcome<IssuedCoupon>> told = all(Crowd.of(CALLERS, i -> issueAll(coupon, users, next)));
+    List<Outcome<IssuedCoupon>> results =
+        all(ConcurrentCallers.run(CALLERS, i -> issueAll(coupon, users, next)));
     reopen();
     List<IssuedCouponRow> issued = rows(Table.ISSUED_COUPONS);
     assertThat(issued).as(ISSUED_TO_LIMIT).hasSize(100);
     assertThat(issued.stream().map(IssuedCouponRow::userId).distinct()).hasSize(100);
-    assertThat(accepted(told)).as("both askings of the 100 were answered").isEqualTo(200);
-    assertThat(told).hasSize(2 * people);
-    Conservation.assertHolds(store);
+    assertThat(accepted(results)).as("accepted requests, two per issued coupon").isEqualTo(200);
+    assertThat(results).hasSize(2 * people);
+    StoreInvariants.assertHolds(store);
   }
 
   private List<Outcome<IssuedCoupon>> issueAll(
       CouponId coupon, List<UserId> users, AtomicInteger next) {
-    List<Outcome<IssuedCoupon>> told = new ArrayList<>();
+    List<Outcome<IssuedCoupon>> results = new ArrayList<>();
     for (int i = next.getAndIncrement(); i < users.size(); i = next.getAndIncrement()) {
-      told.add(engine.coupons().issue(coupon, users.get(i), "k"));
-      told.add(engine.coupons().issue(coupon, users.get(i), "k"));
+      results.add(engine.coupons().issue(coupon, users.get(i), "k"));
+      results.add(engine.coupons().issue(coupon, users.get(i), "k"));
     }
-    return told;
+    return results;
   }
 
   /**
    * Runs 64 identical checkouts with the same idempotency key. Every caller must get the same
    * order, and none may be rejected as out of stock.
    */
-  void equalKeys(long stock) {
+  void sameKey(long stock) {
     UserId ada = user(1_000);
     Checkout cart = Checkout.by(ada).item(options(1, stock).get(0), 1);
     reopen(); // empties the row cache, so that the engine must read from the store
-    List<Outcome<Order>> told = Crowd.of(CALLERS, i -> engine.orders().checkout(cart, "cart-17"));
+    List<Outcome<Order>> results =
+        ConcurrentCallers.run(CALLERS, i -> engine.orders().checkout(cart, "cart-17"));
     reopen();
     assertThat(rows(Table.ORDERS)).as(ONE_ORDER).hasSize(1);
     Order order = engine.orders().forUser(ada).findByKey("cart-17").orElseThrow();
-    assertThat(told).as(EQUAL_ANSWERS).containsOnly(Outcome.accepted(order));
-    Conservation.assertHolds(store);
+    assertThat(results).as(SAME_OUTCOME).containsOnly(Outcome.accepted(order));
+    StoreInvariants.assertHolds(store);
   }
 
   /**
    * Runs 64 callers that increment one balance and one stock, and checks the values that the calls
    * return.
    */
-  void shownCounters() {
+  void returnedCounters() {
     UserId ada = user(0);
     ProductOptionId sku = options(1, 0).get(0);
-    List<Long> balances = all(Crowd.of(CALLERS, i -> tenTimes(() -> topUp(ada))));
-    List<Long> stocks = all(Crowd.of(CALLERS, i -> tenTimes(() -> adjust(sku))));
+    List<Long> balances = all(ConcurrentCallers.run(CALLERS, i -> tenTimes(() -> topUp(ada))));
+    List<Long> stocks = all(ConcurrentCallers.run(CALLERS, i -> tenTimes(() -> adjust(sku))));
     reopen();
-    assertShownAfterwards(balances, engine.balances().find(ada).orElseThrow().amount().amount());
-    assertShownAfterwards(stocks, stock(sku));
-    Conservation.assertHolds(store);
+    assertIncludesOwnIncrement(
+        balances, engine.balances().find(ada).orElseThrow().amount().amount());
+    assertIncludesOwnIncrement(stocks, stock(sku));
+    StoreInvariants.assertHolds(store);
   }
 
   private static List<Long> tenTimes(Supplier<Long> call) {
@@ -397,15 +404,15 @@ final class Races implements AutoCloseable {
    * return at least n, so the sorted values must be at least 1, 2, 3 and so on, and must end with
    * the final value.
    */
-  private static void assertShownAfterwards(List<Long> told, long last) {
-    List<Long> ascending = told.stream().sorted().toList();
-    assertThat(IntStream.range(0, told.size()).filter(i -> ascending.get(i) < i + 1))
-        .as(SHOWN_AFTERWARDS)
+  private static void assertIncludesOwnIncrement(List<Long> results, long last) {
+    List<Long> ascending = results.stream().sorted().toList();
+    assertThat(IntStream.range(0, results.size()).filter(i -> ascending.get(i) < i + 1))
+        .as(INCLUDES_OWN_INCREMENT)
         .isEmpty();
-    assertThat(ascending.get(told.size() - 1))
-        .as(SHOWN_AFTERWARDS)
+    assertThat(ascending.get(results.size() - 1))
+        .as(INCLUDES_OWN_INCREMENT)
         .isEqualTo(last)
-        .isEqualTo(told.size());
+        .isEqualTo(results.size());
   }
 
   /**
@@ -417,23 +424,24 @@ final class Races implements AutoCloseable {
     ProductOptionId sku = options(1, 10).get(0);
     for (int round = 0; round < 16; round++) {
       Order order = engine.orders().place(Checkout.by(ada).item(sku, 3)).orElseThrow();
-      List<Outcome<Order>> told = Crowd.of(CALLERS, i -> payOrCancel(i, order.id()));
-      assertCancelledOnce(order.id(), told);
+      List<Outcome<Order>> results =
+          ConcurrentCallers.run(CALLERS, i -> payOrCancel(i, order.id()));
+      assertCancelledOnce(order.id(), results);
     }
     reopen();
     long balance = engine.balances().find(ada).orElseThrow().amount().amount();
     assertThat(List.of(stock(sku), balance)).as(CANCELLED_ONCE).isEqualTo(List.of(10L, 1_000L));
-    Conservation.assertHolds(store);
+    StoreInvariants.assertHolds(store);
   }
 
   private Outcome<Order> payOrCancel(int caller, OrderId order) {
     return caller % 2 == 0 ? engine.orders().pay(order) : engine.orders().cancel(order);
   }
 
-  private void assertCancelledOnce(OrderId id, List<Outcome<Order>> told) {
+  private void assertCancelledOnce(OrderId id, List<Outcome<Order>> results) {
     Order order = engine.orders().find(id).orElseThrow();
     boolean paid = order.payment().paidAt() != null;
-    assertThat(accepted(told)).as(CANCELLED_ONCE).isEqualTo(paid ? 2 : 1);
+    assertThat(accepted(results)).as(CANCELLED_ONCE).isEqualTo(paid ? 2 : 1);
     assertThat(order.status()).as(CANCELLED_ONCE).isEqualTo(OrderStatus.CANCELLED);
     assertThat(order.payment().status())
         .as(CANCELLED_ONCE)
@@ -441,18 +449,18 @@ final class Races implements AutoCloseable {
   }
 
   /** Runs four callers that expire the same 200 unpaid orders. */
-  void twoExpirers() {
+  void concurrentExpiry() {
     UserId ada = user(0);
     ProductOptionId sku = options(1, 200).get(0);
     for (int i = 0; i < 200; i++) {
       engine.orders().place(Checkout.by(ada).item(sku, 1)).orElseThrow();
     }
     clock.advance(StoreContract.UNPAID_FOR);
-    List<Integer> told = Crowd.of(4, i -> expireAll());
+    List<Integer> results = ConcurrentCallers.run(4, i -> expireAll());
     reopen();
-    long expired = told.stream().mapToLong(Integer::longValue).sum();
+    long expired = results.stream().mapToLong(Integer::longValue).sum();
     assertThat(List.of(expired, stock(sku))).as(EXPIRED_ONCE).isEqualTo(List.of(200L, 200L));
-    Conservation.assertHolds(store);
+    StoreInvariants.assertHolds(store);
   }
 
   /**
@@ -475,19 +483,19 @@ final class Races implements AutoCloseable {
   void shuffledCarts() {
     List<ProductOptionId> options = options(8, 300);
     List<UserId> users = users(CALLERS);
-    List<Outcome<Order>> told =
-        all(Crowd.of(CALLERS, i -> buyShuffled(users.get(i), options, new Random(i))));
+    List<Outcome<Order>> results =
+        all(ConcurrentCallers.run(CALLERS, i -> buyShuffled(users.get(i), options, new Random(i))));
     reopen();
     long sold = rows(Table.ORDER_ITEMS).stream().mapToLong(OrderItemRow::quantity).sum();
     long left = options.stream().mapToLong(this::stock).sum();
-    assertThat(sold).as(SOLD_IS_TAKEN).isEqualTo(8 * 300 - left);
-    assertThat(accepted(told)).as("some were refused").isPositive().isLessThan(told.size());
-    Conservation.assertHolds(store);
+    assertThat(sold).as(SOLD_MATCHES_STOCK).isEqualTo(8 * 300 - left);
+    assertThat(accepted(results)).as("some were refused").isPositive().isLessThan(results.size());
+    StoreInvariants.assertHolds(store);
   }
 
   private List<Outcome<Order>> buyShuffled(
       UserId user, List<ProductOptionId> options, Random random) {
-    List<Outcome<Order>> told = new ArrayList<>();
+    List<Outcome<Order>> results = new ArrayList<>();
     for (int order = 0; order < 10; order++) {
       List<ProductOptionId> shuffled = new ArrayList<>(options);
       Collections.shuffle(shuffled, random);
@@ -495,9 +503,9 @@ final class Races implements AutoCloseable {
       for (ProductOptionId option : shuffled.subList(0, 2 + random.nextInt(7))) {
         cart = cart.item(option, 1);
       }
-      told.add(engine.orders().checkout(cart));
+      results.add(engine.orders().checkout(cart));
     }
-    return told;
+    return results;
   }
 
   /**
@@ -511,16 +519,16 @@ final class Races implements AutoCloseable {
     var writing = new AtomicInteger(users.size());
     var moved = new CountDownLatch(2);
     List<List<String>> seen =
-        Crowd.of(
+        ConcurrentCallers.run(
             users.size() + 2,
             i ->
                 i < users.size()
                     ? buyPairs(users.get(i), pair, writing, moved)
                     : read(pair.get(0), users.get(0), writing, moved));
-    assertThat(all(seen)).as(WHOLE).isEmpty();
+    assertThat(all(seen)).as(ATOMIC_COMMITS).isEmpty();
     assertThat(moved.getCount()).as("readers that did not see the stock move").isZero();
     reopen();
-    Conservation.assertHolds(store);
+    StoreInvariants.assertHolds(store);
   }
 
   private List<String> buyPairs(
@@ -551,7 +559,9 @@ final class Races implements AutoCloseable {
       if (both.get(0).stock() != both.get(1).stock()) {
         torn.add("unequal stocks " + both);
       }
-      orders(user).stream().filter(Races::isTorn).forEach(order -> torn.add("torn " + order));
+      orders(user).stream()
+          .filter(RaceScenarios::isTorn)
+          .forEach(order -> torn.add("torn " + order));
       if (!hasMoved && both.get(0).stock() != first) {
         hasMoved = true;
         moved.countDown();

@@ -23,10 +23,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Assertions on the invariants that a store's rows must satisfy whenever no command is running. */
-public final class Conservation {
+public final class StoreInvariants {
   private static final int CHUNK = 1_000;
 
-  private Conservation() {}
+  private StoreInvariants() {}
 
   /** Asserts that the audit finds no drift, and that no order event is missing. */
   public static void assertHolds(OrderingStore store) {

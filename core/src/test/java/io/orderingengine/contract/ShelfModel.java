@@ -27,22 +27,22 @@ import java.util.List;
  *       invariant still holds.
  * </ol>
  */
-final class Shelf {
+final class ShelfModel {
   /** A stock count: the number of units that were on the shelf at a given time. */
-  record Count(Shelf shelf, long units, Instant at) {}
+  record Count(ShelfModel shelf, long units, Instant at) {}
 
   private record Units(long units, Instant at) {}
 
   final ProductOptionId option;
   final long price;
-  private final List<ShelfOrder.Line> lines = new ArrayList<>();
-  private final List<Units> unnoticed = new ArrayList<>();
-  private final List<Units> doubtfulWriteOffs = new ArrayList<>();
+  private final List<WarehouseOrderModel.Line> lines = new ArrayList<>();
+  private final List<Units> unrecorded = new ArrayList<>();
+  private final List<Units> ambiguousWriteOffs = new ArrayList<>();
   private final List<Units> writeOffsOfMissingUnits = new ArrayList<>();
   private long units;
   private Instant lastCount = Instant.MIN;
 
-  Shelf(ProductOptionId option, long price, long units) {
+  ShelfModel(ProductOptionId option, long price, long units) {
     this.option = option;
     this.price = price;
     this.units = units;
@@ -52,7 +52,7 @@ final class Shelf {
     return units;
   }
 
-  void add(ShelfOrder.Line line) {
+  void add(WarehouseOrderModel.Line line) {
     lines.add(line);
   }
 
@@ -61,9 +61,9 @@ final class Shelf {
     units += difference;
   }
 
-  void moveUnnoticed(long difference, Instant at) {
+  void moveUnrecorded(long difference, Instant at) {
     units += difference;
-    unnoticed.add(new Units(difference, at));
+    unrecorded.add(new Units(difference, at));
   }
 
   /**
@@ -72,8 +72,8 @@ final class Shelf {
    */
   void writeOff(long quantity, Instant at) {
     long missing = Math.min(quantity, Math.max(0, -free()));
-    if (!unnoticed.isEmpty() || !doubtfulWriteOffs.isEmpty() || mistakesBefore(Instant.MAX) > 0) {
-      doubtfulWriteOffs.add(new Units(quantity, at));
+    if (!unrecorded.isEmpty() || !ambiguousWriteOffs.isEmpty() || mistakesBefore(Instant.MAX) > 0) {
+      ambiguousWriteOffs.add(new Units(quantity, at));
     } else if (missing > 0) {
       writeOffsOfMissingUnits.add(new Units(quantity, at));
     }
@@ -83,24 +83,24 @@ final class Shelf {
   void arrived(Count count) {
     if (count.at().isAfter(lastCount)) {
       lastCount = count.at();
-      doubtfulWriteOffs.addAll(writeOffsOfMissingUnits);
+      ambiguousWriteOffs.addAll(writeOffsOfMissingUnits);
       writeOffsOfMissingUnits.clear();
-      doubtfulWriteOffs.removeIf(each -> each.at().isBefore(lastCount));
-      unnoticed.removeIf(each -> each.at().isBefore(lastCount));
+      ambiguousWriteOffs.removeIf(each -> each.at().isBefore(lastCount));
+      unrecorded.removeIf(each -> each.at().isBefore(lastCount));
     }
   }
 
-  void assertPromises(StockLevel level) {
-    long losses = unnoticed.stream().mapToLong(each -> Math.max(0, -each.units())).sum();
+  void assertInvariants(StockLevel level) {
+    long losses = unrecorded.stream().mapToLong(each -> Math.max(0, -each.units())).sum();
     long seenMistakes = mistakesBefore(lastCount);
     assertThat(level.available())
         .as("for sale, with %s on the shelf: %s", units, level)
         .isBetween(0L, Math.max(0, free() + losses + seenMistakes));
-    long books = units - sum(unnoticed) - (mistakesBefore(Instant.MAX) - seenMistakes);
-    long doubt = sum(doubtfulWriteOffs);
+    long expected = units - sum(unrecorded) - (mistakesBefore(Instant.MAX) - seenMistakes);
+    long tolerance = sum(ambiguousWriteOffs);
     assertThat(level.onHand())
         .as("on hand, with %s on the shelf: %s", units, level)
-        .isBetween(books - doubt, books + doubt);
+        .isBetween(expected - tolerance, expected + tolerance);
     assertThat(level.reserved()).as("reserved").isEqualTo(reserved());
     assertThat(level.available() - level.shortage()).isEqualTo(level.onHand() - reserved());
     assertThat(Math.min(level.available(), level.shortage())).as("sale in a shortage").isZero();
@@ -115,7 +115,7 @@ final class Shelf {
   }
 
   private long reserved() {
-    return lines.stream().mapToLong(ShelfOrder.Line::toShip).sum();
+    return lines.stream().mapToLong(WarehouseOrderModel.Line::toShip).sum();
   }
 
   private long mistakesBefore(Instant time) {

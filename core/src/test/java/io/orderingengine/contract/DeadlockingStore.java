@@ -20,13 +20,13 @@ import java.util.concurrent.locks.ReentrantLock;
  * Seeded bug: commits lock product options in random order, so they deadlock, and the deadlock is
  * not retried.
  */
-final class DisorderlyStore extends PlantedStore {
-  private static final int PATIENCE_MILLIS = 200;
+final class DeadlockingStore extends SeededBugStore {
+  private static final int LOCK_TIMEOUT_MILLIS = 200;
 
   private final Map<Long, ReentrantLock> locks = new ConcurrentHashMap<>();
   private volatile boolean deadlocked;
 
-  DisorderlyStore(OrderingStore store) {
+  DeadlockingStore(OrderingStore store) {
     super(store);
   }
 
@@ -39,7 +39,7 @@ final class DisorderlyStore extends PlantedStore {
       for (Update<ProductOptionRow> stock : stocks) {
         held.push(locked(stock.before().id()));
         if (held.size() == 1) {
-          meet();
+          awaitOtherCommit();
         }
       }
       super.commit(changes);
@@ -51,7 +51,7 @@ final class DisorderlyStore extends PlantedStore {
   private ReentrantLock locked(long option) {
     ReentrantLock lock = locks.computeIfAbsent(option, any -> new ReentrantLock());
     try {
-      if (!deadlocked && lock.tryLock(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
+      if (!deadlocked && lock.tryLock(LOCK_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
         return lock;
       }
     } catch (InterruptedException e) {

@@ -13,13 +13,13 @@ import java.util.concurrent.locks.LockSupport;
  * Seeded bug: commits only the first product option update with the other changes, and the
  * remaining option updates in a second transaction.
  */
-final class TearingStore extends PlantedStore {
-  private static final long A_MOMENT = 50_000;
+final class NonAtomicCommitStore extends SeededBugStore {
+  private static final long DELAY_NANOS = 50_000;
 
   private final ThreadLocal<List<Update<ProductOptionRow>>> late =
       ThreadLocal.withInitial(List::of);
 
-  TearingStore(OrderingStore store) {
+  NonAtomicCommitStore(OrderingStore store) {
     super(store);
   }
 
@@ -30,7 +30,7 @@ final class TearingStore extends PlantedStore {
     late.set(rest);
     super.commit(changes);
     if (!rest.isEmpty()) {
-      LockSupport.parkNanos(A_MOMENT);
+      LockSupport.parkNanos(DELAY_NANOS);
       Changes.Builder second = Changes.builder();
       rest.forEach(one -> second.update(Table.PRODUCT_OPTIONS, one.before(), one.after()));
       store().commit(second.build());
@@ -38,7 +38,7 @@ final class TearingStore extends PlantedStore {
   }
 
   @Override
-  <R extends Row> Update<R> bent(Table<R> table, Update<R> update) {
+  <R extends Row> Update<R> alterUpdate(Table<R> table, Update<R> update) {
     return late.get().contains(update) ? null : update;
   }
 }

@@ -13,23 +13,23 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Base class for decorators that alter a working store, usually by seeding a bug that a test must
- * detect. If a bug needs two overlapping commits, {@link #meet} makes them wait briefly for each
- * other.
+ * detect. If a bug needs two overlapping commits, {@link #awaitOtherCommit} makes them wait briefly
+ * for each other.
  */
-abstract class PlantedStore extends ForwardingStore {
-  private static final int MILLIS = 20;
+abstract class SeededBugStore extends ForwardingStore {
+  private static final int RENDEZVOUS_MILLIS = 20;
 
   /** The longer timeout of the first rendezvous, which must succeed even on a busy machine. */
-  private static final int FIRST_MILLIS = 2_000;
+  private static final int FIRST_RENDEZVOUS_MILLIS = 2_000;
 
   /** A group's row limit, which allows only a few commands per group. */
-  private static final int FEW_ROWS = 64;
+  private static final int MAX_GROUP_ROWS = 64;
 
-  private final Thread test = Thread.currentThread();
-  private final Exchanger<Object> meeting = new Exchanger<>();
-  private volatile boolean met;
+  private final Thread testThread = Thread.currentThread();
+  private final Exchanger<Object> rendezvous = new Exchanger<>();
+  private volatile boolean hasWaited;
 
-  PlantedStore(OrderingStore store) {
+  SeededBugStore(OrderingStore store) {
     super(store);
   }
 
@@ -40,25 +40,26 @@ abstract class PlantedStore extends ForwardingStore {
   @Override
   public Grouping grouping() {
     Grouping grouping = super.grouping();
-    return grouping.isNone() ? grouping : Grouping.of(2, FEW_ROWS);
+    return grouping.isNone() ? grouping : Grouping.of(2, MAX_GROUP_ROWS);
   }
 
   /**
    * Waits until another commit reaches this point, or until a short timeout. Returns immediately
    * unless the test is running concurrent callers.
    */
-  final void meet() {
-    if (!Crowd.isCallingFor(test)) {
+  final void awaitOtherCommit() {
+    if (!ConcurrentCallers.isRunningFor(testThread)) {
       return;
     }
     try {
-      meeting.exchange(this, met ? MILLIS : FIRST_MILLIS, TimeUnit.MILLISECONDS);
+      rendezvous.exchange(
+          this, hasWaited ? RENDEZVOUS_MILLIS : FIRST_RENDEZVOUS_MILLIS, TimeUnit.MILLISECONDS);
     } catch (TimeoutException alone) {
       // No other commit arrived in time, so this commit continues alone.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    met = true;
+    hasWaited = true;
   }
 
   /** Returns whether inserts into the table are passed to the delegate. */
@@ -67,7 +68,7 @@ abstract class PlantedStore extends ForwardingStore {
   }
 
   /** Returns the update to pass to the delegate, or null to drop it. */
-  <R extends Row> Update<R> bent(Table<R> table, Update<R> update) {
+  <R extends Row> Update<R> alterUpdate(Table<R> table, Update<R> update) {
     return update;
   }
 
@@ -79,9 +80,9 @@ abstract class PlantedStore extends ForwardingStore {
 
   private <R extends Row> void copyUpdates(Table<R> table, Changes changes, Changes.Builder copy) {
     for (Update<R> update : changes.updates(table)) {
-      Update<R> bent = bent(table, update);
-      if (bent != null) {
-        copy.update(table, bent.before(), bent.after());
+      Update<R> altered = alterUpdate(table, update);
+      if (altered != null) {
+        copy.update(table, altered.before(), altered.after());
       }
     }
   }

@@ -15,20 +15,20 @@ import java.util.concurrent.ConcurrentHashMap;
  * Seeded bug: queries return the row that the last command computed, instead of the stored row,
  * which also includes concurrent changes.
  */
-final class DecidedResultsStore extends PlantedStore {
+final class StaleResultsStore extends SeededBugStore {
   /**
    * The last computed version of each updated row, keyed by table and id (the arguments of {@code
    * find}).
    */
   private final Map<List<Object>, Row> decided = new ConcurrentHashMap<>();
 
-  DecidedResultsStore(OrderingStore store) {
+  StaleResultsStore(OrderingStore store) {
     super(store);
   }
 
   @Override
   public void commit(Changes changes) {
-    meet();
+    awaitOtherCommit();
     store().commit(changes);
     Table.WITH_ID.forEach(table -> keep(table, changes));
   }

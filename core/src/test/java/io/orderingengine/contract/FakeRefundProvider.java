@@ -17,12 +17,12 @@ import java.util.function.Consumer;
  * An in-memory payment provider that records its refunds and can simulate outages and lost
  * responses. Thread-safe.
  */
-final class FakeProvider implements RefundHandler {
+final class FakeRefundProvider implements RefundHandler {
   private final List<PaymentEvent> log = new ArrayList<>();
   private final Map<String, String> keys = new HashMap<>();
   private final List<RefundRequest> requests = new ArrayList<>();
 
-  volatile boolean lists = true;
+  volatile boolean supportsListing = true;
   volatile boolean isDown;
   volatile int responsesToLose;
 
@@ -64,7 +64,7 @@ final class FakeProvider implements RefundHandler {
 
   @Override
   public synchronized Optional<List<PaymentEvent>> events(String paymentId) {
-    return lists
+    return supportsListing
         ? Optional.of(log.stream().filter(event -> event.paymentId().equals(paymentId)).toList())
         : Optional.empty();
   }
@@ -74,7 +74,7 @@ final class FakeProvider implements RefundHandler {
     return Duration.ofHours(1);
   }
 
-  synchronized void forgetKeys() {
+  synchronized void expireKeys() {
     keys.clear();
   }
 

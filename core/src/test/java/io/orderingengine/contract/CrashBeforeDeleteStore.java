@@ -5,20 +5,20 @@ import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
 
 /** A store that simulates a process crash just before delivered events are deleted. */
-final class EndingStore extends PlantedStore {
+final class CrashBeforeDeleteStore extends SeededBugStore {
   /** Thrown by the commit that would have deleted events. */
-  static final class Ended extends RuntimeException {
+  static final class SimulatedCrash extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
 
-  EndingStore(OrderingStore store) {
+  CrashBeforeDeleteStore(OrderingStore store) {
     super(store);
   }
 
   @Override
   public void commit(Changes changes) {
     if (!changes.deletes(Table.EVENTS).isEmpty()) {
-      throw new Ended();
+      throw new SimulatedCrash();
     }
     super.commit(changes);
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
-import io.orderingengine.contract.Shelf.Count;
+import io.orderingengine.contract.ShelfModel.Count;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
@@ -27,33 +27,34 @@ import java.util.function.Consumer;
  * One random sequence of orders, shipments and stock counts, run on two engines and checked against
  * the model after each step. Not thread-safe.
  */
-final class ShelfHistory {
+final class WarehouseSimulation {
   private static final int STEPS = 100;
   private static final int RECENT_ORDERS = 4;
-  private static final long RICH = 1_000_000;
+  private static final long OPENING_BALANCE = 1_000_000;
 
   private final Random random;
   private final ContractClock clock;
   private final OrderingEngine first;
   private final OrderingEngine second;
-  private final OvertakingStore secondStore;
+  private final InterleavingStore secondStore;
   private final UserId user;
-  private final List<Shelf> shelves = new ArrayList<>();
-  private final List<ShelfOrder> orders = new ArrayList<>();
-  private final Set<ShelfOrder> touched = new LinkedHashSet<>();
+  private final List<ShelfModel> shelves = new ArrayList<>();
+  private final List<WarehouseOrderModel> orders = new ArrayList<>();
+  private final Set<WarehouseOrderModel> touched = new LinkedHashSet<>();
   private final List<Count> counts = new ArrayList<>();
   private final List<String> log = new ArrayList<>();
 
-  ShelfHistory(long seed, StoreContract shop, OrderingEngine second, OvertakingStore secondStore) {
+  WarehouseSimulation(
+      long seed, StoreContract shop, OrderingEngine second, InterleavingStore secondStore) {
     this.random = new Random(new SplittableRandom(seed).nextLong());
     this.clock = shop.clock;
     this.first = shop.engine;
     this.second = second;
     this.secondStore = secondStore;
-    this.user = shop.user(RICH);
+    this.user = shop.user(OPENING_BALANCE);
     for (long price : new long[] {7, 100}) {
       long units = 2L + random.nextInt(12);
-      shelves.add(new Shelf(shop.option(price, units), price, units));
+      shelves.add(new ShelfModel(shop.option(price, units), price, units));
     }
   }
 
@@ -68,7 +69,7 @@ final class ShelfHistory {
       step(random.nextBoolean() ? first : second);
       assertMatches();
     }
-    reportEverything();
+    reconcile();
   }
 
   private void tick() {
@@ -79,25 +80,26 @@ final class ShelfHistory {
     log.add(text + " at " + clock.instant());
   }
 
-  private <T> T oneOfTheLast(int number, List<T> all) {
+  private <T> T randomOfLast(int number, List<T> all) {
     return all.get(all.size() - 1 - random.nextInt(Math.min(number, all.size())));
   }
 
-  private Shelf anyShelf() {
-    return oneOfTheLast(shelves.size(), shelves);
+  private ShelfModel anyShelf() {
+    return randomOfLast(shelves.size(), shelves);
   }
 
   private void step(OrderingEngine engine) {
     switch (random.nextInt(40)) {
-      case 0, 1 -> moveUnnoticed(anyShelf());
+      case 0, 1 -> moveUnrecorded(anyShelf());
       case 2, 3 -> counts.add(count(anyShelf()));
       case 4, 5, 6 -> sendLateCount(engine);
       case 7 -> countNow(engine, anyShelf());
       case 8 -> countAndShipAtTheSameInstant(engine);
-      case 9, 10 -> overtake(() -> sendLateCount(second), () -> trade(first));
-      case 11 -> overtake(() -> countNow(second, anyShelf()), this::changeOnlyTheBooks);
+      case 9, 10 -> interleave(() -> sendLateCount(second), () -> trade(first));
+      case 11 -> interleave(() -> countNow(second, anyShelf()), this::runCommandThatMovesNoUnits);
       case 12, 13 ->
-          overtake(() -> onAnyOrder(second, ShelfCommands::runAny), () -> sendLateCount(first));
+          interleave(
+              () -> onAnyOrder(second, RandomOrderCommands::runAny), () -> sendLateCount(first));
       case 14 -> countEmptyShelfDuringWriteOff();
       default -> trade(engine);
     }
@@ -109,7 +111,7 @@ final class ShelfHistory {
       case 5, 6, 10 -> adjust(engine, anyShelf(), 1 + random.nextInt(9));
       case 7 -> breakUnits(engine, anyShelf());
       case 8 -> expire(engine);
-      default -> onAnyOrder(engine, ShelfCommands::runAny);
+      default -> onAnyOrder(engine, RandomOrderCommands::runAny);
     }
   }
 
@@ -117,11 +119,11 @@ final class ShelfHistory {
    * Runs a command that moves no physical units. A count without a timestamp may be applied before
    * or after a concurrent command, so it is only reliable while no units move.
    */
-  private void changeOnlyTheBooks() {
+  private void runCommandThatMovesNoUnits() {
     if (random.nextBoolean()) {
       order(first);
     } else {
-      onAnyOrder(first, ShelfCommands::voidAllMistakes);
+      onAnyOrder(first, RandomOrderCommands::voidAllMistakes);
     }
   }
 
@@ -129,44 +131,45 @@ final class ShelfHistory {
    * Runs {@code slow} on the second engine, and runs {@code fast} on the first engine just before
    * the slow command's commit or stock query.
    */
-  private void overtake(Runnable slow, Runnable fast) {
+  private void interleave(Runnable slow, Runnable fast) {
     Runnable overtaking =
         () -> {
           log("overtaken");
           fast.run();
         };
     if (random.nextInt(3) == 0) {
-      secondStore.beforeTheNextQuery("stockSince", overtaking);
+      secondStore.beforeNextQuery("stockSince", overtaking);
     } else {
-      secondStore.beforeTheNextCommit(overtaking);
+      secondStore.beforeNextCommit(overtaking);
     }
     slow.run();
-    secondStore.letNothingOvertake();
+    secondStore.clearPendingCommands();
   }
 
-  private void onAnyOrder(OrderingEngine engine, Consumer<ShelfCommands> command) {
-    List<ShelfOrder> open = orders.stream().filter(o -> o.end == null && o.value() > 0).toList();
+  private void onAnyOrder(OrderingEngine engine, Consumer<RandomOrderCommands> command) {
+    List<WarehouseOrderModel> open =
+        orders.stream().filter(o -> o.finalState == null && o.value() > 0).toList();
     if (!open.isEmpty()) {
-      command.accept(commands(engine, oneOfTheLast(RECENT_ORDERS, open)));
+      command.accept(commands(engine, randomOfLast(RECENT_ORDERS, open)));
     }
   }
 
-  private ShelfCommands commands(OrderingEngine engine, ShelfOrder order) {
+  private RandomOrderCommands commands(OrderingEngine engine, WarehouseOrderModel order) {
     touched.add(order);
-    return new ShelfCommands(random, engine.orders(), order, clock.instant(), this::log);
+    return new RandomOrderCommands(random, engine.orders(), order, clock.instant(), this::log);
   }
 
-  private StockLevel level(Shelf shelf) {
+  private StockLevel level(ShelfModel shelf) {
     return first.catalog().stockLevel(shelf.option).orElseThrow();
   }
 
   private void order(OrderingEngine engine) {
-    Map<Shelf, Long> cart = new LinkedHashMap<>();
+    Map<ShelfModel, Long> cart = new LinkedHashMap<>();
     cart.put(anyShelf(), 1 + random.nextLong(5));
     cart.put(anyShelf(), 1 + random.nextLong(4));
     Checkout checkout = Checkout.by(user);
     boolean isInStock = true;
-    for (Map.Entry<Shelf, Long> item : cart.entrySet()) {
+    for (Map.Entry<ShelfModel, Long> item : cart.entrySet()) {
       checkout = checkout.item(item.getKey().option, item.getValue());
       isInStock &= item.getValue() <= level(item.getKey()).available();
     }
@@ -175,11 +178,11 @@ final class ShelfHistory {
         isPaid ? engine.orders().checkout(checkout) : engine.orders().place(checkout);
     assertThat(outcome.isAccepted()).as("%s", outcome).isEqualTo(isInStock);
     if (isInStock) {
-      placed(engine, new ShelfOrder(outcome.orElseThrow().id(), cart, isPaid));
+      placed(engine, new WarehouseOrderModel(outcome.orElseThrow().id(), cart, isPaid));
     }
   }
 
-  private void placed(OrderingEngine engine, ShelfOrder order) {
+  private void placed(OrderingEngine engine, WarehouseOrderModel order) {
     orders.add(order);
     touched.add(order);
     if (!order.isPaid && random.nextBoolean()) {
@@ -192,44 +195,44 @@ final class ShelfHistory {
 
   private void expire(OrderingEngine engine) {
     clock.advance(StoreContract.UNPAID_FOR.plusSeconds(1));
-    List<ShelfOrder> overdue =
+    List<WarehouseOrderModel> overdue =
         orders.stream().filter(order -> order.state() == OrderState.AWAITING_PAYMENT).toList();
     overdue.forEach(order -> log("expiry of order " + order.id));
     assertThat(StoreContract.expire(engine)).as("expired orders").isEqualTo(overdue.size());
-    overdue.forEach(order -> order.end = OrderState.EXPIRED);
+    overdue.forEach(order -> order.finalState = OrderState.EXPIRED);
     touched.addAll(overdue);
   }
 
-  private void adjust(OrderingEngine engine, Shelf shelf, long difference) {
+  private void adjust(OrderingEngine engine, ShelfModel shelf, long difference) {
     log("adjust " + shelf.option + " by " + difference);
     engine.catalog().adjustStock(shelf.option, difference).orElseThrow();
     shelf.move(difference);
   }
 
-  private void breakUnits(OrderingEngine engine, Shelf shelf) {
+  private void breakUnits(OrderingEngine engine, ShelfModel shelf) {
     long most = Math.min(shelf.units(), level(shelf).available());
     if (most > 0) {
       adjust(engine, shelf, -1 - random.nextLong(most));
     }
   }
 
-  private void moveUnnoticed(Shelf shelf) {
-    moveUnnoticed(shelf, Math.max(-shelf.units(), random.nextInt(11) - 5));
+  private void moveUnrecorded(ShelfModel shelf) {
+    moveUnrecorded(shelf, Math.max(-shelf.units(), random.nextInt(11) - 5));
   }
 
-  private void moveUnnoticed(Shelf shelf, long difference) {
+  private void moveUnrecorded(ShelfModel shelf, long difference) {
     if (difference != 0) {
       log("unnoticed " + difference + " of " + shelf.option);
-      shelf.moveUnnoticed(difference, clock.instant());
+      shelf.moveUnrecorded(difference, clock.instant());
     }
   }
 
-  private Count count(Shelf shelf) {
+  private Count count(ShelfModel shelf) {
     log("counted " + shelf.units() + " of " + shelf.option);
     return new Count(shelf, shelf.units(), clock.instant());
   }
 
-  private void countNow(OrderingEngine engine, Shelf shelf) {
+  private void countNow(OrderingEngine engine, ShelfModel shelf) {
     var count = new Count(shelf, shelf.units(), clock.instant());
     log("countWithoutTime " + count.units() + " of " + shelf.option);
     shelf.arrived(count);
@@ -242,7 +245,7 @@ final class ShelfHistory {
    */
   private void sendLateCount(OrderingEngine engine) {
     if (!counts.isEmpty()) {
-      send(engine, oneOfTheLast(3, counts));
+      send(engine, randomOfLast(3, counts));
     }
   }
 
@@ -259,14 +262,14 @@ final class ShelfHistory {
   }
 
   private void countEmptyShelfDuringWriteOff() {
-    ShelfOrder order = orders.isEmpty() ? null : oneOfTheLast(1, orders);
-    if (order == null || order.end != null || order.hasShipped()) {
+    WarehouseOrderModel order = orders.isEmpty() ? null : randomOfLast(1, orders);
+    if (order == null || order.finalState != null || order.hasShipped()) {
       return;
     }
-    Shelf shelf = order.lines.get(0).shelf;
-    moveUnnoticed(shelf, -shelf.units());
+    ShelfModel shelf = order.lines.get(0).shelf;
+    moveUnrecorded(shelf, -shelf.units());
     tick();
-    overtake(
+    interleave(
         () -> countNow(second, shelf), () -> commands(first, order).cancel(/* restocks= */ false));
     assertThat(level(shelf).onHand()).as("on hand after a count of zero").isZero();
   }
@@ -275,7 +278,7 @@ final class ShelfHistory {
    * Voids all mistaken shipments and counts each shelf, then asserts that the stock on hand equals
    * the physical units.
    */
-  private void reportEverything() {
+  private void reconcile() {
     expire(first);
     tick();
     List<Count> last = shelves.stream().map(this::count).toList();
@@ -287,13 +290,15 @@ final class ShelfHistory {
   }
 
   private void assertMatches() {
-    shelves.forEach(shelf -> shelf.assertPromises(level(shelf)));
+    shelves.forEach(shelf -> shelf.assertInvariants(level(shelf)));
     if (!touched.isEmpty()) {
       touched.forEach(order -> order.assertMatches(first.orders()));
       touched.clear();
       assertThat(first.balances().find(user).orElseThrow().amount())
           .as("balance")
-          .isEqualTo(Money.of(RICH - orders.stream().mapToLong(ShelfOrder::debited).sum()));
+          .isEqualTo(
+              Money.of(
+                  OPENING_BALANCE - orders.stream().mapToLong(WarehouseOrderModel::debited).sum()));
     }
   }
 }

@@ -17,19 +17,19 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 
 /** Runs a call on many threads that all start at the same moment. */
-public final class Crowd {
-  private static final int PATIENCE_SECONDS = 120;
+public final class ConcurrentCallers {
+  private static final int TIMEOUT_SECONDS = 120;
 
   /** The test threads that are currently waiting for their callers to finish. */
   private static final Set<Thread> WAITING = ConcurrentHashMap.newKeySet();
 
-  private Crowd() {}
+  private ConcurrentCallers() {}
 
   /**
    * Runs {@code call} once per caller, passing the caller's index, and returns the results in index
    * order. Fails the test if any call throws.
    */
-  public static <R> List<R> of(int callers, IntFunction<R> call) {
+  public static <R> List<R> run(int callers, IntFunction<R> call) {
     ExecutorService threads =
         Executors.newFixedThreadPool(callers, work -> new Thread(work, "caller"));
     WAITING.add(Thread.currentThread());
@@ -52,7 +52,7 @@ public final class Crowd {
   }
 
   /** Returns whether the given test thread is currently running concurrent callers. */
-  static boolean isCallingFor(Thread test) {
+  static boolean isRunningFor(Thread test) {
     return WAITING.contains(test);
   }
 
@@ -70,7 +70,7 @@ public final class Crowd {
     List<Throwable> failures = new ArrayList<>();
     for (Future<R> call : calls) {
       try {
-        results.add(call.get(PATIENCE_SECONDS, TimeUnit.SECONDS));
+        results.add(call.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
       } catch (ExecutionException e) {
         failures.add(e.getCause());
       } catch (TimeoutException e) {
@@ -82,7 +82,11 @@ public final class Crowd {
   }
 
   private static List<String> causes(List<Throwable> failures) {
-    return failures.stream().map(Crowd::rootCause).map(Throwable::toString).distinct().toList();
+    return failures.stream()
+        .map(ConcurrentCallers::rootCause)
+        .map(Throwable::toString)
+        .distinct()
+        .toList();
   }
 
   private static Throwable rootCause(Throwable failure) {

@@ -4,8 +4,8 @@ import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
 
 /** Seeded bug: never stores idempotency keys. */
-final class KeyForgettingStore extends PlantedStore {
-  KeyForgettingStore(OrderingStore store) {
+final class KeyDroppingStore extends SeededBugStore {
+  KeyDroppingStore(OrderingStore store) {
     super(store);
   }
 

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
  * A store decorator that lets a test observe, block or fail each group of commands at a chosen
  * step.
  */
-final class StagedStore extends ForwardingStore {
+final class GroupInterceptingStore extends ForwardingStore {
   /** The steps of a group commit, in execution order. */
   enum Step {
     /** The group is about to read its rows. */
@@ -39,11 +39,11 @@ final class StagedStore extends ForwardingStore {
   }
 
   /** One run of a group, recorded when it reads. A retried group is recorded once per run. */
-  static final class Seen {
+  static final class ObservedGroup {
     private final Thread thread = Thread.currentThread();
     private final RowKeys keys;
 
-    Seen(RowKeys keys) {
+    ObservedGroup(RowKeys keys) {
       this.keys = keys;
     }
 
@@ -57,18 +57,18 @@ final class StagedStore extends ForwardingStore {
     }
   }
 
-  private final List<Seen> seen = new CopyOnWriteArrayList<>();
-  private final Map<Step, Consumer<Seen>> acts = new ConcurrentHashMap<>();
+  private final List<ObservedGroup> seen = new CopyOnWriteArrayList<>();
+  private final Map<Step, Consumer<ObservedGroup>> actions = new ConcurrentHashMap<>();
 
   /** The group that the current thread is running. A group reads and commits on the same thread. */
-  private final ThreadLocal<Seen> current =
-      ThreadLocal.withInitial(() -> new Seen(RowKeys.builder().build()));
+  private final ThreadLocal<ObservedGroup> current =
+      ThreadLocal.withInitial(() -> new ObservedGroup(RowKeys.builder().build()));
 
-  private volatile UnaryOperator<Rows> lens = rows -> rows;
+  private volatile UnaryOperator<Rows> interceptor = rows -> rows;
   private volatile Runnable beforeQueries = () -> {};
-  private volatile RowIds heldBalances = RowIds.none();
+  private volatile RowIds lockedBalances = RowIds.none();
 
-  StagedStore(OrderingStore store) {
+  GroupInterceptingStore(OrderingStore store) {
     super(store);
   }
 
@@ -76,93 +76,96 @@ final class StagedStore extends ForwardingStore {
    * Runs the action whenever a group reaches {@code step}, replacing any earlier action for that
    * step.
    */
-  void at(Step step, Consumer<Seen> act) {
-    acts.put(step, act);
+  void at(Step step, Consumer<ObservedGroup> action) {
+    actions.put(step, action);
   }
 
   /** Passes the result of every read through the given function before commands see it. */
-  void through(UnaryOperator<Rows> bent) {
-    lens = bent;
+  void interceptRows(UnaryOperator<Rows> interceptor) {
+    interceptor = interceptor;
   }
 
   /** Runs the action before each query. */
-  void beforeQueries(Runnable act) {
-    beforeQueries = act;
+  void beforeQueries(Runnable action) {
+    beforeQueries = action;
   }
 
   /**
    * Simulates another transaction's lock on these balances, so that commits that update them time
    * out.
    */
-  void holdBalances(RowIds ids) {
-    heldBalances = ids;
+  void lockBalances(RowIds ids) {
+    lockedBalances = ids;
   }
 
   /** Returns an action that throws on its first {@code times} calls. */
-  static Consumer<Seen> failing(int times, Supplier<? extends Throwable> failure) {
+  static Consumer<ObservedGroup> failing(int times, Supplier<? extends Throwable> failure) {
     var left = new AtomicInteger(times);
     return group -> {
       if (left.getAndDecrement() > 0) {
-        fail(failure.get());
+        throwUnchecked(failure.get());
       }
     };
   }
 
-  static void fail(Throwable failure) {
+  static void throwUnchecked(Throwable failure) {
     if (failure instanceof Error error) {
       throw error;
     }
     throw (RuntimeException) failure;
   }
 
-  /** Returns the groups that have started since the last {@link #forget}, in starting order. */
-  List<Seen> seen() {
+  /**
+   * Returns the groups that have started since the last {@link #clearObservedGroups}, in starting
+   * order.
+   */
+  List<ObservedGroup> observedGroups() {
     return List.copyOf(seen);
   }
 
-  void forget() {
+  void clearObservedGroups() {
     seen.clear();
   }
 
-  private void announce(Step step) {
-    acts.getOrDefault(step, any -> {}).accept(current.get());
+  private void runAction(Step step) {
+    actions.getOrDefault(step, any -> {}).accept(current.get());
   }
 
   @Override
   public Rows read(RowKeys keys) {
-    current.set(new Seen(keys));
+    current.set(new ObservedGroup(keys));
     seen.add(current.get());
-    announce(Step.READ);
-    Rows rows = lens.apply(super.read(keys));
-    announce(Step.DECIDE);
+    runAction(Step.READ);
+    Rows rows = interceptor.apply(super.read(keys));
+    runAction(Step.DECIDE);
     return rows;
   }
 
   @Override
   public long reserveIds(int count) {
-    announce(Step.RESERVE);
+    runAction(Step.RESERVE);
     return super.reserveIds(count);
   }
 
   @Override
   public void commit(Changes changes) {
-    announce(Step.COMMIT);
+    runAction(Step.COMMIT);
     if (changes.updates(Table.BALANCES).stream().anyMatch(this::isHeld)) {
       throw new StoreTimeoutException("planted: a balance is held");
     }
     super.commit(changes);
-    announce(Step.END);
+    runAction(Step.END);
   }
 
   private boolean isHeld(Changes.Update<?> update) {
-    return heldBalances.indexOf(update.before().id()) >= 0;
+    return lockedBalances.indexOf(update.before().id()) >= 0;
   }
 
   @Override
   public RowKeys held(RowKeys keys) {
     long[] found =
         Arrays.stream(keys.ids(Table.BALANCES).toArray())
-            .filter(id -> heldBalances.indexOf(id) >= 0)
+            .filter(id -> lockedBalances.indexOf(id) >= 0)
             .toArray();
     return RowKeys.builder().rows(Table.BALANCES, RowIds.of(found)).build();
   }

@@ -9,33 +9,33 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** An engine call that runs on its own thread, so that a test can observe it while it blocks. */
-public final class Calling<R> {
-  private static final int PATIENCE_SECONDS = 120;
-  private static final long PAUSE = 20_000;
+public final class BackgroundCall<R> {
+  private static final int TIMEOUT_SECONDS = 120;
+  private static final long POLL_INTERVAL_NANOS = 20_000;
 
-  private final CompletableFuture<R> answer = new CompletableFuture<>();
+  private final CompletableFuture<R> future = new CompletableFuture<>();
   private final Thread thread;
   private volatile boolean interrupted;
 
-  Calling(Supplier<R> call) {
+  BackgroundCall(Supplier<R> call) {
     thread = new Thread(() -> run(call), "caller");
     thread.setDaemon(true);
     thread.start();
   }
 
   private void run(Supplier<R> call) {
-    R told = null;
+    R value = null;
     Throwable thrown = null;
     try {
-      told = call.get();
+      value = call.get();
     } catch (RuntimeException | Error failure) {
       thrown = failure;
     }
     interrupted = Thread.currentThread().isInterrupted();
     if (thrown == null) {
-      answer.complete(told);
+      future.complete(value);
     } else {
-      answer.completeExceptionally(thrown);
+      future.completeExceptionally(thrown);
     }
   }
 
@@ -44,7 +44,7 @@ public final class Calling<R> {
   }
 
   boolean isDone() {
-    return answer.isDone();
+    return future.isDone();
   }
 
   /** Returns whether the thread's interrupt flag was set when the call returned. */
@@ -69,7 +69,7 @@ public final class Calling<R> {
   }
 
   void awaitQueuedOrDone() {
-    await("waits in the engine or returns", () -> isQueued() || answer.isDone());
+    await("waits in the engine or returns", () -> isQueued() || future.isDone());
   }
 
   /** Waits until {@code thread} is parked inside the engine. */
@@ -78,44 +78,44 @@ public final class Calling<R> {
   }
 
   /** Polls until the condition is true, and fails the test on timeout. */
-  static void await(String what, BooleanSupplier holds) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-    while (!holds.getAsBoolean()) {
+  static void await(String description, BooleanSupplier condition) {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+    while (!condition.getAsBoolean()) {
       if (System.nanoTime() - end > 0) {
-        throw new AssertionError("timed out waiting until a call " + what);
+        throw new AssertionError("timed out waiting until a call " + description);
       }
-      LockSupport.parkNanos(PAUSE);
+      LockSupport.parkNanos(POLL_INTERVAL_NANOS);
     }
   }
 
   /** Waits until the call has consumed its interrupt and is parked again, or has returned. */
   void awaitInterruptSeen() {
-    await("notices its interrupt", () -> !thread.isInterrupted() || answer.isDone());
+    await("notices its interrupt", () -> !thread.isInterrupted() || future.isDone());
     awaitQueuedOrDone();
   }
 
-  CompletableFuture<R> answer() {
-    return answer;
+  CompletableFuture<R> future() {
+    return future;
   }
 
   /** Waits for the call and returns its result, or rethrows its exception. */
-  public R told() {
+  public R result() {
     try {
-      return answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
-      StagedStore.fail(e.getCause());
+      GroupInterceptingStore.throwUnchecked(e.getCause());
       throw new IllegalStateException(e);
     } catch (InterruptedException | TimeoutException e) {
-      throw new AssertionError("the call was not answered", e);
+      throw new AssertionError("the call did not return", e);
     }
   }
 
   /** Waits for the call and returns its exception, or null if it returned normally. */
   Throwable failure() {
     try {
-      return answer.handle((told, thrown) -> thrown).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      return future.handle((value, thrown) -> thrown).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException e) {
-      throw new AssertionError("the call was not answered", e);
+      throw new AssertionError("the call did not return", e);
     }
   }
 }

@@ -19,39 +19,39 @@ import java.util.function.Predicate;
  * Seeded bug: skips the guards, and so overwrites concurrent changes with values computed from a
  * stale row. This is the classic lost update.
  */
-final class GuardForgettingStore extends PlantedStore {
-  private final Predicate<MutableColumn<?>> isForgotten;
-  private final ReentrantLock oneAtATime = new ReentrantLock();
+final class GuardSkippingStore extends SeededBugStore {
+  private final Predicate<MutableColumn<?>> isSkipped;
+  private final ReentrantLock commitLock = new ReentrantLock();
 
   /**
    * The last value written to each time column, keyed by column and row id. Reads return this
    * value, because the delegate keeps the later time and would hide the bug.
    */
-  private final Map<List<Object>, Object> times = new ConcurrentHashMap<>();
+  private final Map<List<Object>, Object> lastWrittenTimes = new ConcurrentHashMap<>();
 
   /** Creates a store that skips the guards of all columns. */
-  GuardForgettingStore(OrderingStore store) {
+  GuardSkippingStore(OrderingStore store) {
     this(store, any -> true);
   }
 
   /** Creates a store that skips the guards of the matching columns only. */
-  GuardForgettingStore(OrderingStore store, Predicate<MutableColumn<?>> isForgotten) {
+  GuardSkippingStore(OrderingStore store, Predicate<MutableColumn<?>> isSkipped) {
     super(store);
-    this.isForgotten = isForgotten;
+    this.isSkipped = isSkipped;
   }
 
   /**
-   * Serializes commits, so that no row changes between {@link #bent} reading it and the delegate
-   * updating it.
+   * Serializes commits, so that no row changes between {@link #alterUpdate} reading it and the
+   * delegate updating it.
    */
   @Override
   public void commit(Changes changes) {
-    meet();
-    oneAtATime.lock();
+    awaitOtherCommit();
+    commitLock.lock();
     try {
       super.commit(changes);
     } finally {
-      oneAtATime.unlock();
+      commitLock.unlock();
     }
   }
 
@@ -60,18 +60,18 @@ final class GuardForgettingStore extends PlantedStore {
    * guards pass.
    */
   @Override
-  <R extends Row> Update<R> bent(Table<R> table, Update<R> update) {
+  <R extends Row> Update<R> alterUpdate(Table<R> table, Update<R> update) {
     long id = update.before().id();
-    R present = store().queries().find(table, id);
+    R current = store().queries().find(table, id);
     R before = update.before();
-    if (present == null) {
+    if (current == null) {
       return update; // the same commit inserts the row
     }
     for (MutableColumn<R> column : MutableColumn.of(table)) {
-      if (isForgotten.test(column)) {
-        before = column.with(before, column.get(present));
+      if (isSkipped.test(column)) {
+        before = column.with(before, column.get(current));
         if (column.guard() == Kind.TIME) {
-          times.put(List.of(column, id), column.get(update.after()));
+          lastWrittenTimes.put(List.of(column, id), column.get(update.after()));
         }
       }
     }
@@ -97,7 +97,7 @@ final class GuardForgettingStore extends PlantedStore {
   private <R extends Row> R withLastTimes(Table<R> table, long id, R row) {
     R seen = row;
     for (MutableColumn<R> column : MutableColumn.of(table)) {
-      Object last = times.get(List.of(column, id));
+      Object last = lastWrittenTimes.get(List.of(column, id));
       seen = last == null ? seen : column.with(seen, last);
     }
     return seen;

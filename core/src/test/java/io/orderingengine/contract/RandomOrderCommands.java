@@ -3,8 +3,8 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.ShelfOrder.Line;
-import io.orderingengine.contract.ShelfOrder.Parcel;
+import io.orderingengine.contract.WarehouseOrderModel.Line;
+import io.orderingengine.contract.WarehouseOrderModel.Parcel;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderState;
@@ -24,14 +24,15 @@ import java.util.function.Consumer;
  * Runs random commands on an existing order. Each command calls the engine and then updates the
  * model. A command that does not apply to the order's state does nothing. Not thread-safe.
  */
-final class ShelfCommands {
+final class RandomOrderCommands {
   private final Random random;
   private final Orders orders;
-  private final ShelfOrder order;
+  private final WarehouseOrderModel order;
   private final Instant now;
   private final Consumer<String> log;
 
-  ShelfCommands(Random random, Orders orders, ShelfOrder order, Instant now, Consumer<String> log) {
+  RandomOrderCommands(
+      Random random, Orders orders, WarehouseOrderModel order, Instant now, Consumer<String> log) {
     this.random = random;
     this.orders = orders;
     this.order = order;
@@ -55,7 +56,7 @@ final class ShelfCommands {
   }
 
   private void payOrAccept() {
-    if (order.end != null || order.isPaid) {
+    if (order.finalState != null || order.isPaid) {
       return;
     }
     if (order.isAccepted || random.nextBoolean()) {
@@ -80,7 +81,7 @@ final class ShelfCommands {
       long most = isMistake ? line.toShip() : Math.min(line.toShip(), line.shelf.units());
       units.put(line, wantsRest ? most : random.nextLong(most + 1));
     }
-    boolean isRest = wantsRest && units.entrySet().stream().allMatch(ShelfCommands::isRest);
+    boolean isRest = wantsRest && units.entrySet().stream().allMatch(RandomOrderCommands::isRest);
     units.values().removeIf(quantity -> quantity == 0);
     if (!units.isEmpty()) {
       log.accept((isMistake ? "mistaken " : "") + (isRest ? "ship " : "parcel ") + items(units));
@@ -119,7 +120,7 @@ final class ShelfCommands {
   /** Voids a random shipment that was recorded by mistake. The shipment may already be voided. */
   private void voidMistake() {
     List<Parcel> mistakes = order.parcels.stream().filter(parcel -> parcel.isMistake).toList();
-    if (order.end == null && !mistakes.isEmpty()) {
+    if (order.finalState == null && !mistakes.isEmpty()) {
       voidParcel(mistakes.get(random.nextInt(mistakes.size())));
     }
   }
@@ -137,9 +138,9 @@ final class ShelfCommands {
 
   private void refund() {
     Line line = order.lines.get(random.nextInt(order.lines.size()));
-    boolean comesBack = random.nextBoolean();
-    long quantity = upTo(comesBack ? line.withCustomer() : line.toShip());
-    if (order.end != null || order.state() == OrderState.AWAITING_PAYMENT || quantity == 0) {
+    boolean isFromCustomer = random.nextBoolean();
+    long quantity = upTo(isFromCustomer ? line.withCustomer() : line.toShip());
+    if (order.finalState != null || order.state() == OrderState.AWAITING_PAYMENT || quantity == 0) {
       return;
     }
     ProductOptionId option = line.shelf.option;
@@ -149,15 +150,15 @@ final class ShelfCommands {
             : ReturnedItem.discarded(option, quantity);
     boolean isAmbiguous = line.toShip() > 0 && line.shipped() > line.returned;
     if (isAmbiguous || random.nextBoolean()) {
-      item = comesBack ? item.fromCustomer() : item.neverShipped();
+      item = isFromCustomer ? item.fromCustomer() : item.neverShipped();
     }
-    log.accept((comesBack ? "return " : "refund ") + item);
+    log.accept((isFromCustomer ? "return " : "refund ") + item);
     orders.refundItems(order.id, List.of(item)).orElseThrow();
-    refunded(line, item, comesBack);
+    refunded(line, item, isFromCustomer);
   }
 
-  private void refunded(Line line, ReturnedItem item, boolean comesBack) {
-    if (comesBack) {
+  private void refunded(Line line, ReturnedItem item, boolean isFromCustomer) {
+    if (isFromCustomer) {
       line.shelf.move(item.restocked() ? item.quantity() : 0);
       line.returned += item.quantity();
     } else {
@@ -171,7 +172,7 @@ final class ShelfCommands {
   }
 
   void cancel(boolean restocks) {
-    if (order.end != null || order.value() == 0) {
+    if (order.finalState != null || order.value() == 0) {
       return;
     }
     Orders view = restocks ? orders : orders.withoutRestocking();
@@ -198,6 +199,6 @@ final class ShelfCommands {
         line.shelf.writeOff(line.toShip(), now);
       }
     }
-    order.end = OrderState.CANCELLED;
+    order.finalState = OrderState.CANCELLED;
   }
 }
