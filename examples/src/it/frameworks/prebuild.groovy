@@ -1,5 +1,4 @@
-/* Does what a newcomer does: puts the dependency and the classes of the documents into a new project, as they stand
-   there. */
+/* Copies the documented dependency and classes, unchanged, into a new project, as a new user would. */
 def root = new File(basedir, '../../../..')
 def snippets = { String text, String language -> (text =~ /(?ms)^```$language\n(.*?)^```$/).collect { it[1] } }
 

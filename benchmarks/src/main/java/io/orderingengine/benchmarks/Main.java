@@ -1,6 +1,6 @@
 package io.orderingengine.benchmarks;
 
-import io.orderingengine.benchmarks.checkout.Report;
+import io.orderingengine.benchmarks.checkout.PerformanceReport;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -9,15 +9,16 @@ import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 
 /**
- * The entry point of the benchmark jar. The first argument {@code report} runs {@link Report}, and
- * {@code turns} runs {@link Turns}. Any other command line is passed to JMH.
+ * The entry point of the benchmark jar. The first argument {@code report} runs {@link
+ * PerformanceReport}, and {@code turns} runs {@link InterleavedJmhRunner}. Any other command line
+ * is passed to JMH.
  */
 public final class Main {
   private Main() {}
 
   public static void main(String[] args) throws IOException, InterruptedException {
     if (args.length > 0 && args[0].equals("report")) {
-      Report.run(List.of(args).subList(1, args.length));
+      PerformanceReport.run(List.of(args).subList(1, args.length));
       return;
     }
     if (args.length == 0 || !args[0].equals("turns")) {
@@ -29,7 +30,7 @@ public final class Main {
       if (options.shouldHelp()) {
         options.showHelp();
       } else {
-        System.out.println(new Turns(options).run());
+        System.out.println(new InterleavedJmhRunner(options).run());
       }
     } catch (CommandLineOptionException | RunnerException e) {
       System.err.println("ERROR: " + e);

@@ -25,7 +25,7 @@ class TurnsTest {
   @Test
   void runsEveryImplementationInEveryRound(@TempDir Path directory) throws Exception {
     Path json = directory.resolve("figures.json");
-    ArmTable table =
+    JmhResultTable table =
         run(
             "[.]checkout$",
             "-p",
@@ -51,17 +51,17 @@ class TurnsTest {
   @Test
   @Tag("everything")
   void simulatedNetworkDelayIncreasesMeasuredLatency() throws Exception {
-    ArmTable table =
+    JmhResultTable table =
         run("shownCheckout", "-p", "arm=ours", "-f", "1", "-jvmArgsAppend", "-Dnetwork=20");
     assertThat(table.toString())
         .contains("p0.50, ms/op", "database CPU")
         .doesNotContainPattern("p0.50, ms/op\\R +ours +1?\\d\\.");
   }
 
-  private static ArmTable run(String... arguments) throws Exception {
+  private static JmhResultTable run(String... arguments) throws Exception {
     Stream<String> brief =
         Stream.of("-t", "2", "-wi", "1", "-w", "100ms", "-i", "1", "-r", "100ms");
     String[] all = Stream.concat(Arrays.stream(arguments), brief).toArray(String[]::new);
-    return new Turns(new CommandLineOptions(all)).run();
+    return new InterleavedJmhRunner(new CommandLineOptions(all)).run();
   }
 }

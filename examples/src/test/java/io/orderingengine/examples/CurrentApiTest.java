@@ -3,8 +3,8 @@ package io.orderingengine.examples;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.examples.DeprecatedUses.Source;
-import io.orderingengine.examples.DeprecatedUses.Use;
+import io.orderingengine.examples.DeprecatedUseScanner.Source;
+import io.orderingengine.examples.DeprecatedUseScanner.Use;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -92,7 +92,7 @@ final class CurrentApiTest {
         .anyMatch(path -> path.contains("/src/it/"))
         .anyMatch(path -> path.contains("/src/test/java/io/orderingengine/examples/documents/"));
 
-    List<Use> uses = DeprecatedUses.in(sources);
+    List<Use> uses = DeprecatedUseScanner.in(sources);
     assertThat(uses)
         .filteredOn(use -> !isExempt(use))
         .filteredOn(use -> !isTest(use.source()) || isInSnippet(use))
@@ -107,7 +107,7 @@ final class CurrentApiTest {
 
   @Test
   void docsMentionDeprecatedMethodsOnlyInDeprecationSections() {
-    Set<String> names = DeprecatedUses.DEPRECATED_NAMES;
+    Set<String> names = DeprecatedUseScanner.DEPRECATED_NAMES;
     Pattern deprecated = Pattern.compile("[`.](" + String.join("|", names) + ")[`(]");
     List<String> found = new ArrayList<>();
     for (Source page : pages().toList()) {
@@ -158,7 +158,7 @@ final class CurrentApiTest {
             crashing,
             new Source(
                 "third/Later.java", "class Later { io.orderingengine.order.Repayment due; }"));
-    assertThat(DeprecatedUses.in(sources))
+    assertThat(DeprecatedUseScanner.in(sources))
         .extracting(use -> use.line() + " " + use.name())
         .containsExactlyInAnyOrder(
             "1 Repayment",

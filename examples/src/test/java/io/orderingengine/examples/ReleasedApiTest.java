@@ -28,7 +28,7 @@ final class ReleasedApiTest {
   /**
    * The interfaces that applications implement. Any new method in them must be a default method.
    */
-  private static final List<String> IMPLEMENTED_BY_HOSTS =
+  private static final List<String> IMPLEMENTED_BY_APPLICATIONS =
       List.of(
           "io.orderingengine.event.OrderingEventHandler",
           "io.orderingengine.jdbi.HostConnection",
@@ -55,7 +55,7 @@ final class ReleasedApiTest {
   @ParameterizedTest
   @MethodSource("released")
   void currentApiIsCompatibleWithEarlierRelease(Path then) throws IOException {
-    assertThat(breaks(types(files(then)), types(files(NOW)))).isEmpty();
+    assertThat(breakingChanges(types(files(then)), types(files(NOW)))).isEmpty();
   }
 
   @ParameterizedTest
@@ -69,39 +69,40 @@ final class ReleasedApiTest {
     Map<String, Set<String>> then = types(files(RELEASED));
     Map<String, Set<String>> now = types(files(NOW));
     now.get(type).removeIf(each -> each.contains(member));
-    assertThat(breaks(then, now)).anyMatch(each -> each.startsWith(type + " has lost "));
+    assertThat(breakingChanges(then, now)).anyMatch(each -> each.startsWith(type + " has lost "));
     now.remove(type);
-    assertThat(breaks(then, now)).contains(type + " is gone");
+    assertThat(breakingChanges(then, now)).contains(type + " is gone");
   }
 
   @Test
   void detectsNewInterfaceMethodWithoutDefault() throws IOException {
     Map<String, Set<String>> now = types(files(NOW));
-    IMPLEMENTED_BY_HOSTS.forEach(type -> now.get(type).add("void planted();"));
-    assertThat(breaks(types(files(RELEASED)), now))
+    IMPLEMENTED_BY_APPLICATIONS.forEach(type -> now.get(type).add("void planted();"));
+    assertThat(breakingChanges(types(files(RELEASED)), now))
         .containsAll(
-            IMPLEMENTED_BY_HOSTS.stream()
+            IMPLEMENTED_BY_APPLICATIONS.stream()
                 .map(type -> type + " needs a default for void planted();")
                 .toList());
   }
 
   /** Returns the API changes that would break an existing application. */
-  private static List<String> breaks(Map<String, Set<String>> then, Map<String, Set<String>> now) {
+  private static List<String> breakingChanges(
+      Map<String, Set<String>> then, Map<String, Set<String>> now) {
     return then.keySet().stream()
         .flatMap(
             type ->
                 now.containsKey(type)
-                    ? breaks(type, then.get(type), now.get(type))
+                    ? breakingChanges(type, then.get(type), now.get(type))
                     : Stream.of(type + " is gone"))
         .toList();
   }
 
-  private static Stream<String> breaks(String type, Set<String> then, Set<String> now) {
+  private static Stream<String> breakingChanges(String type, Set<String> then, Set<String> now) {
     Set<String> kept = names(now);
     Stream<String> lost = then.stream().filter(member -> !kept.contains(name(member)));
     Stream<String> unimplemented =
         now.stream()
-            .filter(member -> IMPLEMENTED_BY_HOSTS.contains(type) && !then.contains(member))
+            .filter(member -> IMPLEMENTED_BY_APPLICATIONS.contains(type) && !then.contains(member))
             .filter(member -> !member.matches("(default|static) .*"));
     return Stream.concat(
         lost.map(member -> type + " has lost " + member),

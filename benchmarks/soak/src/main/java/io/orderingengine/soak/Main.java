@@ -12,17 +12,17 @@ public final class Main {
   /** A soak test. {@code amount} sets its length, such as a number of kills or of minutes. */
   @FunctionalInterface
   private interface Goal {
-    Finding run(Server server, int much) throws Exception;
+    SoakResult run(ScriptedDatabaseServer server, int amount) throws Exception;
   }
 
   private static final Map<String, Goal> GOALS =
       Map.of(
-          "kills", Kills::run,
-          "lost-responses", LostResponses::run,
-          "anomalies", Anomalies::run,
-          "load", MixedLoad::run,
-          "refunds", Refunds::run,
-          "stale-reads", StaleReads::run);
+          "kills", CrashRecoverySoak::run,
+          "lost-responses", LostResponseSoak::run,
+          "anomalies", IsolationAnomalyCheck::run,
+          "load", MixedLoadSoak::run,
+          "refunds", RefundCrashSoak::run,
+          "stale-reads", StaleReadCheck::run);
 
   /**
    * Runs a goal. The arguments are the goal's name, the server's control script, and the length of
@@ -33,11 +33,11 @@ public final class Main {
     if (goal == null) {
       throw new IllegalArgumentException(arguments[0] + " is none of " + GOALS.keySet());
     }
-    Finding found;
-    try (Server server = Server.start(arguments[1])) {
+    SoakResult found;
+    try (ScriptedDatabaseServer server = ScriptedDatabaseServer.start(arguments[1])) {
       found = goal.run(server, Integer.parseInt(arguments[2]));
     }
-    System.out.println(found.figures());
-    System.exit(found.isRight() ? 0 : 1);
+    System.out.println(found.summary());
+    System.exit(found.passed() ? 0 : 1);
   }
 }

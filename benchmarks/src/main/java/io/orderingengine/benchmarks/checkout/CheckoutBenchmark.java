@@ -1,6 +1,6 @@
 package io.orderingengine.benchmarks.checkout;
 
-import io.orderingengine.benchmarks.ProcessorTime;
+import io.orderingengine.benchmarks.CpuTimeProfiler;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,8 +25,8 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 
 /**
- * Measures each {@link SalePath}. An order has three SKUs, a coupon and an idempotency key. The
- * stored rows are verified after the last iteration.
+ * Measures each {@link BenchmarkOperation}. An order has three SKUs, a coupon and an idempotency
+ * key. The stored rows are verified after the last iteration.
  */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -50,16 +50,16 @@ public class CheckoutBenchmark {
   @Param("hot")
   public String workload;
 
-  private Trial trial;
+  private BenchmarkTrial trial;
 
   @Setup
   public void open() throws IOException, SQLException {
-    Settings settings = Settings.read();
+    BenchmarkSettings settings = BenchmarkSettings.read();
     trial =
-        new Trial(
+        new BenchmarkTrial(
             constant(StoreKind.class, store),
             constant(Implementation.class, arm),
-            InitialRows.of(settings.oldOrders()),
+            SeedData.of(settings.oldOrders()),
             settings);
   }
 
@@ -69,15 +69,15 @@ public class CheckoutBenchmark {
     String method =
         benchmark.getBenchmark().replaceFirst(".*\\.", "").replace("shownCheckout", "checkout");
     trial.prepare(
-        constant(SalePath.class, method.replaceAll("[A-Z]", "_$0")),
+        constant(BenchmarkOperation.class, method.replaceAll("[A-Z]", "_$0")),
         constant(Workload.class, workload),
         Duration.ofMillis(iteration.getTime().convertTo(TimeUnit.MILLISECONDS)));
-    ProcessorTime.start(trial.databaseNanos());
+    CpuTimeProfiler.start(trial.databaseNanos());
   }
 
   @TearDown(Level.Iteration)
   public void stopClock() {
-    ProcessorTime.stop(trial.databaseNanos());
+    CpuTimeProfiler.stop(trial.databaseNanos());
   }
 
   /** Returns the enum constant for a lower-case parameter value, such as {@code h2-file}. */
@@ -126,7 +126,7 @@ public class CheckoutBenchmark {
     @Setup(Level.Invocation)
     public void show(CheckoutBenchmark benchmark) throws SQLException {
       cart = benchmark.trial.nextCart();
-      benchmark.trial.arm().show(cart);
+      benchmark.trial.operations().viewCart(cart);
     }
   }
 
@@ -135,7 +135,7 @@ public class CheckoutBenchmark {
   @OutputTimeUnit(TimeUnit.MILLISECONDS)
   @Threads(1)
   public long shownCheckout(ShownCart shown) throws SQLException {
-    return trial.arm().checkout(shown.cart);
+    return trial.operations().checkout(shown.cart);
   }
 
   @TearDown

@@ -42,7 +42,8 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
    * Starts a new database, or returns the existing database from the settings for {@link
    * StoreKind#URL}.
    */
-  static synchronized DatabaseServer start(StoreKind kind, Settings settings) throws IOException {
+  static synchronized DatabaseServer start(StoreKind kind, BenchmarkSettings settings)
+      throws IOException {
     Path directory = target().resolve("servers").resolve(kind.toString());
     DatabaseServer server =
         switch (kind) {
@@ -54,7 +55,7 @@ record DatabaseServer(String url, @Nullable ProcessHandle process) {
           case URL -> new DatabaseServer(Objects.requireNonNull(settings.url(), "-Durl"), null);
           case MEMORY, WIDE -> throw new IllegalArgumentException(kind + " is not a database");
         };
-    return settings.network() == 0 ? server : Network.before(server, settings.network());
+    return settings.network() == 0 ? server : LatencyProxy.inFrontOf(server, settings.network());
   }
 
   /** Returns the directory that contains the benchmark jar or the classes directory. */

@@ -15,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JPA entities for the engine's tables, limited to the columns that {@link JpaArm} needs. Each
+ * JPA entities for the engine's tables, limited to the columns that {@link JpaBaseline} needs. Each
  * entity name is its table name.
  */
 @SuppressWarnings("NullAway.Init") // Hibernate or the factory methods set the fields
@@ -23,7 +23,7 @@ final class JpaEntities {
   private JpaEntities() {}
 
   /** Returns the entities to persist for a new order, except its items. */
-  static List<Object> order(NewOrder from, String digest, boolean isPaid) {
+  static List<Object> order(PricedOrder from, String digest, boolean isPaid) {
     long user = from.cart.user();
     var order = newRow(new Order(), from.id, from.time);
     order.userId = user;
@@ -105,7 +105,7 @@ final class JpaEntities {
     return List.of(issued, event);
   }
 
-  static List<OrderItem> items(NewOrder order) {
+  static List<OrderItem> items(PricedOrder order) {
     List<OrderItem> items = new ArrayList<>();
     for (int i = 0; i < order.prices.length; i++) {
       Cart.Line line = order.cart.lines().get(i);
@@ -258,7 +258,7 @@ final class JpaEntities {
   }
 
   /** The row that the application inserts in a joined transaction. */
-  @Entity(name = HostTransaction.TABLE)
+  @Entity(name = SimulatedApplicationTransaction.TABLE)
   static class Shipment {
     @Id long orderId;
   }

@@ -55,16 +55,16 @@ public class QueryBenchmark {
   @Param("100000")
   public int orders;
 
-  private InitialRows rows;
+  private SeedData rows;
   private OrderingEngine engine;
 
   @Setup
   public void open() throws IOException, SQLException {
-    rows = InitialRows.of(orders);
+    rows = SeedData.of(orders);
     OrderingEngine open = ENGINES.get(store + orders);
     if (open == null) {
       StoreKind kind = CheckoutBenchmark.constant(StoreKind.class, store);
-      Shop shop = Shop.open(kind, rows, Settings.read());
+      BenchmarkStore shop = BenchmarkStore.open(kind, rows, BenchmarkSettings.read());
       open = OrderingEngine.builder().store(shop.rows()).bestSellers(true).build();
       ENGINES.put(store + orders, open);
     }
@@ -76,12 +76,12 @@ public class QueryBenchmark {
   }
 
   private UserId user() {
-    return UserId.of(InitialRows.id(random(rows.users())));
+    return UserId.of(SeedData.id(random(rows.users())));
   }
 
   @Benchmark
   public Optional<Order> orderById() {
-    return engine.orders().find(OrderId.of(InitialRows.id(random(orders))));
+    return engine.orders().find(OrderId.of(SeedData.id(random(orders))));
   }
 
   @Benchmark

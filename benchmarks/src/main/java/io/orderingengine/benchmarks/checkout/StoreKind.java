@@ -14,7 +14,7 @@ enum StoreKind {
   MARIADB(8_000),
   MYSQL(8_000),
 
-  /** The existing database at {@link Settings#url}. */
+  /** The existing database at {@link BenchmarkSettings#url}. */
   URL(15_000);
 
   /**

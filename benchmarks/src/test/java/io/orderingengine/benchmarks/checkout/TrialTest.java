@@ -19,23 +19,24 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests that each operation leaves consistent rows with the engine, hand-written JDBC and JPA. */
 @Tag("everything")
 class TrialTest {
-  private static final InitialRows ROWS = new InitialRows(50, 400, 50, 0);
+  private static final SeedData ROWS = new SeedData(50, 400, 50, 0);
   private static String url;
 
   @BeforeAll
   static void startPostgreSql() throws IOException {
-    url = DatabaseServer.start(StoreKind.POSTGRESQL, Settings.read()).url();
+    url = DatabaseServer.start(StoreKind.POSTGRESQL, BenchmarkSettings.read()).url();
   }
 
-  private static Trial trial(Implementation kind) throws Exception {
-    return new Trial(StoreKind.URL, kind, ROWS, new Settings(6, 0, 0, url, 1, 1, 1));
+  private static BenchmarkTrial trial(Implementation kind) throws Exception {
+    return new BenchmarkTrial(
+        StoreKind.URL, kind, ROWS, new BenchmarkSettings(6, 0, 0, url, 1, 1, 1));
   }
 
   @ParameterizedTest
   @EnumSource(names = {"OURS", "JDBC", "JPA"})
   void allOperationsLeaveConsistentRows(Implementation kind) throws Exception {
-    Trial trial = trial(kind);
-    for (SalePath path : SalePath.values()) {
+    BenchmarkTrial trial = trial(kind);
+    for (BenchmarkOperation path : BenchmarkOperation.values()) {
       trial.prepare(path, Workload.HOT, 120);
       IntStream.range(0, 120)
           .parallel()
@@ -48,7 +49,7 @@ class TrialTest {
   @EnumSource(names = {"OURS", "JDBC", "JPA"})
   void joinedTransactionWithoutForeignKeysLeavesConsistentRows(Implementation kind)
       throws Exception {
-    Trial trial = trial(kind);
+    BenchmarkTrial trial = trial(kind);
     trial.dropForeignKeys();
     try (Connection connection = DriverManager.getConnection(url);
         ResultSet keys =
@@ -56,8 +57,8 @@ class TrialTest {
       assertThat(keys.next()).as("a foreign key is left").isFalse();
     }
     Duration work = Duration.ofMillis(50);
-    trial.setHostWork(work);
-    trial.prepare(SalePath.JOINED_TRANSACTION, Workload.HOT, 2);
+    trial.setHoldTime(work);
+    trial.prepare(BenchmarkOperation.JOINED_TRANSACTION, Workload.HOT, 2);
     trial.run();
     long start = System.nanoTime();
     trial.run();
@@ -67,19 +68,20 @@ class TrialTest {
 
   @Test
   void verificationDetectsUncountedCancellation() throws Exception {
-    Trial trial = trial(Implementation.JDBC);
-    trial.prepare(SalePath.CHECKOUT, Workload.HOT, 1);
-    trial.arm().cancel(trial.run());
+    BenchmarkTrial trial = trial(Implementation.JDBC);
+    trial.prepare(BenchmarkOperation.CHECKOUT, Workload.HOT, 1);
+    trial.operations().cancel(trial.run());
     assertThatThrownBy(trial::check).hasMessage("1 events were expected, but 2 are stored");
   }
 
   @Test
   void measurementCountsCallsAndPropagatesFailures() throws Exception {
-    var trial = new Trial(StoreKind.MEMORY, Implementation.MAPS, ROWS, Settings.read());
-    assertThat(Turn.run(trial, 2, Duration.ofMillis(200)).rate()).isPositive();
+    var trial =
+        new BenchmarkTrial(StoreKind.MEMORY, Implementation.MAPS, ROWS, BenchmarkSettings.read());
+    assertThat(ThroughputSample.run(trial, 2, Duration.ofMillis(200)).rate()).isPositive();
 
-    trial.prepare(SalePath.CARD_ORDER, Workload.HOT, 1);
-    assertThatThrownBy(() -> Turn.run(trial, 2, Duration.ofMillis(200)))
+    trial.prepare(BenchmarkOperation.CARD_ORDER, Workload.HOT, 1);
+    assertThatThrownBy(() -> ThroughputSample.run(trial, 2, Duration.ofMillis(200)))
         .hasMessageContaining("does not implement this path");
   }
 }

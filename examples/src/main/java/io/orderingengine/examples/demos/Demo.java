@@ -15,7 +15,7 @@ import java.util.Properties;
 interface Demo {
 
   /** Runs the demo, and returns whether the verification passed. */
-  boolean run(Options options, PrintStream out);
+  boolean run(DemoOptions options, PrintStream out);
 
   /**
    * Runs a demo and returns its exit code: 0 on success, 1 if the verification failed, 2 for an
@@ -25,7 +25,7 @@ interface Demo {
     Locale.setDefault(Locale.ENGLISH);
     System.setProperty("java.awt.headless", "true");
     try {
-      return demo.run(new Options(properties), out) ? 0 : 1;
+      return demo.run(new DemoOptions(properties), out) ? 0 : 1;
     } catch (BadOptionException bad) {
       out.println(bad.getMessage());
       return 2;

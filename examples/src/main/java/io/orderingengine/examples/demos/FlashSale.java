@@ -19,7 +19,7 @@ import java.util.concurrent.Callable;
  * @param callers the number of shoppers that call the engine concurrently
  */
 record FlashSale(int shoppers, int stock, int coupons, int callers) {
-  static boolean run(Options options, PrintStream out) {
+  static boolean run(DemoOptions options, PrintStream out) {
     var sale =
         new FlashSale(
             options.number("shoppers", 1_000_000, 10_000),
@@ -29,33 +29,33 @@ record FlashSale(int shoppers, int stock, int coupons, int callers) {
     boolean compares = options.text("jdbc.url") != null;
     if (compares) {
       out.println("A rehearsal, so that the comparison finds a warm JVM:");
-      try (Storage rehearsal = Storage.open(options)) {
+      try (DemoStorage rehearsal = DemoStorage.open(options)) {
         rehearsal.withEngine(engine -> sale.race(engine, out));
       }
     }
-    try (Storage storage = Storage.open(options)) {
+    try (DemoStorage storage = DemoStorage.open(options)) {
       OptionalLong bareUpdates =
-          compares && storage instanceof Database database
-              ? OptionalLong.of(BareUpdates.perSecond(database, sale.callers(), out))
+          compares && storage instanceof DatabaseDemoStorage database
+              ? OptionalLong.of(PlainUpdateBaseline.perSecond(database, sale.callers(), out))
               : OptionalLong.empty();
       return sale.run(storage, bareUpdates, out);
     }
   }
 
-  boolean run(Storage storage, OptionalLong bareUpdates, PrintStream out) {
+  boolean run(DemoStorage storage, OptionalLong bareUpdates, PrintStream out) {
     out.printf(
         "%,d shoppers race for %,d consoles and %,d coupons, %d at a time, on %s.%n",
         shoppers, stock, coupons, callers, storage.name());
-    List<Visit> visits = storage.withEngine(engine -> race(engine, out));
-    SaleRows rows = storage.withEngine(SaleRows::read);
-    new SaleReport(visits, rows, out).print(bareUpdates);
+    List<ShopperResult> visits = storage.withEngine(engine -> race(engine, out));
+    FlashSaleSnapshot rows = storage.withEngine(FlashSaleSnapshot::read);
+    new FlashSaleReport(visits, rows, out).print(bareUpdates);
     boolean right =
         Demo.verdict(
             rows.problems(visits),
             "all %,d rows add up, and match what each shopper was told."
                 .formatted(rows.audit().rows()),
             out);
-    ChartFile.save("flash-sale", () -> SaleChart.of(this, visits, rows, right), out);
+    ChartWriter.save("flash-sale", () -> FlashSaleChart.of(this, visits, rows, right), out);
     return right;
   }
 
@@ -63,25 +63,26 @@ record FlashSale(int shoppers, int stock, int coupons, int callers) {
    * Registers the shoppers, runs their concurrent coupon claims, and then runs their concurrent
    * checkouts.
    */
-  private List<Visit> race(OrderingEngine engine, PrintStream out) {
+  private List<ShopperResult> race(OrderingEngine engine, PrintStream out) {
     List<Callable<UserId>> registrations = new ArrayList<>();
     for (int i = 0; i < shoppers; i++) {
-      NewUser shopper = NewUser.named("Shopper " + i).openingBalance(Habit.of(i).balance());
+      NewUser shopper =
+          NewUser.named("Shopper " + i).openingBalance(ShopperBehaviour.of(i).balance());
       registrations.add(() -> engine.users().register(shopper).orElseThrow().id());
     }
-    List<UserId> users = Stage.run("registering", callers, registrations, out);
+    List<UserId> users = ParallelTaskRunner.run("registering", callers, registrations, out);
 
-    Shop shop = Shop.open(engine, this);
+    FlashSaleOffer shop = FlashSaleOffer.open(engine, this);
     List<Callable<Outcome<IssuedCoupon>>> claims = new ArrayList<>();
     for (UserId user : users) {
       claims.add(() -> engine.coupons().issue(shop.coupon(), user));
     }
-    List<Outcome<IssuedCoupon>> coupons = Stage.run("coupons", callers, claims, out);
+    List<Outcome<IssuedCoupon>> coupons = ParallelTaskRunner.run("coupons", callers, claims, out);
 
-    List<Callable<Visit>> visits = new ArrayList<>();
+    List<Callable<ShopperResult>> visits = new ArrayList<>();
     for (int i = 0; i < shoppers; i++) {
-      visits.add(new Shopper(i, users.get(i), coupons.get(i), engine, shop));
+      visits.add(new FlashSaleShopper(i, users.get(i), coupons.get(i), engine, shop));
     }
-    return Stage.run("consoles", callers, visits, out);
+    return ParallelTaskRunner.run("consoles", callers, visits, out);
   }
 }

@@ -1,6 +1,6 @@
 package io.orderingengine.examples.demos;
 
-import io.orderingengine.examples.demos.Sheet.Field;
+import io.orderingengine.examples.demos.CsvSheet.Field;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * A parsed CSV file with the columns of the UCI Online Retail data sets.
  *
  * @param unreadable an error message for each line whose number or date could not be parsed
- * @param doubt a warning if the order of day and month had to be guessed, or null
+ * @param dateWarning a warning if the order of day and month had to be guessed, or null
  */
-record InvoiceFile(List<InvoiceLine> lines, List<String> unreadable, @Nullable String doubt) {
+record InvoiceFile(List<InvoiceLine> lines, List<String> unreadable, @Nullable String dateWarning) {
   private static final int SHOWN = 5;
 
   /**
@@ -29,20 +29,20 @@ record InvoiceFile(List<InvoiceLine> lines, List<String> unreadable, @Nullable S
    */
   static InvoiceFile read(Path path, @Nullable String dates) {
     try {
-      InvoiceFile file = of(Sheet.of(TextFile.read(path)), dates);
-      file.requireMost();
+      InvoiceFile file = of(CsvSheet.of(TextFileReader.read(path)), dates);
+      file.requireMostlyReadable();
       return file;
     } catch (IOException | UncheckedIOException broken) {
       throw new BadOptionException("file", "cannot be read: " + broken);
     }
   }
 
-  private static InvoiceFile of(Sheet sheet, @Nullable String wanted) {
+  private static InvoiceFile of(CsvSheet sheet, @Nullable String wanted) {
     List<String> numbers =
         Stream.concat(sheet.values(Field.PRICE).stream(), sheet.values(Field.QUANTITY).stream())
             .toList();
-    NumberStyle style = NumberStyle.of(numbers);
-    DateStyle dates = DateStyle.of(sheet.values(Field.DATE), wanted);
+    InvoiceNumberParser style = InvoiceNumberParser.of(numbers);
+    InvoiceDateParser dates = InvoiceDateParser.of(sheet.values(Field.DATE), wanted);
     List<InvoiceLine> lines = new ArrayList<>();
     List<String> unreadable = new ArrayList<>();
     for (CSVRecord row : sheet.rows()) {
@@ -56,17 +56,17 @@ record InvoiceFile(List<InvoiceLine> lines, List<String> unreadable, @Nullable S
         unreadable.add("row " + row.getRecordNumber() + ": " + no.getMessage());
       }
     }
-    return new InvoiceFile(lines, unreadable, dates.isCertain() ? null : doubt(lines, dates));
+    return new InvoiceFile(lines, unreadable, dates.isCertain() ? null : dateWarning(lines, dates));
   }
 
-  private static @Nullable String doubt(List<InvoiceLine> lines, DateStyle dates) {
+  private static @Nullable String dateWarning(List<InvoiceLine> lines, InvoiceDateParser dates) {
     return lines.isEmpty()
         ? null
         : "The first date is read as %s; with -Ddates=%s, day and month change places."
             .formatted(lines.get(0).date(), dates.dayFirst() ? "month-first" : "day-first");
   }
 
-  private void requireMost() {
+  private void requireMostlyReadable() {
     if (lines.isEmpty() || lines.size() < 9 * unreadable.size()) {
       String result = "has %,d lines, of which %,d can be read.".formatted(size(), lines.size());
       throw new BadOptionException(

@@ -1,6 +1,6 @@
 package io.orderingengine.examples.demos;
 
-import io.orderingengine.examples.demos.Sheet.Field;
+import io.orderingengine.examples.demos.CsvSheet.Field;
 import io.orderingengine.value.Money;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -29,7 +29,8 @@ record InvoiceLine(
    * @throws ArithmeticException if the quantity is not a whole number
    * @throws DateTimeException if the date is invalid
    */
-  static InvoiceLine of(CSVRecord row, Sheet sheet, NumberStyle numbers, DateStyle dates) {
+  static InvoiceLine of(
+      CSVRecord row, CsvSheet sheet, InvoiceNumberParser numbers, InvoiceDateParser dates) {
     return new InvoiceLine(
         row.getRecordNumber(),
         id(sheet.get(row, Field.INVOICE)),
@@ -40,7 +41,8 @@ record InvoiceLine(
         id(sheet.get(row, Field.CUSTOMER)));
   }
 
-  private static BigDecimal number(Field field, CSVRecord row, Sheet sheet, NumberStyle numbers) {
+  private static BigDecimal number(
+      Field field, CSVRecord row, CsvSheet sheet, InvoiceNumberParser numbers) {
     String text = sheet.get(row, field);
     try {
       return numbers.parse(text);
@@ -60,7 +62,7 @@ record InvoiceLine(
    * Returns the reason why this line is neither a valid sale nor a valid return, or null if the
    * line is valid.
    */
-  @Nullable String oddity() {
+  @Nullable String skipReason() {
     if (invoice.isEmpty() || stockCode.isEmpty()) {
       return "no invoice number or stock code";
     }

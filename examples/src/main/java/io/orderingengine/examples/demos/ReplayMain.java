@@ -8,6 +8,6 @@ public final class ReplayMain {
   private ReplayMain() {}
 
   public static void main(String[] args) {
-    System.exit(Demo.exitCode(Replay::run, System.getProperties(), System.out));
+    System.exit(Demo.exitCode(InvoiceReplay::run, System.getProperties(), System.out));
   }
 }

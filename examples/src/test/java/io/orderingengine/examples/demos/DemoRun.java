@@ -1,6 +1,6 @@
 package io.orderingengine.examples.demos;
 
-import io.orderingengine.examples.Printed;
+import io.orderingengine.examples.OutputCapture;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,7 +16,8 @@ record DemoRun(int exitCode, List<String> lines) {
       properties.setProperty(pair[0], pair[1]);
     }
     var exitCode = new AtomicInteger(-1);
-    List<String> lines = Printed.by(out -> exitCode.set(Demo.exitCode(demo, properties, out)));
+    List<String> lines =
+        OutputCapture.linesOf(out -> exitCode.set(Demo.exitCode(demo, properties, out)));
     return new DemoRun(exitCode.get(), lines);
   }
 }

@@ -68,27 +68,28 @@ final class FlashSaleTest {
   @Test
   void verificationDetectsOverselling() throws Exception {
     assertProblem(
-        FaultyStore.overselling(InMemoryStore.create()),
+        SeededBugStore.overselling(InMemoryStore.create()),
         "- stock of option \\d+ is 70, but the other rows add up to -\\d+");
   }
 
   @Test
   void verificationDetectsLostOrder() throws Exception {
     assertProblem(
-        FaultyStore.losing(Table.ORDERS, InMemoryStore.create()),
+        SeededBugStore.losing(Table.ORDERS, InMemoryStore.create()),
         "- user \\d+ was told Optional\\[Order\\[.*, but the rows have Optional.empty");
   }
 
   @Test
   void verificationDetectsLostCoupon() throws Exception {
     assertProblem(
-        FaultyStore.losing(Table.ISSUED_COUPONS, InMemoryStore.create()),
+        SeededBugStore.losing(Table.ISSUED_COUPONS, InMemoryStore.create()),
         "- 21 shoppers were told that they have a coupon, but the rows have 20");
   }
 
   @Test
   void verificationDetectsDuplicateOrderWhenKeysAreDropped() throws Exception {
-    assertProblem(FaultyStore.forgettingKeys(InMemoryStore.create()), "- user \\d+ has two orders");
+    assertProblem(
+        SeededBugStore.forgettingKeys(InMemoryStore.create()), "- user \\d+ has two orders");
   }
 
   private static void assertProblem(OrderingStore store, String problem) throws Exception {
@@ -101,6 +102,7 @@ final class FlashSaleTest {
   /** Runs a sale with a single caller, so that the result is deterministic. */
   private static DemoRun sell(OrderingStore store) throws Exception {
     var sale = new FlashSale(400, 50, 20, 1);
-    return DemoRun.of((options, out) -> sale.run(new Memory(store), OptionalLong.empty(), out));
+    return DemoRun.of(
+        (options, out) -> sale.run(new InMemoryDemoStorage(store), OptionalLong.empty(), out));
   }
 }

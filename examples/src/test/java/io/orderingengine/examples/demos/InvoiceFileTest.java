@@ -39,7 +39,7 @@ final class InvoiceFileTest {
   }
 
   /** Returns the parsed values of each line, without the row numbers. */
-  private static List<List<Object>> facts(InvoiceFile file) {
+  private static List<List<Object>> parsedValues(InvoiceFile file) {
     return file.lines().stream()
         .map(
             line ->
@@ -92,20 +92,20 @@ final class InvoiceFileTest {
   @MethodSource("savedByPeople")
   void spreadsheetVariantsParseToSameValues(Map.Entry<String, UnaryOperator<String>> saved)
       throws Exception {
-    List<List<Object>> clean = facts(read(CLEAN, StandardCharsets.UTF_8, null));
+    List<List<Object>> clean = parsedValues(read(CLEAN, StandardCharsets.UTF_8, null));
     assertThat(clean).hasSize(3);
     String text = saved.getValue().apply(CLEAN);
     assertThat(text).isNotEqualTo(CLEAN);
     InvoiceFile file = read(text, StandardCharsets.UTF_8, null);
-    assertThat(facts(file)).as(saved.getKey()).isEqualTo(clean);
-    assertThat(file.doubt()).isNull();
+    assertThat(parsedValues(file)).as(saved.getKey()).isEqualTo(clean);
+    assertThat(file.dateWarning()).isNull();
   }
 
   @ParameterizedTest
   @CsvSource({"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
   void commonEncodingsParseToSameValues(String encoding) throws Exception {
-    assertThat(facts(read(CLEAN, Charset.forName(encoding), null)))
-        .isEqualTo(facts(read(CLEAN, StandardCharsets.UTF_8, null)));
+    assertThat(parsedValues(read(CLEAN, Charset.forName(encoding), null)))
+        .isEqualTo(parsedValues(read(CLEAN, StandardCharsets.UTF_8, null)));
   }
 
   @ParameterizedTest
@@ -122,9 +122,9 @@ final class InvoiceFileTest {
         read(text.replaceAll("2010-12-14 09:4.:00", second), StandardCharsets.UTF_8, wanted);
     assertThat(file.lines().get(0).date()).isEqualTo(date);
     if (other == null) {
-      assertThat(file.doubt()).isNull();
+      assertThat(file.dateWarning()).isNull();
     } else {
-      assertThat(file.doubt()).contains(date.toString(), "-Ddates=" + other);
+      assertThat(file.dateWarning()).contains(date.toString(), "-Ddates=" + other);
     }
   }
 
@@ -148,13 +148,13 @@ final class InvoiceFileTest {
       delimiter = '|',
       value = {"1,234 | 1234", "1.234 | 1234", "1.234,5 | 1234.5", "1'234.50 | 1234.5", "6.0 | 6"})
   void decimalSeparatorIsDetectedFromSingleNumber(String text, BigDecimal number) {
-    assertThat(NumberStyle.of(List.of(text)).parse(text)).isEqualByComparingTo(number);
+    assertThat(InvoiceNumberParser.of(List.of(text)).parse(text)).isEqualByComparingTo(number);
   }
 
   /** Reading the comma as a thousands separator would make the number 100 times too large. */
   @Test
   void decimalCommaIsRejectedInFileWithDecimalPoints() {
-    assertThatThrownBy(() -> NumberStyle.of(List.of("2.55", "6.0")).parse("2,55"))
+    assertThatThrownBy(() -> InvoiceNumberParser.of(List.of("2.55", "6.0")).parse("2,55"))
         .isInstanceOf(NumberFormatException.class);
   }
 

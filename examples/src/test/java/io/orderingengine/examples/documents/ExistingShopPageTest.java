@@ -7,7 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.examples.Printed;
+import io.orderingengine.examples.OutputCapture;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.imports.ShopImport;
@@ -77,7 +77,7 @@ final class ExistingShopPageTest {
   void anOldShopMoves() throws Exception {
     create(oldDatabase);
     List<String> checked =
-        Printed.by(
+        OutputCapture.linesOf(
             out -> {
               // tag::check[]
               ShopImport old = ShopImport.from(oldDatabase);

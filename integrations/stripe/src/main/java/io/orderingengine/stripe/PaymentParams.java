@@ -30,7 +30,7 @@ record PaymentParams(
    * The parameters that move to the confirm request, because they are specific to one payment
    * attempt or Stripe accepts them only with {@code confirm}.
    */
-  private static final List<String> OF_CONFIRMATION =
+  private static final List<String> CONFIRM_PARAMS =
       List.of(
           "confirmation_token",
           "error_on_requires_action",
@@ -51,7 +51,7 @@ record PaymentParams(
       return of(false, create, null);
     }
     Map<String, Object> confirm = new HashMap<>(create);
-    confirm.keySet().retainAll(OF_CONFIRMATION);
+    confirm.keySet().retainAll(CONFIRM_PARAMS);
     create.keySet().removeAll(confirm.keySet());
     return of(false, create, confirm);
   }

@@ -47,9 +47,9 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
 
   private final StripeClient client;
   private final StripeCurrency currency;
-  private final OrderPayments payments;
-  private final StripeEvents events;
-  private final RefundErrors errors;
+  private final OrderPaymentCoordinator payments;
+  private final StripeEventReader events;
+  private final RefundErrorTranslator errors;
   private final StripeWebhook webhook;
 
   private StripePayments(
@@ -63,9 +63,9 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
             .setMaxNetworkRetries(2)
             .build();
     currency = StripeCurrency.of(shopCurrency);
-    events = new StripeEvents(client, currency);
-    payments = new OrderPayments(engine, events, settings.shop, isCloser);
-    errors = new RefundErrors(engine);
+    events = new StripeEventReader(client, currency);
+    payments = new OrderPaymentCoordinator(engine, events, settings.shop, isCloser);
+    errors = new RefundErrorTranslator(engine);
     boolean isLive = settings.apiKey.startsWith("live_", "sk_".length());
     webhook = new StripeWebhook(engine, events, settings.webhookSecret, settings.shop, isLive);
   }
@@ -106,7 +106,7 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
         .start(
             orderId,
             order -> PaymentParams.of(builder.build(), price(order), webhook.metadata(order)))
-        .filter(payment -> payment.state() == StripePayment.State.PAYABLE)
+        .filter(payment -> payment.state() == PaymentSnapshot.State.PAYABLE)
         .map(payment -> Objects.requireNonNull(payment.session()))
         .map(
             session ->
@@ -191,14 +191,14 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
    */
   @Override
   public String refund(RefundRequest request) throws StripeException {
-    if (!isStripes(request.paymentId())) {
+    if (!isPaymentIntentId(request.paymentId())) {
       throw new UnknownPaymentException(request.paymentId());
     }
     var params =
         RefundCreateParams.builder()
             .setPaymentIntent(request.paymentId())
             .setAmount(currency.toStripe(request.amount()))
-            .putMetadata(StripeEvents.REFUND_KEY, request.key())
+            .putMetadata(StripeEventReader.REFUND_KEY, request.key())
             .build();
     String key = request.paymentId() + "/" + request.key();
     Refund refund;
@@ -209,7 +209,7 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
       errors.throwIfRefused(request.paymentId(), e);
       throw e;
     }
-    if (StripeEvents.hasFailed(refund)) {
+    if (StripeEventReader.hasFailed(refund)) {
       throw new RefundRefusedException(
           "refund " + refund.getId() + " failed: " + refund.getFailureReason());
     }
@@ -218,7 +218,7 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
 
   @Override
   public Optional<List<PaymentEvent>> events(String paymentId) throws StripeException {
-    if (!isStripes(paymentId)) {
+    if (!isPaymentIntentId(paymentId)) {
       return Optional.empty();
     }
     PaymentIntent intent;
@@ -228,8 +228,8 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
       errors.throwIfUnknownPayment(paymentId, e);
       throw e;
     }
-    StripeEvents.Report report = events.read(intent);
-    report.throwIfRetryHelps();
+    StripeEventReader.Result report = events.read(intent);
+    report.throwIfRetryable();
     return Optional.of(report.events());
   }
 
@@ -238,7 +238,7 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
     return Duration.ofDays(1);
   }
 
-  private static boolean isStripes(String paymentId) {
+  private static boolean isPaymentIntentId(String paymentId) {
     return paymentId.startsWith("pi_");
   }
 

@@ -50,7 +50,7 @@ final class StripeWebhook {
   private record Subject(String type, String id) {}
 
   private final OrderingEngine engine;
-  private final StripeEvents events;
+  private final StripeEventReader events;
   private final String secret;
   private final String shop;
   private final boolean isLive;
@@ -58,7 +58,7 @@ final class StripeWebhook {
       new ThrottledLogger(System.getLogger("io.orderingengine.stripe"));
 
   StripeWebhook(
-      OrderingEngine engine, StripeEvents events, String secret, String shop, boolean isLive) {
+      OrderingEngine engine, StripeEventReader events, String secret, String shop, boolean isLive) {
     this.engine = engine;
     this.events = events;
     this.secret = secret;
@@ -196,14 +196,14 @@ final class StripeWebhook {
       LOGGER.log(Level.ERROR, problem + "its currency is " + intent.getCurrency());
       return;
     }
-    StripeEvents.Report report = events.read(intent);
-    for (PaymentEvent event : report.events()) {
+    StripeEventReader.Result result = events.read(intent);
+    for (PaymentEvent event : result.events()) {
       var rejection = engine.payments().record(order, event).rejection();
       rejection.ifPresent(reason -> LOGGER.log(Level.ERROR, problem + reason));
     }
-    report.throwIfRetryHelps();
-    if (report.disputeFailure() != null && type.startsWith("charge.dispute.")) {
-      throw new IllegalStateException("the API key may not read disputes", report.disputeFailure());
+    result.throwIfRetryable();
+    if (result.disputeFailure() != null && type.startsWith("charge.dispute.")) {
+      throw new IllegalStateException("the API key may not read disputes", result.disputeFailure());
     }
   }
 }

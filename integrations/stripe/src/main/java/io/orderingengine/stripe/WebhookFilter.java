@@ -42,15 +42,17 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
     int status = stripe.get().handleWebhook(new ByteArrayInputStream(body), signature);
     ((HttpServletResponse) response).setStatus(status);
     if (status == 200 && hasOwnEndpoint.getAsBoolean()) {
-      chain.doFilter(new Replayed(http, body), new Acknowledged((HttpServletResponse) response));
+      chain.doFilter(
+          new BufferedRequest(http, body),
+          new AcknowledgingResponse((HttpServletResponse) response));
     }
   }
 
   /** A request wrapper that serves the already consumed body from a buffer. */
-  private static final class Replayed extends HttpServletRequestWrapper {
+  private static final class BufferedRequest extends HttpServletRequestWrapper {
     private final ByteArrayInputStream body;
 
-    Replayed(HttpServletRequest request, byte[] body) {
+    BufferedRequest(HttpServletRequest request, byte[] body) {
       super(request);
       this.body = new ByteArrayInputStream(body);
     }
@@ -95,8 +97,8 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
    * A response wrapper that keeps the status 200 if the application's security filters reject the
    * forwarded request.
    */
-  private static final class Acknowledged extends HttpServletResponseWrapper {
-    Acknowledged(HttpServletResponse response) {
+  private static final class AcknowledgingResponse extends HttpServletResponseWrapper {
+    AcknowledgingResponse(HttpServletResponse response) {
       super(response);
     }
 

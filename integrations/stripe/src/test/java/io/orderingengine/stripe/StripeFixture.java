@@ -92,7 +92,7 @@ abstract class StripeFixture {
     return account.add("re", Map.of("payment_intent", payment, "amount", amount, "status", status));
   }
 
-  final String dispute(String payment, String status, List<?> moves) {
+  final String dispute(String payment, String status, List<?> transactions) {
     return account.add(
         "dp",
         Map.of(
@@ -103,10 +103,10 @@ abstract class StripeFixture {
             "status",
             status,
             "balance_transactions",
-            moves));
+            transactions));
   }
 
-  static Map<String, Object> move(long amount, String currency) {
+  static Map<String, Object> balanceTransaction(long amount, String currency) {
     return Map.of("id", "txn_" + amount, "amount", amount, "currency", currency, "fee", 1_500);
   }
 

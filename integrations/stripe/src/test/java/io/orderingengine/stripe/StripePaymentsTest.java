@@ -42,7 +42,7 @@ final class StripePaymentsTest extends StripeFixture {
   void amountDueAfterChargebackGetsNewPaymentIntent() throws Exception {
     String payment = pay();
     assertThat(stripe.createPaymentIntent(order)).isEmpty();
-    dispute(payment, "lost", List.of(move(-1_000, "usd")));
+    dispute(payment, "lost", List.of(balanceTransaction(-1_000, "usd")));
     deliver("charge.dispute.closed", payment);
     assertThat(charge(0)).isNotEqualTo(payment);
   }

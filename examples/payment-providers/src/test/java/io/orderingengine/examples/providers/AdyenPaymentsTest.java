@@ -2,7 +2,7 @@ package io.orderingengine.examples.providers;
 
 import static io.orderingengine.examples.providers.MockAdyen.KEY;
 import static io.orderingengine.examples.providers.MockAdyen.PAYMENT;
-import static io.orderingengine.examples.providers.Shop.body;
+import static io.orderingengine.examples.providers.ProviderTestFixture.body;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AdyenPaymentsTest {
   private static final String OLD_KEY = "AB".repeat(32);
 
-  private final Shop shop = new Shop(AdyenPayments.class);
+  private final ProviderTestFixture shop = new ProviderTestFixture(AdyenPayments.class);
   private final MockAdyen mock = new MockAdyen();
   private final Client client = new Client("api-key", Environment.TEST);
   private AdyenPayments adyen;
@@ -130,7 +130,7 @@ final class AdyenPaymentsTest {
 
   @Test
   void oversizedBodyIsRefused() throws IOException {
-    assertThat(adyen.webhook(Shop.endlessBody())).isEqualTo(413);
+    assertThat(adyen.webhook(ProviderTestFixture.endlessBody())).isEqualTo(413);
   }
 
   @Test
@@ -186,7 +186,7 @@ final class AdyenPaymentsTest {
   @Test
   void storeFailureIsNotAcknowledged() throws IOException {
     try (TestShop failing = TestShop.open()) {
-      OrderId order = Shop.place(failing.engine());
+      OrderId order = ProviderTestFixture.place(failing.engine());
       adyen = create(failing.engine(), List.of(KEY));
       mock.reference = adyen.reference(order);
       failing.store().goDown();

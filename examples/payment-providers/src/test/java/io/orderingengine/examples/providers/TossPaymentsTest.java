@@ -2,7 +2,7 @@ package io.orderingengine.examples.providers;
 
 import static io.orderingengine.examples.providers.MockToss.PAYMENT;
 import static io.orderingengine.examples.providers.MockToss.SECRET;
-import static io.orderingengine.examples.providers.Shop.body;
+import static io.orderingengine.examples.providers.ProviderTestFixture.body;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class TossPaymentsTest {
-  private final Shop shop = new Shop(TossPayments.class);
+  private final ProviderTestFixture shop = new ProviderTestFixture(TossPayments.class);
   private final MockToss mock = new MockToss();
   private RefundAccount account;
   private TossPayments toss;
@@ -194,7 +194,8 @@ final class TossPaymentsTest {
   @Test
   void paymentCannotBeClaimedForAnotherOrder() throws IOException {
     String ours = mock.orderId;
-    for (String other : List.of(toss.newOrderId(Shop.place(shop.engine)), "cups-1-0123456789ab")) {
+    for (String other :
+        List.of(toss.newOrderId(ProviderTestFixture.place(shop.engine)), "cups-1-0123456789ab")) {
       mock.orderId = other;
       mock.deposit();
       deliver(mock.statusChanged().replace(other, ours));
@@ -236,7 +237,7 @@ final class TossPaymentsTest {
 
   @Test
   void oversizedBodyIsRefused() throws IOException {
-    assertThat(toss.webhook(Shop.endlessBody())).isEqualTo(413);
+    assertThat(toss.webhook(ProviderTestFixture.endlessBody())).isEqualTo(413);
   }
 
   @ParameterizedTest

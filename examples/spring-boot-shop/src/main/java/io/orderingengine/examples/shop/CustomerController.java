@@ -5,7 +5,7 @@ import io.orderingengine.balance.Balance;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
-import io.orderingengine.examples.shop.Cancellations.Reason;
+import io.orderingengine.examples.shop.CancellationReasons.Reason;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
@@ -45,10 +45,11 @@ final class CustomerController {
   private static final Money WELCOME_POINTS = Money.of(10_00);
 
   private final OrderingEngine engine;
-  private final CardProvider cards;
-  private final Cancellations cancellations;
+  private final DemoCardProvider cards;
+  private final CancellationReasons cancellations;
 
-  CustomerController(OrderingEngine engine, CardProvider cards, Cancellations cancellations) {
+  CustomerController(
+      OrderingEngine engine, DemoCardProvider cards, CancellationReasons cancellations) {
     this.engine = engine;
     this.cards = cards;
     this.cancellations = cancellations;
@@ -61,7 +62,7 @@ final class CustomerController {
    * @param cancelled the cancellation reason of each cancelled order
    * @param refunds the refunded and pending amounts of each order
    */
-  record Purse(
+  record CustomerOverview(
       Money points,
       List<IssuedCoupon> coupons,
       List<Order> orders,
@@ -98,10 +99,10 @@ final class CustomerController {
   }
 
   @GetMapping("/{user}")
-  Purse purse(@PathVariable UserId user) {
+  CustomerOverview overview(@PathVariable UserId user) {
     PageRequest newest = PageRequest.newestFirst(5);
     List<Order> orders = engine.orders().page(OrderQuery.all().ofUser(user), newest).items();
-    return new Purse(
+    return new CustomerOverview(
         engine.balances().find(user).map(Balance::amount).orElse(Money.ZERO),
         engine.coupons().issuedTo(user, newest).items(),
         orders,
@@ -134,7 +135,7 @@ final class CustomerController {
     Checkout cart =
         Checkout.by(user)
             .items(basket.items())
-            .addFee(Shelves.DELIVERY)
+            .addFee(CatalogInitializer.DELIVERY)
             .expectPayment(basket.total());
     if (basket.coupon() != null) {
       cart = cart.coupon(basket.coupon());
@@ -174,7 +175,7 @@ final class CustomerController {
 
   /**
    * Cancels an order. Points are refunded immediately; a card payment is refunded later through
-   * {@link CardProvider}.
+   * {@link DemoCardProvider}.
    */
   @PostMapping("/{user}/orders/{order}/cancel")
   Order cancel(@PathVariable UserId user, @PathVariable OrderId order) {

@@ -6,7 +6,7 @@ import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.BelowMinimumOrder;
-import io.orderingengine.examples.shop.CardProvider.CardDeclinedException;
+import io.orderingengine.examples.shop.DemoCardProvider.CardDeclinedException;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.RejectedException;
 import io.orderingengine.value.Rejection;

@@ -23,11 +23,15 @@ final class ShopController {
   private static final PageRequest ALL = PageRequest.oldestFirst(100);
 
   private final OrderingEngine engine;
-  private final Shelves shelves;
-  private final DataPlatform platform;
-  private final Crowd crowd;
+  private final CatalogInitializer shelves;
+  private final DataPlatformEventHandler platform;
+  private final ShopperSimulator crowd;
 
-  ShopController(OrderingEngine engine, Shelves shelves, DataPlatform platform, Crowd crowd) {
+  ShopController(
+      OrderingEngine engine,
+      CatalogInitializer shelves,
+      DataPlatformEventHandler platform,
+      ShopperSimulator crowd) {
     this.engine = engine;
     this.shelves = shelves;
     this.platform = platform;
@@ -42,7 +46,7 @@ final class ShopController {
    * @param top the best sellers of the last three days
    * @param sent the number of orders that the data platform has received
    */
-  record ShopWindow(
+  record Storefront(
       List<Product> products,
       Map<ProductOptionId, Long> shelves,
       Money delivery,
@@ -51,18 +55,18 @@ final class ShopController {
       long sent) {}
 
   @GetMapping
-  ShopWindow look() {
-    return new ShopWindow(
+  Storefront storefront() {
+    return new Storefront(
         engine.catalog().page(ALL).items(),
-        shelves.sizes(),
-        Shelves.DELIVERY,
-        engine.coupons().findByExternalId(Shelves.COUPON).orElseThrow(),
+        shelves.initialStock(),
+        CatalogInitializer.DELIVERY,
+        engine.coupons().findByExternalId(CatalogInitializer.COUPON).orElseThrow(),
         engine.catalog().bestSellers(Duration.ofDays(3), 5),
         platform.orders());
   }
 
   @PostMapping("/crowd")
-  void letIn(@RequestParam int shoppers) {
-    crowd.letIn(shoppers);
+  void startShoppers(@RequestParam int shoppers) {
+    crowd.startShoppers(shoppers);
   }
 }

@@ -59,7 +59,7 @@ final class BulkCancellationBenchmark {
     String url = System.getProperty("postgresql.url");
     List<String> settings =
         List.of("--spring.datasource.url=" + url, "--ordering-engine.schema=migrate");
-    try (var visit = new ShopVisit("/ordering-engine", settings, ShopApplication.class);
+    try (var visit = new ShopBrowserFixture("/ordering-engine", settings, ShopApplication.class);
         Connection connection = DriverManager.getConnection(url);
         Statement sql = connection.createStatement()) {
       OrderingEngine engine = visit.engine();
@@ -82,9 +82,9 @@ final class BulkCancellationBenchmark {
       long shown = System.nanoTime();
       assertThat(visit.text()).contains("$20,000.00");
       visit.press("Cancel 20,000 orders");
-      visit.shows("Continue with");
-      visit.photograph("console-progress");
-      visit.shows("Finished.");
+      visit.awaitText("Continue with");
+      visit.screenshot("console-progress");
+      visit.awaitText("Finished.");
       System.out.printf(
           "confirmation page: %.1f s, cancellation: %.1f s%n",
           (shown - start) / 1e9, (System.nanoTime() - shown) / 1e9);

@@ -50,10 +50,10 @@ import org.springframework.context.annotation.Bean;
 final class ConsoleActionsInBrowserTest {
   private static final String DATABASE = "jdbc:h2:mem:actions";
 
-  private ShopVisit visit;
+  private ShopBrowserFixture visit;
   private OrderingEngine engine;
   private Server database;
-  private ShopProcess second;
+  private SecondShopProcess second;
   private int secondPort;
 
   /**
@@ -83,20 +83,20 @@ final class ConsoleActionsInBrowserTest {
   @BeforeAll
   void start() throws Exception {
     visit =
-        new ShopVisit(
+        new ShopBrowserFixture(
             "/ordering-engine",
             List.of("--spring.datasource.url=" + DATABASE),
             ShopApplication.class,
             Login.class);
     engine = visit.engine();
     database = Server.createTcpServer("-tcpPort", "0").start();
-    secondPort = ShopProcess.freePort();
+    secondPort = SecondShopProcess.freePort();
     startSecond();
   }
 
   private void startSecond() throws IOException {
     second =
-        new ShopProcess(
+        new SecondShopProcess(
             secondPort, "jdbc:h2:tcp://127.0.0.1:" + database.getPort() + "/mem:actions");
   }
 
@@ -136,7 +136,7 @@ final class ConsoleActionsInBrowserTest {
         "the second process responds",
         () -> {
           visit.browser.get("http://localhost:" + secondPort + "/ordering-engine/" + page);
-          return visit.holds("!!document.querySelector('main form')");
+          return visit.evaluate("!!document.querySelector('main form')");
         });
   }
 
@@ -167,13 +167,13 @@ final class ConsoleActionsInBrowserTest {
 
     visit.browser.navigate().back();
     visit.until("the browser went back", () -> !visit.text().contains("Refunded $8.00."));
-    if (visit.holds(
+    if (visit.evaluate(
         "!!document.querySelector('main button')")) { // restored from the back/forward cache
       visit.follow("Refund");
     }
     assertThat(visit.text()).containsAnyOf("out of date", "submitted more than once");
     assertThat(find(order).refundedAmount()).isEqualTo(Money.of(800));
-    visit.photograph("console-stale");
+    visit.screenshot("console-stale");
   }
 
   /**
@@ -237,7 +237,7 @@ final class ConsoleActionsInBrowserTest {
     visit.follow("Record payment");
     assertThat(visit.text()).contains("the excess of $3,762.00");
     assertThat(find(order)).isEqualTo(order);
-    visit.photograph("console-excess");
+    visit.screenshot("console-excess");
   }
 
   @Test
@@ -271,7 +271,7 @@ final class ConsoleActionsInBrowserTest {
     visit.click("[name=order-" + selected.id() + "]");
     visit.follow("Ship selected");
     visit.press("Ship 1 order");
-    visit.shows("Finished.");
+    visit.awaitText("Finished.");
 
     assertThat(find(selected).state()).isEqualTo(OrderState.SHIPPED);
     assertThat(find(other)).isEqualTo(other);
@@ -321,8 +321,8 @@ final class ConsoleActionsInBrowserTest {
       visit.until("some are cancelled", () -> engine.orders().count(cancelled, 999) >= 60);
       second.close();
     }
-    visit.shows("The action was interrupted");
-    visit.photograph("console-interrupted");
+    visit.awaitText("The action was interrupted");
+    visit.screenshot("console-interrupted");
     startSecond();
     int done = engine.orders().count(cancelled, 999);
     assertThat(done).isLessThan(203);
@@ -333,8 +333,8 @@ final class ConsoleActionsInBrowserTest {
     assertThat(visit.text()).contains("Cancel " + (203 - done) + " orders");
     visit.browser.switchTo().window(interrupted);
     visit.find("main button").click();
-    visit.shows("Finished.");
-    visit.photograph("console-finished");
+    visit.awaitText("Finished.");
+    visit.screenshot("console-finished");
 
     assertThat(engine.orders().count(cancelled, 999)).isEqualTo(203);
     assertThat(engine.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(203);

@@ -30,7 +30,7 @@ final class ConsoleInBrowserTest {
   private static final String NAME =
       "<b>Maximiliane</b>-Charlotte von und zu Hohenstein-Waldburg-Oberlahnstein";
 
-  private static Checkout cart(ShopVisit visit) {
+  private static Checkout cart(ShopBrowserFixture visit) {
     NewUser rich = NewUser.named(NAME).openingBalance(Money.of(1_000_000));
     UserId customer = visit.engine().users().register(rich).orElseThrow().id();
     ProductOptionId option =
@@ -47,7 +47,7 @@ final class ConsoleInBrowserTest {
   }
 
   /** Returns an order that was paid with points and a card, partly refunded, and then cancelled. */
-  private static Order cancelled(ShopVisit visit) {
+  private static Order cancelled(ShopBrowserFixture visit) {
     Orders orders = visit.engine().orders();
     Checkout cart = cart(visit);
     ProductOptionId option = cart.items().get(0).optionId();
@@ -60,15 +60,15 @@ final class ConsoleInBrowserTest {
     return orders.cancel(order.id()).orElseThrow();
   }
 
-  private static void assertFits(ShopVisit visit, int width) {
-    assertThat(visit.holds("document.documentElement.scrollWidth <= " + width))
+  private static void assertFits(ShopBrowserFixture visit, int width) {
+    assertThat(visit.evaluate("document.documentElement.scrollWidth <= " + width))
         .as("%s fits", visit.browser.getCurrentUrl())
         .isTrue();
   }
 
   @Test
   void everyPageFitsDesktopAndPhoneInBothLanguages() throws IOException {
-    try (var visit = new ShopVisit("/ordering-engine")) {
+    try (var visit = new ShopBrowserFixture("/ordering-engine")) {
       Order paid = visit.engine().orders().checkout(cart(visit)).orElseThrow();
       visit.engine().orders().refund(paid.id(), Money.of(100)).orElseThrow();
       ProductOptionId option = paid.items().get(0).optionId();
@@ -103,11 +103,11 @@ final class ConsoleInBrowserTest {
         visit.browser.executeCdpCommand(
             "Network.setExtraHTTPHeaders",
             Map.of("headers", Map.of("Accept-Language", variant.substring(0, 2))));
-        visit.show(width, "light");
+        visit.emulateScreen(width, "light");
         for (Map.Entry<String, String> page : pages.entrySet()) {
           visit.open("/ordering-engine/" + page.getValue());
           assertFits(visit, width);
-          visit.photograph("console-" + page.getKey() + "-" + variant);
+          visit.screenshot("console-" + page.getKey() + "-" + variant);
         }
       }
     }
@@ -115,23 +115,23 @@ final class ConsoleInBrowserTest {
 
   @Test
   void consoleCanBeOperatedByKeyboardAcrossRefreshes() throws IOException {
-    try (var visit = new ShopVisit("/ordering-engine")) {
+    try (var visit = new ShopBrowserFixture("/ordering-engine")) {
       Order order = visit.engine().orders().checkout(cart(visit)).orElseThrow();
-      visit.letIn(100);
+      visit.startShoppers(100);
       visit.browser.executeScript(
           "const link = document.querySelector('main a[href=audit]'); link.focus(); link.isOld = true");
-      visit.until("the page has refreshed", () -> visit.holds("!document.activeElement.isOld"));
-      assertThat(visit.holds("document.activeElement.matches('main a[href=audit]')"))
+      visit.until("the page has refreshed", () -> visit.evaluate("!document.activeElement.isOld"));
+      assertThat(visit.evaluate("document.activeElement.matches('main a[href=audit]')"))
           .as("the focus survives a refresh")
           .isTrue();
       visit.navigate(() -> visit.find("nav [href$='/engine']").sendKeys(Keys.ENTER));
       visit.until("the page shows the orders", () -> !visit.find("figure b").getText().equals("0"));
-      visit.photograph("console-engine");
+      visit.screenshot("console-engine");
 
       visit.find("[type=search]").sendKeys("" + order.id(), Keys.ENTER);
-      visit.shows("To ship");
+      visit.awaitText("To ship");
       visit.find("dd a").sendKeys(Keys.ENTER);
-      visit.shows("Balance history");
+      visit.awaitText("Balance history");
       assertThat(visit.text()).contains(NAME);
 
       visit.navigate(() -> visit.find("nav [href$=audit]").sendKeys(Keys.ENTER));
@@ -139,9 +139,9 @@ final class ConsoleInBrowserTest {
           "const button = document.querySelector('main button'); button.focus(); button.isOld = true");
       visit.until(
           "the page has refreshed",
-          () -> visit.holds("!document.querySelector('main button').isOld"));
+          () -> visit.evaluate("!document.querySelector('main button').isOld"));
       visit.browser.switchTo().activeElement().sendKeys(Keys.ENTER);
-      visit.shows("rows are consistent");
+      visit.awaitText("rows are consistent");
       assertThat(visit.browser.manage().logs().get("browser").getAll()).isEmpty();
     }
   }

@@ -10,9 +10,9 @@ import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
-import io.orderingengine.examples.shop.Cancellations.Reason;
+import io.orderingengine.examples.shop.CancellationReasons.Reason;
 import io.orderingengine.examples.shop.CustomerController.Basket;
-import io.orderingengine.examples.shop.CustomerController.Purse;
+import io.orderingengine.examples.shop.CustomerController.CustomerOverview;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
@@ -78,7 +78,7 @@ final class CustomerMessagesTest {
   private static Basket basket(
       ProductOption option, long quantity, @Nullable IssuedCouponId coupon, @Nullable String card) {
     Money discount = coupon == null ? Money.ZERO : Money.of(5_00);
-    Money total = option.price().times(quantity).plus(Shelves.DELIVERY).minus(discount);
+    Money total = option.price().times(quantity).plus(CatalogInitializer.DELIVERY).minus(discount);
     List<CheckoutItem> items = List.of(new CheckoutItem(option.id(), quantity));
     return new Basket(items, coupon, total, Money.of(10_00), card);
   }
@@ -116,7 +116,7 @@ final class CustomerMessagesTest {
 
     assertThat(send("/" + ada + "/orders/" + lastOrder().id() + "/cancel", "")).isNull();
     assertThat(engine.balances().find(ada).orElseThrow().amount()).isEqualTo(Money.of(10_00));
-    engine.payments().sendRefunds(shop.getBean(CardProvider.class), 100);
+    engine.payments().sendRefunds(shop.getBean(DemoCardProvider.class), 100);
     assertThat(engine.payments().history(lastOrder().id()))
         .extracting(each -> each.event().type(), each -> each.event().amount())
         .containsExactly(
@@ -169,8 +169,8 @@ final class CustomerMessagesTest {
   }
 
   private @Nullable Reason whyCancelled() {
-    Purse purse = shop.getBean(CustomerController.class).purse(ada);
-    return purse.cancelled().get(lastOrder().id());
+    CustomerOverview overview = shop.getBean(CustomerController.class).overview(ada);
+    return overview.cancelled().get(lastOrder().id());
   }
 
   @Test

@@ -31,40 +31,40 @@ final class ShopInBrowserTest {
   private static final String RED_MUG = "[aria-label='Add Mug, red']";
   private static final PageRequest NEWEST = PageRequest.newestFirst(10);
 
-  private static void untilItSays(ShopVisit visit, String message) {
+  private static void awaitMessage(ShopBrowserFixture visit, String message) {
     visit.until(message, () -> visit.find("#message").getText().matches(message));
   }
 
-  private static String basket(ShopVisit visit) {
+  private static String basket(ShopBrowserFixture visit) {
     return visit.find("#basket").getText();
   }
 
-  private static String total(ShopVisit visit) {
+  private static String total(ShopBrowserFixture visit) {
     return visit.find("#total").getText();
   }
 
-  private static String newestOrder(ShopVisit visit) {
+  private static String newestOrder(ShopBrowserFixture visit) {
     return visit.find("#orders li").getText();
   }
 
-  private static void photographOnPhone(ShopVisit visit, String selector, String name)
+  private static void screenshotOnPhone(ShopBrowserFixture visit, String selector, String name)
       throws IOException {
-    visit.show(390, "dark");
+    visit.emulateScreen(390, "dark");
     visit.browser.executeScript("arguments[0].scrollIntoView()", visit.find(selector));
-    visit.photograph(name);
+    visit.screenshot(name);
   }
 
-  private static String barOfRedMugs(ShopVisit visit) {
+  private static String barOfRedMugs(ShopBrowserFixture visit) {
     return visit.find("#products .option:nth-of-type(1) .bar i").getDomAttribute("style");
   }
 
   @Test
   void purchaseAndSimulatedTrafficUpdateThePage() throws IOException {
-    try (var visit = new ShopVisit("/")) {
+    try (var visit = new ShopBrowserFixture("/")) {
       visit.until(
           "the shelves are full", () -> visit.find("#products").getText().contains("40 left"));
       visit.click("#claim");
-      untilItSays(visit, "The coupon is yours: .*");
+      awaitMessage(visit, "The coupon is yours: .*");
       visit.click(RED_MUG);
       visit.click(RED_MUG);
       visit.until("the coupon counts", () -> total(visit).equals("$23.00"));
@@ -72,7 +72,8 @@ final class ShopInBrowserTest {
       visit.until("the basket is kept", () -> basket(visit).contains("2 × Mug, red"));
       assertThat(total(visit)).as("the total after a reload").isEqualTo("$23.00");
       visit.click("#pay");
-      untilItSays(visit, "Thank you! Order \\d+ is paid: \\$13.00 by card and \\$10.00 in points.");
+      awaitMessage(
+          visit, "Thank you! Order \\d+ is paid: \\$13.00 by card and \\$10.00 in points.");
       visit.until("the mugs are sold", () -> visit.find("#products").getText().contains("38 left"));
       assertThat(barOfRedMugs(visit)).contains("95%");
 
@@ -93,31 +94,31 @@ final class ShopInBrowserTest {
 
   @Test
   void priceIncreaseIsShownBeforeCustomerIsCharged() throws IOException {
-    try (var visit = new ShopVisit("/")) {
+    try (var visit = new ShopBrowserFixture("/")) {
       visit.click(RED_MUG);
       Catalog catalog = visit.engine().catalog();
       Product mugs = catalog.page(PageRequest.oldestFirst(1)).items().get(0);
       catalog.changePrice(mugs.option("red").id(), Money.of(14_00)).orElseThrow();
       visit.until("the new price is there", () -> total(visit).equals("$16.00\n$18.00"));
       visit.click("#pay");
-      untilItSays(visit, "Prices have changed, and you have paid nothing. .*");
+      awaitMessage(visit, "Prices have changed, and you have paid nothing. .*");
       assertThat(visit.engine().orders().page(OrderStatus.PAID, NEWEST).items()).isEmpty();
       assertThat(basket(visit)).contains("$12.00\n$14.00");
       visit.click("#pay");
-      untilItSays(visit, "Thank you! Order \\d+ is paid: \\$8.00 by card and \\$10.00 in points.");
+      awaitMessage(visit, "Thank you! Order \\d+ is paid: \\$8.00 by card and \\$10.00 in points.");
 
       visit.click("[aria-label='Add Mug, blue']");
       catalog.changePrice(mugs.option("blue").id(), Money.of(14_00)).orElseThrow();
       visit.until("the next price is there", () -> total(visit).equals("$16.00\n$18.00"));
       visit.click("#pay");
-      untilItSays(visit, "Prices have changed, .*");
-      photographOnPhone(visit, "#basket", "shop-new-price");
+      awaitMessage(visit, "Prices have changed, .*");
+      screenshotOnPhone(visit, "#basket", "shop-new-price");
     }
   }
 
   @Test
   void reloadAfterLostResponseDoesNotDuplicateOrder() {
-    try (var visit = new ShopVisit("/")) {
+    try (var visit = new ShopBrowserFixture("/")) {
       visit.click(RED_MUG);
       visit.browser.executeScript(
           """
@@ -128,7 +129,7 @@ final class ShopInBrowserTest {
       visit.click("#pay");
       visit.until("it is paid", () -> visit.find("#orders").getText().contains("Paid"));
       visit.browser.navigate().refresh();
-      untilItSays(visit, "Thank you! .*");
+      awaitMessage(visit, "Thank you! .*");
       assertThat(visit.engine().orders().page(OrderStatus.PAID, NEWEST).items()).hasSize(1);
       visit.until("the basket is empty", () -> basket(visit).equals("Nothing yet."));
     }
@@ -136,7 +137,7 @@ final class ShopInBrowserTest {
 
   @Test
   void orderListShowsItemsAndCancellationReasons() throws IOException {
-    try (var visit = new ShopVisit("/")) {
+    try (var visit = new ShopBrowserFixture("/")) {
       Orders orders = visit.engine().orders();
       visit.click(RED_MUG);
       visit.click("#pay");
@@ -172,18 +173,18 @@ final class ShopInBrowserTest {
       visit.until(
           "the shop has cancelled it",
           () -> newestOrder(visit).contains("The shop cancelled this order. You get back $36.00"));
-      photographOnPhone(visit, "#orders", "shop-orders");
+      screenshotOnPhone(visit, "#orders", "shop-orders");
     }
   }
 
   @Test
   void pageShowsRefundsAndHidesItemsNotForSale() throws IOException {
-    try (var visit = new ShopVisit("/")) {
+    try (var visit = new ShopBrowserFixture("/")) {
       OrderingEngine engine = visit.engine();
       engine.maintenance().start().close(); // stops maintenance, so the refund stays pending
       visit.click(RED_MUG);
       visit.click("#pay");
-      untilItSays(visit, "Thank you! .*");
+      awaitMessage(visit, "Thank you! .*");
       Order order = engine.orders().page(OrderQuery.all(), NEWEST).items().get(0);
       engine.orders().ship(order.id()).orElseThrow();
       engine.orders().refund(order.id(), Money.of(4_00)).orElseThrow();
@@ -191,27 +192,27 @@ final class ShopInBrowserTest {
       assertThat(newestOrder(visit))
           .contains("Shipped.", "$4.00 is on its way back to your card.")
           .doesNotContain("Cancel");
-      photographOnPhone(visit, "#orders", "shop-refund");
+      screenshotOnPhone(visit, "#orders", "shop-refund");
       assertThat(engine.maintenance().runOnce().orElseThrow().sentRefunds()).isEqualTo(1);
       visit.until("the refund is sent", () -> !newestOrder(visit).contains("on its way"));
 
-      visit.show(1280, "light");
+      visit.emulateScreen(1280, "light");
       visit.click(RED_MUG);
       List<Product> products = engine.catalog().page(PageRequest.oldestFirst(2)).items();
       engine.catalog().setForSale(products.get(1).onlyOption().id(), false).orElseThrow();
       engine.catalog().setForSale(products.get(0).option("red").id(), false).orElseThrow();
-      untilItSays(visit, "No longer for sale, and removed from your basket: Mug, red.");
+      awaitMessage(visit, "No longer for sale, and removed from your basket: Mug, red.");
       assertThat(basket(visit)).isEqualTo("Nothing yet.");
       assertThat(visit.find("#products").getText())
           .contains("blue")
           .doesNotContain("red", "Teapot");
-      visit.photograph("shop-off-sale");
+      visit.screenshot("shop-off-sale");
     }
   }
 
   @Test
   void pageFitsPhoneAndDesktopWithLongProductNames() throws IOException {
-    try (var visit = new ShopVisit("/")) {
+    try (var visit = new ShopBrowserFixture("/")) {
       NewProduct longest =
           NewProduct.of("Acme", "Donaudampfschifffahrtskapitänsmützenständer, <i>foldable</i>")
               .option("hand-polished cherry wood with brass fittings", Money.of(1_234_567_00), 3);
@@ -228,16 +229,16 @@ final class ShopInBrowserTest {
       visit.until("the new price is there", () -> total(visit).contains("$2,345,694.00"));
       for (int width : new int[] {390, 1280}) {
         for (String colors : new String[] {"light", "dark"}) {
-          visit.show(width, colors);
+          visit.emulateScreen(width, colors);
           assertThat(
                   visit.browser.executeScript(
                       "return document.documentElement.scrollWidth <= innerWidth"))
               .as("everything fits into " + width)
               .isEqualTo(true);
-          visit.photograph("shop-" + width + "-" + colors);
+          visit.screenshot("shop-" + width + "-" + colors);
         }
       }
-      visit.show(390, "light");
+      visit.emulateScreen(390, "light");
       assertThat(visit.find("#products").getLocation().y)
           .as("products come first")
           .isLessThan(visit.find("#basket").getLocation().y);

@@ -1,0 +1,22 @@
+package io.orderingengine.benchmarks.checkout;
+
+/** The operations that a benchmark can measure. */
+enum BenchmarkOperation {
+  /** A checkout that is paid from the balance. */
+  CHECKOUT,
+
+  /** An order that is placed, and then paid through a provider. */
+  CARD_ORDER,
+
+  /** A checkout followed by its cancellation. */
+  CANCELLATION,
+
+  /** A checkout and an insert into the application's own table, in one transaction. */
+  JOINED_TRANSACTION,
+
+  /** A claim of a first-come coupon that all callers compete for. */
+  COUPON_ISSUE,
+
+  /** A checkout that is rejected because its last SKU is sold out. */
+  SOLD_OUT
+}

@@ -1,0 +1,135 @@
+package io.orderingengine.benchmarks.checkout;
+
+import static io.orderingengine.benchmarks.checkout.BenchmarkOperation.CANCELLATION;
+import static io.orderingengine.benchmarks.checkout.BenchmarkOperation.CARD_ORDER;
+import static io.orderingengine.benchmarks.checkout.BenchmarkOperation.CHECKOUT;
+import static io.orderingengine.benchmarks.checkout.BenchmarkOperation.COUPON_ISSUE;
+import static io.orderingengine.benchmarks.checkout.BenchmarkOperation.JOINED_TRANSACTION;
+import static io.orderingengine.benchmarks.checkout.BenchmarkOperation.SOLD_OUT;
+import static io.orderingengine.benchmarks.checkout.StoreKind.H2;
+import static io.orderingengine.benchmarks.checkout.StoreKind.MARIADB;
+import static io.orderingengine.benchmarks.checkout.StoreKind.MEMORY;
+import static io.orderingengine.benchmarks.checkout.StoreKind.MYSQL;
+import static io.orderingengine.benchmarks.checkout.StoreKind.POSTGRESQL;
+import static io.orderingengine.benchmarks.checkout.Workload.HOT;
+import static io.orderingengine.benchmarks.checkout.Workload.UNIFORM;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * One row of the {@link PerformanceReport}: an operation, store and workload on which the engine is
+ * compared with its baselines.
+ *
+ * @param name the name that selects the scenario on the command line
+ * @param holdTime how long a joined transaction stays open between the checkout and the commit
+ */
+record BenchmarkScenario(
+    String name,
+    String title,
+    StoreKind store,
+    Workload workload,
+    int callers,
+    BenchmarkOperation path,
+    Duration holdTime,
+    boolean hasForeignKeys) {
+  static final List<BenchmarkScenario> ALL =
+      List.of(
+          of("hot", "PostgreSQL, hot SKU", POSTGRESQL, HOT, 128, CHECKOUT),
+          of("hot-no-keys", "PostgreSQL, hot SKU, no foreign keys", POSTGRESQL, HOT, 128, CHECKOUT)
+              .withoutForeignKeys(),
+          of("spread", "PostgreSQL, spread", POSTGRESQL, UNIFORM, 64, CHECKOUT),
+          of("single", "PostgreSQL, spread", POSTGRESQL, UNIFORM, 1, CHECKOUT),
+          of("card", "PostgreSQL, card order", POSTGRESQL, HOT, 64, CARD_ORDER),
+          of("cancel", "PostgreSQL, checkout and cancel", POSTGRESQL, HOT, 64, CANCELLATION),
+          of("coupon", "PostgreSQL, first-come coupon", POSTGRESQL, HOT, 64, COUPON_ISSUE),
+          of("sold-out", "PostgreSQL, sold-out rejection", POSTGRESQL, HOT, 64, SOLD_OUT),
+          of(
+              "joined-spread",
+              "PostgreSQL, in your transaction, spread",
+              POSTGRESQL,
+              UNIFORM,
+              64,
+              JOINED_TRANSACTION),
+          of(
+              "joined-hot",
+              "PostgreSQL, in your transaction, hot SKU",
+              POSTGRESQL,
+              HOT,
+              64,
+              JOINED_TRANSACTION),
+          of(
+                  "joined-work",
+                  "PostgreSQL, in your transaction, hot SKU, 5 ms of work",
+                  POSTGRESQL,
+                  HOT,
+                  64,
+                  JOINED_TRANSACTION)
+              .withHoldTime(Duration.ofMillis(5)),
+          of("mysql-hot", "MySQL, hot SKU", MYSQL, HOT, 128, CHECKOUT),
+          of("mysql-single", "MySQL, spread", MYSQL, UNIFORM, 1, CHECKOUT),
+          of(
+              "mysql-joined-spread",
+              "MySQL, in your transaction, spread",
+              MYSQL,
+              UNIFORM,
+              64,
+              JOINED_TRANSACTION),
+          of(
+              "mysql-joined-hot",
+              "MySQL, in your transaction, hot SKU",
+              MYSQL,
+              HOT,
+              64,
+              JOINED_TRANSACTION),
+          of("mariadb", "MariaDB, hot SKU", MARIADB, HOT, 128, CHECKOUT),
+          of("h2", "H2 in memory, spread", H2, UNIFORM, 1, CHECKOUT),
+          of("memory", "In-memory store, hot SKU", MEMORY, HOT, 8, CHECKOUT));
+
+  private static BenchmarkScenario of(
+      String name,
+      String title,
+      StoreKind store,
+      Workload workload,
+      int callers,
+      BenchmarkOperation path) {
+    return new BenchmarkScenario(name, title, store, workload, callers, path, Duration.ZERO, true);
+  }
+
+  private BenchmarkScenario withHoldTime(Duration time) {
+    return new BenchmarkScenario(name, title, store, workload, callers, path, time, hasForeignKeys);
+  }
+
+  private BenchmarkScenario withoutForeignKeys() {
+    return new BenchmarkScenario(name, title, store, workload, callers, path, holdTime, false);
+  }
+
+  /** Returns a scenario that runs the same code at a higher rate, to warm up the JIT compiler. */
+  BenchmarkScenario withoutContention() {
+    return hasServer() ? of(name, title, store, UNIFORM, 32, path) : this;
+  }
+
+  /** Returns the engine, followed by its baselines. */
+  List<Implementation> implementations() {
+    return hasServer()
+        ? List.of(Implementation.OURS, Implementation.JPA, Implementation.JDBC)
+        : List.of(Implementation.OURS, store == MEMORY ? Implementation.MAPS : Implementation.JDBC);
+  }
+
+  private boolean hasServer() {
+    return store != MEMORY && store != H2;
+  }
+
+  static BenchmarkScenario named(String name) {
+    return ALL.stream()
+        .filter(scenario -> scenario.name.equals(name))
+        .findAny()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "unknown scenario "
+                        + name
+                        + ": choose from "
+                        + ALL.stream().map(BenchmarkScenario::name).toList()));
+  }
+}

@@ -1,0 +1,62 @@
+package io.orderingengine.benchmarks.checkout;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Simulates an application's transaction, which places an order and then inserts a row into the
+ * application's own table. Thread-safe.
+ */
+final class SimulatedApplicationTransaction {
+  static final String TABLE = "benchmark_shipment";
+
+  @SuppressWarnings("ThreadLocalUsage") // each pool needs its own ThreadLocal
+  private final ThreadLocal<@Nullable Connection> current = new ThreadLocal<>();
+
+  private final DataSource pool;
+
+  /** Places an order, and returns its id. */
+  interface Work {
+    long order(Connection connection) throws SQLException;
+  }
+
+  SimulatedApplicationTransaction(DataSource pool) {
+    this.pool = pool;
+  }
+
+  @Nullable Connection current() {
+    return current.get();
+  }
+
+  /**
+   * Runs {@code work} in a new transaction, waits for {@code holdTime}, and commits. After a
+   * failure, the pool rolls the transaction back when the connection is closed.
+   */
+  long run(Duration holdTime, Work work) throws SQLException {
+    try (Connection connection = pool.getConnection()) {
+      connection.setAutoCommit(false);
+      current.set(connection);
+      long order = work.order(connection);
+      JdbcBaseline.execute(connection, "INSERT INTO " + TABLE + " (order_id) VALUES (?)", order);
+      park(holdTime);
+      connection.commit();
+      return order;
+    } finally {
+      current.remove();
+    }
+  }
+
+  /**
+   * Sleeps to simulate the application's work. Loops because {@code parkNanos} can return early.
+   */
+  static void park(Duration time) {
+    long end = System.nanoTime() + time.toNanos();
+    for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
+      LockSupport.parkNanos(left);
+    }
+  }
+}

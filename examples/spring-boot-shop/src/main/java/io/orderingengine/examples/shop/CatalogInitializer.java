@@ -1,0 +1,61 @@
+package io.orderingengine.examples.shop;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.value.Money;
+import jakarta.annotation.PostConstruct;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.stereotype.Component;
+
+/**
+ * Creates the shop's products and coupon at startup. Idempotency keys prevent duplicates after a
+ * restart.
+ */
+@Component
+final class CatalogInitializer {
+  static final Money DELIVERY = cents(4_00);
+  static final String COUPON = "welcome";
+
+  private final OrderingEngine engine;
+  private final Map<ProductOptionId, Long> initialStock = new ConcurrentHashMap<>();
+
+  CatalogInitializer(OrderingEngine engine) {
+    this.engine = engine;
+  }
+
+  /** Returns the initial stock of each product option. */
+  Map<ProductOptionId, Long> initialStock() {
+    return initialStock;
+  }
+
+  @PostConstruct
+  void fill() {
+    add(product("Mug").option("red", cents(12_00), 40).option("blue", cents(12_00), 25));
+    add(product("Teapot").option("0.8 l", cents(34_00), 12));
+    add(product("Notebook").option("A5", cents(7_50), 80).option("A4", cents(9_50), 60));
+    add(product("Poster").option("50 x 70", cents(18_00), 30));
+    add(product("Tote bag").option("canvas", cents(15_00), 50));
+    add(product("Pencils").option("set of 6", cents(5_00), 100));
+    NewCoupon coupon = NewCoupon.of(cents(5_00), 100).minimumOrder(cents(10_00));
+    engine.coupons().create(coupon.externalId(COUPON), COUPON).orElseThrow();
+  }
+
+  private static NewProduct product(String name) {
+    return NewProduct.of("Acme", name);
+  }
+
+  private static Money cents(long cents) {
+    return Money.of(cents);
+  }
+
+  private void add(NewProduct product) {
+    Product added = engine.catalog().add(product, "opening-" + product.name()).orElseThrow();
+    product
+        .options()
+        .forEach(option -> initialStock.put(added.option(option.value()).id(), option.stock()));
+  }
+}

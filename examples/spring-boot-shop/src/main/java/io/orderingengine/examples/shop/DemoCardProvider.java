@@ -1,0 +1,46 @@
+package io.orderingengine.examples.shop;
+
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.value.Money;
+import java.time.Duration;
+import org.springframework.stereotype.Component;
+
+/**
+ * A fake payment provider that accepts a single card number. A real provider is called over the
+ * network, and never charges or refunds twice for the same idempotency key.
+ */
+@Component
+final class DemoCardProvider implements RefundHandler {
+  private static final String GOOD_CARD = "4242";
+  private static final String PAYMENT = "card-payment-";
+
+  /** Thrown when a card is declined. Nothing was charged. */
+  static final class CardDeclinedException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  /** Charges a card, and returns the payment id. */
+  String charge(String card, Money amount, String key) {
+    if (!card.equals(GOOD_CARD)) {
+      throw new CardDeclinedException();
+    }
+    return PAYMENT + key;
+  }
+
+  /**
+   * Refunds a card payment. The starter calls this method, for example after an order is cancelled.
+   */
+  @Override
+  public String refund(RefundRequest request) {
+    if (!request.paymentId().startsWith(PAYMENT)) {
+      throw new IllegalArgumentException("no such payment: " + request.paymentId());
+    }
+    return "card-refund-" + request.key();
+  }
+
+  @Override
+  public Duration keyLifetime() {
+    return Duration.ofDays(1);
+  }
+}

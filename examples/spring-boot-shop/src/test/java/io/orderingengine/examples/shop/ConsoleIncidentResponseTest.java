@@ -1,0 +1,371 @@
+package io.orderingengine.examples.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.MaintenanceTask;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.event.OrderingEvent;
+import io.orderingengine.event.OrderingEventHandler;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
+
+/**
+ * Simulates nine production incidents in sequence, and checks that an operator can detect and
+ * resolve each incident with only the console. Prints the number of clicks per incident.
+ */
+@Tag("everything")
+final class ConsoleIncidentResponseTest {
+  /**
+   * Stubs of the shop's dependencies, with switches that make them fail. The class is not
+   * annotated, so that component scans in other tests skip it.
+   */
+  static class FailingDependencies {
+    static final Duration LEASE = Duration.ofSeconds(10);
+    static volatile CountDownLatch hanging = new CountDownLatch(0);
+    static volatile boolean warehouseFails;
+    static volatile boolean refundsFail;
+    static volatile Duration passed = Duration.ZERO;
+
+    @Bean
+    @Primary
+    OrderingEventHandler warehouse() {
+      return (OrderingEvent event) -> {
+        hanging.await();
+        if (warehouseFails) {
+          throw new IllegalStateException("the warehouse is closed");
+        }
+      };
+    }
+
+    @Bean
+    @Primary
+    RefundHandler provider() {
+      return new RefundHandler() {
+        @Override
+        public String refund(RefundRequest request) {
+          if (refundsFail) {
+            throw new IllegalStateException("the card has expired");
+          }
+          return "re_" + request.key();
+        }
+
+        @Override
+        public Duration keyLifetime() {
+          return Duration.ofDays(1);
+        }
+
+        @Override
+        public Duration lease() {
+          return LEASE;
+        }
+      };
+    }
+
+    /** Returns a clock that runs in real time, plus an offset that the test can increase. */
+    @Bean
+    Clock clock() {
+      return new Clock() {
+        @Override
+        public ZoneId getZone() {
+          return ZoneOffset.UTC;
+        }
+
+        @Override
+        public Clock withZone(ZoneId zone) {
+          return this;
+        }
+
+        @Override
+        public Instant instant() {
+          return Instant.now().plus(passed);
+        }
+      };
+    }
+  }
+
+  private final List<String> report = new ArrayList<>();
+  private ShopBrowserFixture visit;
+  private OrderingEngine engine;
+  private Product product;
+  private int clicks;
+
+  private UserId customer() {
+    NewUser rich = NewUser.named("Ada").openingBalance(Money.of(1_000_000));
+    return engine.users().register(rich).orElseThrow().id();
+  }
+
+  private Order buy(ProductOption option) {
+    return engine.orders().checkout(Checkout.by(customer()).item(option.id(), 1)).orElseThrow();
+  }
+
+  private Order place() {
+    Checkout cart = Checkout.by(customer()).item(product.options().get(0).id(), 1);
+    return engine.orders().place(cart).orElseThrow();
+  }
+
+  private Order payByCard(Order order, String reference) {
+    PaymentEvent received = PaymentEvent.received(reference, order.paymentAmount());
+    return engine.payments().record(order.id(), received).orElseThrow();
+  }
+
+  private void click(String text) {
+    clicks++;
+    visit.follow(text);
+  }
+
+  private void confirm(String button, String result) {
+    click(button);
+    visit.awaitText(result);
+  }
+
+  private void cancelAll() {
+    click("Cancel orders");
+    clicks++;
+    visit.press("Cancel 40 orders");
+    visit.awaitText("Finished.");
+  }
+
+  private static String dollars(Money cents) {
+    return BigDecimal.valueOf(cents.amount(), 2).toPlainString();
+  }
+
+  private void find(String wanted) {
+    clicks++;
+    visit.find("[type=search]").clear();
+    visit.navigate(() -> visit.find("[type=search]").sendKeys(wanted + "\n"));
+  }
+
+  private void beginIncident() {
+    visit.open("/ordering-engine");
+    awaitText("No warnings");
+    clicks = 0;
+  }
+
+  private void awaitText(String words) {
+    visit.until(
+        "the console shows " + words,
+        () -> {
+          visit.browser.navigate().refresh();
+          return visit.text().contains(words);
+        });
+  }
+
+  private void endIncident(String incident) throws IOException {
+    report.add("%-50s ended with %d clicks".formatted(incident, clicks));
+    visit.screenshot("night-" + report.size());
+  }
+
+  @Test
+  void everyIncidentCanBeResolvedFromConsole() throws Exception {
+    try (var open =
+        new ShopBrowserFixture(
+            "/ordering-engine", List.of(), ShopApplication.class, FailingDependencies.class)) {
+      visit = open;
+      engine = visit.engine();
+      product = engine.catalog().page(PageRequest.oldestFirst(1)).items().get(0);
+      warehouse();
+      refunds();
+      database();
+      payments();
+      wrongPrice();
+      leakedCoupon();
+    }
+    report.forEach(System.out::println);
+    assertThat(report).hasSize(9);
+  }
+
+  private void warehouse() throws Exception {
+    beginIncident();
+    FailingDependencies.warehouseFails = true;
+    buy(product.options().get(0));
+    FailingDependencies.passed = FailingDependencies.passed.plusSeconds(11);
+    awaitText("the warehouse is closed");
+    click("Undelivered events");
+    clicks++;
+    visit.until(
+        "the confirmation is open",
+        () -> {
+          visit.find("main summary").click();
+          return visit.evaluate("!!document.querySelector('details[open]')");
+        });
+    FailingDependencies.warehouseFails = false;
+    confirm("Retry all", "The change was saved.");
+    endIncident("the warehouse refuses everything");
+
+    beginIncident();
+    FailingDependencies.hanging = new CountDownLatch(1);
+    buy(product.options().get(0));
+    FailingDependencies.passed = FailingDependencies.passed.plusSeconds(11);
+    awaitText("Undelivered events");
+    FailingDependencies.hanging.countDown();
+    awaitText("No warnings");
+    endIncident("the warehouse hangs");
+  }
+
+  /**
+   * Sends pending refunds now instead of waiting a minute for scheduled maintenance. Provider
+   * failures are ignored.
+   */
+  private void sendRefunds() {
+    var unused = engine.maintenance().runOnce(MaintenanceTask.REFUNDS);
+  }
+
+  private void refunds() throws Exception {
+    beginIncident();
+    FailingDependencies.refundsFail = true;
+    Order order = payByCard(place(), "ch_1");
+    engine.orders().cancel(order.id()).orElseThrow();
+    sendRefunds();
+    awaitText("failed: the card has expired");
+    FailingDependencies.refundsFail = false;
+    FailingDependencies.passed =
+        FailingDependencies.passed.plus(
+            FailingDependencies.LEASE); // ends the lease, but not the backoff
+    click("A refund of");
+    click("Retry refund");
+    confirm("Retry refund", "The refund will be retried.");
+    visit.until(
+        "the money is back",
+        () -> engine.payments().pendingRefunds(PageRequest.oldestFirst(1)).items().isEmpty());
+    endIncident("a refund is refused");
+  }
+
+  private void database() throws Exception {
+    beginIncident();
+    try (Connection only = DriverManager.getConnection("jdbc:h2:mem:shop", "sa", "");
+        Statement statement = only.createStatement()) {
+      statement.execute("SET EXCLUSIVE TRUE"); // blocks all other connections
+      awaitText("has not responded");
+      statement.execute("SET EXCLUSIVE FALSE");
+    }
+    awaitText("No warnings");
+    endIncident("the database does not respond");
+  }
+
+  private void payments() throws Exception {
+    beginIncident();
+    Order twice = payByCard(place(), "ch_2");
+    payByCard(twice, "ch_3");
+    find("#" + twice.id());
+    awaitText("ch_3");
+    endIncident("an order is paid twice (goes back by itself)");
+
+    beginIncident();
+    Order late = place();
+    engine.orders().cancel(late.id()).orElseThrow();
+    payByCard(late, "ch_4");
+    find("ch_4");
+    awaitText("Payment received");
+    endIncident("an order is paid too late (goes back by itself)");
+
+    beginIncident();
+    sendRefunds();
+    Order unheard = place();
+    find("#" + unheard.id());
+    awaitText("Awaiting payment");
+    click("Record payment");
+    visit.fill("reference", "ch_5");
+    confirm("Record payment", "Recorded a payment");
+    assertThat(engine.orders().find(unheard.id()).orElseThrow().status())
+        .isEqualTo(OrderStatus.PAID);
+    endIncident("a payment that the shop never heard of");
+  }
+
+  /**
+   * Places ordinary orders for all products as a baseline, and then advances the clock by eight
+   * minutes.
+   */
+  private void sellAsUsual() {
+    List<Product> products = engine.catalog().page(PageRequest.oldestFirst(100)).items();
+    for (int i = 0; i < 60; i++) {
+      ProductOption option = products.get(i % products.size()).options().get(0);
+      engine.catalog().adjustStock(option.id(), 1).orElseThrow();
+      buy(option);
+    }
+    FailingDependencies.passed = FailingDependencies.passed.plus(Duration.ofMinutes(8));
+  }
+
+  private void wrongPrice() throws Exception {
+    sellAsUsual();
+    ProductOption option = engine.catalog().findOption(product.options().get(0).id()).orElseThrow();
+    engine.catalog().adjustStock(option.id(), 100).orElseThrow();
+    engine.catalog().changePrice(option.id(), Money.of(option.price().amount() / 10)).orElseThrow();
+    beginIncident();
+    for (int i = 0; i < 40; i++) {
+      buy(option);
+    }
+    awaitText("Is its price right?");
+    click(
+        Stream.of(product.brand(), product.name())
+            .filter(part -> !part.isEmpty())
+            .findFirst()
+            .orElseThrow());
+    click("Change price");
+    visit.fill("price", dollars(option.price()));
+    click("Change price");
+    confirm("Change price", "The change was saved.");
+    click("Orders");
+    visit.fill("most", dollars(Money.of(option.price().amount() / 10)));
+    click("Apply filters");
+    cancelAll();
+    assertThat(engine.catalog().findOption(option.id()).orElseThrow().price())
+        .isEqualTo(option.price());
+    endIncident("a price is a tenth of what it should be");
+  }
+
+  private void leakedCoupon() throws Exception {
+    FailingDependencies.passed = FailingDependencies.passed.plus(Duration.ofHours(1));
+    sellAsUsual();
+    Coupon coupon =
+        engine.coupons().create(NewCoupon.of(Money.of(100), 1_000).named("Staff")).orElseThrow();
+    ProductOption option = product.options().get(0);
+    engine.catalog().adjustStock(option.id(), 100).orElseThrow();
+    beginIncident();
+    for (int i = 0; i < 40; i++) {
+      UserId buyer = customer();
+      IssuedCouponId issued = engine.coupons().issue(coupon.id(), buyer).orElseThrow().id();
+      engine
+          .orders()
+          .checkout(Checkout.by(buyer).item(option.id(), 1).coupon(issued))
+          .orElseThrow();
+    }
+    awaitText("Coupon Staff");
+    click("Coupon Staff");
+    click("Stop coupon");
+    confirm("Stop coupon", "The coupon is stopped.");
+    click("Orders");
+    cancelAll();
+    endIncident("a coupon has leaked");
+  }
+}

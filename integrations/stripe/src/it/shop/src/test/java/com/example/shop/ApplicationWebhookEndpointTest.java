@@ -1,0 +1,130 @@
+package com.example.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.stripe.MockStripe;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Profile;
+import org.springframework.http.ResponseEntity;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * Tests an application that has its own endpoint at the webhook's path, for example for
+ * subscription events.
+ */
+final class ApplicationWebhookEndpointTest {
+  private static final MockStripe ACCOUNT = new MockStripe();
+  private static final List<String> RECEIVED = new CopyOnWriteArrayList<>();
+  private static final String INVOICE = MockStripe.event("invoice.paid", "pi_1");
+  private static ConfigurableApplicationContext context;
+
+  @Profile("subscriptions") // hides it from the component scan of StripeShopTest
+  @EnableAutoConfiguration
+  @RestController
+  static class Subscriptions {
+    @PostMapping("/stripe/webhook")
+    public ResponseEntity<Void> webhook(@RequestBody String body) {
+      RECEIVED.add(body);
+      return ResponseEntity.status(body.contains("invoice.voided") ? 500 : 204).build();
+    }
+
+    /**
+     * Permits all requests. The query strings {@code csrf} and {@code login} simulate two common
+     * misconfigurations, which require a CSRF token or a login for the webhook.
+     */
+    @Bean
+    SecurityFilterChain security(HttpSecurity http) throws Exception {
+      return http.csrf(
+              csrf -> csrf.ignoringRequestMatchers(it -> !"csrf".equals(it.getQueryString())))
+          .authorizeHttpRequests(
+              all ->
+                  all.requestMatchers(it -> "login".equals(it.getQueryString()))
+                      .authenticated()
+                      .anyRequest()
+                      .permitAll())
+          .formLogin(login -> {})
+          .build();
+    }
+  }
+
+  @BeforeAll
+  static void start() {
+    context =
+        SpringApplication.run(
+            Subscriptions.class,
+            "--spring.profiles.active=subscriptions",
+            "--server.address=127.0.0.1",
+            "--server.port=0",
+            "--spring.data.jpa.repositories.enabled=false",
+            "--spring.autoconfigure.exclude=org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration,org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration",
+            "--ordering-engine.stripe.api-base=" + ACCOUNT.url(),
+            "--ordering-engine.stripe.api-key=" + MockStripe.API_KEY,
+            "--ordering-engine.stripe.webhook-secret=" + MockStripe.SECRET,
+            "--ordering-engine.stripe.currency=USD");
+  }
+
+  @AfterAll
+  static void stop() {
+    try (ACCOUNT) {
+      context.close();
+    }
+  }
+
+  @BeforeEach
+  void clear() {
+    RECEIVED.clear();
+  }
+
+  @Test
+  void applicationEndpointReceivesBodyAndSetsStatus() throws Exception {
+    String payment = MockStripe.event("payment_intent.succeeded", "pi_unknown");
+    String failing = MockStripe.event("invoice.voided", "pi_1");
+    assertThat(send("", INVOICE, MockStripe.SECRET)).isEqualTo(204);
+    assertThat(send("", payment, MockStripe.SECRET)).isEqualTo(204);
+    assertThat(send("", failing, MockStripe.SECRET)).isEqualTo(500);
+    assertThat(RECEIVED).containsExactly(INVOICE, payment, failing);
+  }
+
+  @Test
+  void eventWithWrongSignatureIsNotForwarded() throws Exception {
+    assertThat(send("", INVOICE, "whsec_other")).isEqualTo(400);
+    assertThat(RECEIVED).isEmpty();
+  }
+
+  @Test
+  void eventIsAcknowledgedWhenSecurityBlocksApplicationEndpoint() throws Exception {
+    assertThat(send("?csrf", INVOICE, MockStripe.SECRET)).isEqualTo(200);
+    assertThat(send("?login", INVOICE, MockStripe.SECRET)).isEqualTo(200);
+    assertThat(RECEIVED).isEmpty();
+  }
+
+  private static int send(String query, String body, String secret) throws Exception {
+    String port = context.getEnvironment().getProperty("local.server.port");
+    var request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/stripe/webhook" + query))
+            .header("Content-Type", "application/json; charset=utf-8")
+            .header("Stripe-Signature", MockStripe.sign(body, secret, Instant.now()))
+            .POST(HttpRequest.BodyPublishers.ofString(body));
+    return HttpClient.newHttpClient()
+        .send(request.build(), HttpResponse.BodyHandlers.discarding())
+        .statusCode();
+  }
+}

@@ -1,0 +1,226 @@
+package io.orderingengine.stripe;
+
+import com.stripe.StripeClient;
+import com.stripe.exception.ApiException;
+import com.stripe.exception.InvalidRequestException;
+import com.stripe.exception.StripeException;
+import com.stripe.model.PaymentIntent;
+import com.stripe.net.RequestOptions;
+import com.stripe.param.PaymentIntentConfirmParams;
+import com.stripe.param.PaymentIntentCreateParams;
+import com.stripe.param.PaymentIntentRetrieveParams;
+import com.stripe.param.checkout.SessionCreateParams;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.CloseRequest;
+import io.orderingengine.payment.CloseResult;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.Payments;
+import io.orderingengine.payment.UnknownPaymentException;
+import io.orderingengine.stripe.PaymentSnapshot.State;
+import io.orderingengine.value.Outcome;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Starts and closes the Stripe payments of orders, so that each order has at most one payable
+ * payment. Thread-safe.
+ *
+ * <p>A payment is returned only after it is recorded as open, and after the order's other open
+ * payments have ended at Stripe. If two callers race, at least one caller therefore sees the
+ * other's payment, and reuses or cancels it.
+ *
+ * <p>Idempotency keys only avoid creating surplus payments. A payment that is left unrecorded by a
+ * crash is harmless, because it was never confirmed and no customer has its client secret.
+ *
+ * @param isClosedByEngine false if the engine's maintenance cannot close payments. Payments are
+ *     then not recorded as open, because they would delay the expiry of their orders
+ */
+record OrderPaymentCoordinator(
+    OrderingEngine engine, StripeEventReader events, String shop, boolean isClosedByEngine) {
+  private static final Logger LOGGER = System.getLogger("io.orderingengine.stripe");
+  private static final Duration CHECK_AGAIN_AFTER = Duration.ofHours(1);
+  private static final int MAX_ROUNDS = 10;
+
+  /**
+   * Returns the order's payable or in-progress payment, and creates one if necessary. Returns an
+   * empty optional if nothing is due or the order is cancelled.
+   */
+  Optional<PaymentSnapshot> start(OrderId id, Function<Order, PaymentParams> paramsOf)
+      throws StripeException {
+    Set<String> open = new LinkedHashSet<>();
+    String replaced = "";
+    for (int round = 0; round < MAX_ROUNDS; round++) {
+      open.addAll(
+          openPayments(
+              id)); // read before the order, so that a payment that closes in between is not missed
+      Order order = find(id);
+      if (!order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED) {
+        return Optional.empty();
+      }
+      PaymentParams params = paramsOf.apply(order);
+      if (open.isEmpty()) {
+        String key = shop + "/" + id + "/" + order.createdAt() + "/" + order.version();
+        String created = create(params, key + "/" + params.fingerprint() + "/" + replaced);
+        track(payments -> payments.open(id, created));
+        open.add(created);
+        continue;
+      }
+      List<PaymentSnapshot> payments = cancelAllButMatching(open, params.fingerprint());
+      List<PaymentSnapshot> finished =
+          payments.stream().filter(OrderPaymentCoordinator::isFinished).toList();
+      if (finished.isEmpty()) {
+        return Optional.of(finish(payments.get(0), params));
+      }
+      for (PaymentSnapshot payment : finished) {
+        eventsOf(payment).forEach(event -> engine.payments().record(id, event).orElseThrow());
+        track(all -> all.close(id, payment.id()));
+        open.remove(payment.id());
+        replaced = payment.id();
+      }
+    }
+    throw new IllegalStateException("concurrent calls keep replacing the payment of order " + id);
+  }
+
+  private Order find(OrderId id) {
+    return engine
+        .orders()
+        .find(id)
+        .orElseThrow(() -> new IllegalArgumentException("there is no order " + id));
+  }
+
+  /**
+   * Cancels all payable payments except the first one with this fingerprint, which is also
+   * cancelled if another payment is in progress. Returns all payments in their resulting state.
+   */
+  private List<PaymentSnapshot> cancelAllButMatching(Set<String> ids, String fingerprint)
+      throws StripeException {
+    List<PaymentSnapshot> payments = new ArrayList<>();
+    PaymentSnapshot matching = null;
+    for (String id : ids) {
+      PaymentSnapshot payment = PaymentSnapshot.retrieve(events.client(), id);
+      if (payment.state() != State.PAYABLE) {
+        payments.add(payment);
+      } else if (matching == null && payment.hasFingerprint(fingerprint)) {
+        matching = payment;
+      } else {
+        payments.add(payment.cancel(events.client()));
+      }
+    }
+    if (matching != null) {
+      boolean isAlone = payments.stream().allMatch(OrderPaymentCoordinator::isFinished);
+      payments.add(isAlone ? matching : matching.cancel(events.client()));
+    }
+    return payments;
+  }
+
+  private static boolean isFinished(PaymentSnapshot payment) {
+    return payment.state() == State.PAID || payment.state() == State.ENDED;
+  }
+
+  private String create(PaymentParams params, String key) throws StripeException {
+    try {
+      return createOnce(params, key);
+    } catch (ApiException e) {
+      if (!Integer.valueOf(500).equals(e.getStatusCode())) {
+        throw e;
+      }
+      return createOnce(params, key + "/2"); // Stripe replays a 500 for the same key for a day
+    }
+  }
+
+  private String createOnce(PaymentParams params, String key) throws StripeException {
+    StripeClient client = events.client();
+    var options = RequestOptions.builder().setIdempotencyKey(key).build();
+    if (params.isSession()) {
+      var session = SessionCreateParams.builder().putAllExtraParam(params.create());
+      return client.v1().checkout().sessions().create(session.build(), options).getId();
+    }
+    var intent = PaymentIntentCreateParams.builder().putAllExtraParam(params.create());
+    return client.v1().paymentIntents().create(intent.build(), options).getId();
+  }
+
+  private PaymentSnapshot finish(PaymentSnapshot payment, PaymentParams params)
+      throws StripeException {
+    Map<String, Object> confirm = params.confirm();
+    if (confirm != null && payment.state() == State.PAYABLE) {
+      return confirm(payment, confirm);
+    }
+    Object expand = params.create().get("expand");
+    if (expand == null || payment.session() != null) {
+      return payment;
+    }
+    var expanded = PaymentIntentRetrieveParams.builder().putExtraParam("expand", expand).build();
+    return PaymentSnapshot.of(
+        events.client().v1().paymentIntents().retrieve(payment.id(), expanded));
+  }
+
+  /**
+   * Confirms a PaymentIntent. No stable idempotency key is needed, because a PaymentIntent can
+   * succeed only once.
+   */
+  private PaymentSnapshot confirm(PaymentSnapshot payment, Map<String, Object> confirm)
+      throws StripeException {
+    try {
+      var attempt = PaymentIntentConfirmParams.builder().putAllExtraParam(confirm).build();
+      PaymentIntent intent = events.client().v1().paymentIntents().confirm(payment.id(), attempt);
+      return PaymentSnapshot.of(intent);
+    } catch (InvalidRequestException refusal) {
+      PaymentSnapshot current = PaymentSnapshot.retrieve(events.client(), payment.id());
+      if (current.state() == State.PAYABLE || current.state() == State.ENDED) {
+        throw refusal;
+      }
+      return current; // confirmed by a concurrent call
+    }
+  }
+
+  CloseResult close(CloseRequest request) throws StripeException {
+    if (!PaymentSnapshot.isStripeId(request.paymentId())) {
+      throw new UnknownPaymentException(request.paymentId());
+    }
+    PaymentSnapshot payment = PaymentSnapshot.retrieve(events.client(), request.paymentId());
+    if (payment.state() == State.PAYABLE
+        || (payment.state() == State.IN_PROGRESS && !request.isWanted())) {
+      payment = payment.cancel(events.client());
+    }
+    return switch (payment.state()) {
+      case PAID -> CloseResult.paid(eventsOf(payment));
+      case ENDED -> CloseResult.cancelled();
+      case PAYABLE, IN_PROGRESS -> CloseResult.inProgress(CHECK_AGAIN_AFTER);
+    };
+  }
+
+  private List<PaymentEvent> eventsOf(PaymentSnapshot payment) throws StripeException {
+    PaymentIntent intent = payment.intent();
+    return intent == null ? List.of() : events.read(intent).events();
+  }
+
+  private List<String> openPayments(OrderId id) {
+    try {
+      List<String> all = isClosedByEngine ? engine.payments().openPayments(id) : List.of();
+      return all.stream().filter(PaymentSnapshot::isStripeId).toList();
+    } catch (UnsupportedOperationException e) {
+      return List.of(); // an application's engine decorator may not support open payments
+    }
+  }
+
+  private void track(Function<Payments, Outcome<Order>> change) {
+    try {
+      if (isClosedByEngine) {
+        var unused = change.apply(engine.payments()).orElseThrow();
+      }
+    } catch (UnsupportedOperationException e) {
+      LOGGER.log(Level.DEBUG, "this engine does not record open payments", e);
+    }
+  }
+}

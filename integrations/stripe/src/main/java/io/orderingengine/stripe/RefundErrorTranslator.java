@@ -1,0 +1,62 @@
+package io.orderingengine.stripe;
+
+import com.stripe.exception.IdempotencyException;
+import com.stripe.exception.StripeException;
+import com.stripe.model.StripeError;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RefundRefusedException;
+import io.orderingengine.payment.UnknownPaymentException;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Translates Stripe errors that prove a refund failed into the engine's exceptions, but only while
+ * the engine is sending that refund. An application that calls {@link StripePayments} directly gets
+ * the declared {@link StripeException}. Thread-safe.
+ */
+record RefundErrorTranslator(OrderingEngine engine) {
+  /**
+   * The error codes that do not prove a failure, because an earlier or concurrent request for the
+   * same refund can cause them.
+   */
+  private static final Set<String> AMBIGUOUS_CODES =
+      Set.of("charge_already_refunded", "idempotency_key_in_use", "lock_timeout", "rate_limit");
+
+  void throwIfUnknownPayment(String paymentId, StripeException error) {
+    if ("resource_missing".equals(error.getCode()) && isEngineSending(paymentId)) {
+      var unknown = new UnknownPaymentException(paymentId);
+      unknown.initCause(error);
+      throw unknown;
+    }
+  }
+
+  void throwIfRefused(String paymentId, StripeException error) {
+    if (isRefusal(error) && isEngineSending(paymentId)) {
+      throw new RefundRefusedException("Stripe refused the refund: " + error.getMessage(), error);
+    }
+  }
+
+  /**
+   * Returns whether the error proves that no refund exists for the request's idempotency key. Only
+   * statuses 400 and 402 qualify, because Stripe stores them as the key's result. Other statuses,
+   * such as 401 or 429, may be the response to the SDK's retry of a successful request. Errors
+   * about the amount do not qualify, because an earlier refund can cause them.
+   */
+  private static boolean isRefusal(StripeException error) {
+    StripeError details = error.getStripeError();
+    int status = Objects.requireNonNullElse(error.getStatusCode(), 0);
+    return (status == 400 || status == 402)
+        && details != null
+        && !(error instanceof IdempotencyException)
+        && !AMBIGUOUS_CODES.contains(Objects.requireNonNullElse(error.getCode(), ""))
+        && !"amount".equals(details.getParam());
+  }
+
+  private boolean isEngineSending(String paymentId) {
+    return engine.payments().tracksRefunds()
+        && engine.orders().findByPaymentReference(paymentId).stream()
+            .flatMap(order -> engine.payments().pendingRefunds(order.id()).stream())
+            .anyMatch(refund -> refund.status() == PendingRefund.Status.SENDING);
+  }
+}

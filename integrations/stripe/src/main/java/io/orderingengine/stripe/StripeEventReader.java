@@ -1,0 +1,154 @@
+package io.orderingengine.stripe;
+
+import com.stripe.StripeClient;
+import com.stripe.exception.PermissionException;
+import com.stripe.exception.StripeException;
+import com.stripe.model.BalanceTransaction;
+import com.stripe.model.Dispute;
+import com.stripe.model.HasId;
+import com.stripe.model.PaymentIntent;
+import com.stripe.model.Refund;
+import com.stripe.model.StripeCollection;
+import com.stripe.param.DisputeListParams;
+import com.stripe.param.RefundListParams;
+import io.orderingengine.check.ThrottledLogger;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.value.Money;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a payment's current state from Stripe's API, and converts it to ledger events. Thread-safe.
+ */
+record StripeEventReader(StripeClient client, StripeCurrency currency) {
+  static final String REFUND_KEY = "ordering_engine_refund";
+  private static final long PAGE = 100;
+  private static final int MAX_ITEMS = 10_000;
+  private static final ThrottledLogger NO_DISPUTES =
+      new ThrottledLogger(System.getLogger("io.orderingengine.stripe"));
+
+  /**
+   * The ledger events of a payment.
+   *
+   * @param disputeFailure the error that prevented reading the disputes, or null if the events are
+   *     complete
+   */
+  record Result(List<PaymentEvent> events, @Nullable Exception disputeFailure) {
+    /**
+     * Rethrows the failure to read the disputes, if any. A missing API key permission is not
+     * rethrown, because a retry would not help.
+     */
+    void throwIfRetryable() throws StripeException {
+      if (disputeFailure instanceof RuntimeException unchecked) {
+        throw unchecked;
+      }
+      if (disputeFailure instanceof StripeException e && !(e instanceof PermissionException)) {
+        throw e;
+      }
+    }
+  }
+
+  Result read(PaymentIntent intent) throws StripeException {
+    if (!currency.code().equals(intent.getCurrency())) {
+      throw new IllegalStateException(
+          "payment " + intent.getId() + " is in " + intent.getCurrency());
+    }
+    if (intent.getAmountReceived() == 0) {
+      return new Result(
+          List.of(), null); // a released authorization can list a refund, but no money moved
+    }
+    List<PaymentEvent> events = new ArrayList<>();
+    events.add(
+        PaymentEvent.received(intent.getId(), currency.fromStripe(intent.getAmountReceived())));
+    var refunds = RefundListParams.builder().setPaymentIntent(intent.getId()).setLimit(PAGE);
+    if (intent.getAmountReceived() < intent.getAmount()) {
+      refunds.addExpand("data.balance_transaction");
+    }
+    for (Refund refund : all(client.v1().refunds().list(refunds.build()))) {
+      if (!isUncapturedRemainder(refund)) {
+        events.add(event(intent.getId(), refund));
+      }
+    }
+    var disputes = DisputeListParams.builder().setPaymentIntent(intent.getId()).setLimit(PAGE);
+    try {
+      for (Dispute dispute : all(client.v1().disputes().list(disputes.build()))) {
+        events.addAll(events(intent.getId(), dispute));
+      }
+      return new Result(events, null);
+    } catch (StripeException | RuntimeException e) {
+      NO_DISPUTES.warnOrDebug("cannot list the disputes of payment " + intent.getId() + ": " + e);
+      return new Result(events, e);
+    }
+  }
+
+  static boolean hasFailed(Refund refund) {
+    return "failed".equals(refund.getStatus()) || "canceled".equals(refund.getStatus());
+  }
+
+  /**
+   * Returns whether this refund is only the uncaptured remainder of a partial capture, which older
+   * API versions list as a refund.
+   */
+  private static boolean isUncapturedRemainder(Refund refund) {
+    BalanceTransaction transaction = refund.getBalanceTransactionObject();
+    return transaction != null
+        && "partial_capture_reversal".equals(transaction.getReportingCategory());
+  }
+
+  private PaymentEvent event(String payment, Refund refund) {
+    Money amount = currency.fromStripe(refund.getAmount());
+    PaymentEvent event =
+        hasFailed(refund)
+            ? PaymentEvent.refundFailed(payment, refund.getId(), amount)
+            : PaymentEvent.refunded(payment, refund.getId(), amount);
+    return refund.getMetadata() == null
+        ? event
+        : event.withRefundKey(refund.getMetadata().get(REFUND_KEY));
+  }
+
+  /**
+   * Returns a dispute's reversal and reinstatements, derived from its balance transactions. Those
+   * transactions are in the account's settlement currency. If the shop uses another currency, each
+   * reinstatement is converted in proportion to the withdrawal, and a won dispute reinstates the
+   * full amount regardless of the exchange rate.
+   */
+  private List<PaymentEvent> events(String payment, Dispute dispute) {
+    List<BalanceTransaction> transactions = dispute.getBalanceTransactions();
+    long withdrawn =
+        -transactions.stream().mapToLong(transaction -> Math.min(0, transaction.getAmount())).sum();
+    if (withdrawn == 0) {
+      return List.of();
+    }
+    boolean isConverted = !currency.code().equals(transactions.get(0).getCurrency());
+    long reversed = isConverted ? dispute.getAmount() : withdrawn;
+    List<PaymentEvent> events = new ArrayList<>();
+    events.add(PaymentEvent.reversed(payment, dispute.getId(), currency.fromStripe(reversed)));
+    long open = reversed;
+    for (BalanceTransaction transaction : transactions) {
+      long share =
+          Math.min(reversed, Math.round((double) transaction.getAmount() * reversed / withdrawn));
+      if (share > 0) {
+        events.add(
+            PaymentEvent.reinstated(payment, transaction.getId(), currency.fromStripe(share)));
+        open -= share;
+      }
+    }
+    if (isConverted && "won".equals(dispute.getStatus()) && open > 0 && open < reversed) {
+      events.add(PaymentEvent.reinstated(payment, dispute.getId(), currency.fromStripe(open)));
+    }
+    return events;
+  }
+
+  private static <T extends HasId> List<T> all(StripeCollection<T> firstPage) {
+    List<T> items = new ArrayList<>();
+    for (T item : firstPage.autoPagingIterable()) {
+      if (items.size() == MAX_ITEMS) {
+        throw new IllegalStateException(
+            "Stripe returned more than " + MAX_ITEMS + " items for a payment");
+      }
+      items.add(item);
+    }
+    return items;
+  }
+}
