@@ -6,7 +6,7 @@ import io.orderingengine.catalog.Catalog;
 import io.orderingengine.check.Require;
 import io.orderingengine.coupon.Coupons;
 import io.orderingengine.event.Events;
-import io.orderingengine.internal.BestSellers;
+import io.orderingengine.internal.BestSellerService;
 import io.orderingengine.internal.CommandGateway;
 import io.orderingengine.internal.EngineBalances;
 import io.orderingengine.internal.EngineCatalog;
@@ -16,25 +16,25 @@ import io.orderingengine.internal.EngineOrders;
 import io.orderingengine.internal.EnginePayments;
 import io.orderingengine.internal.EngineReports;
 import io.orderingengine.internal.EngineUsers;
-import io.orderingengine.internal.IdempotencyKeys;
-import io.orderingengine.internal.OrderCalls;
+import io.orderingengine.internal.IdempotencyKeyPurger;
 import io.orderingengine.internal.OrderExpiry;
+import io.orderingengine.internal.OrderGateway;
+import io.orderingengine.internal.RefundTrackingResolver;
 import io.orderingengine.internal.ShopSettings;
-import io.orderingengine.internal.ShopTracking;
-import io.orderingengine.internal.UnsentRefunds;
+import io.orderingengine.internal.UnsentRefundMonitor;
 import io.orderingengine.internal.audit.StoreAuditor;
 import io.orderingengine.internal.command.order.RefundTrackingMode;
 import io.orderingengine.internal.delivery.Outbox;
 import io.orderingengine.internal.execution.CommandContext;
+import io.orderingengine.internal.execution.CompositeListener;
 import io.orderingengine.internal.execution.DirectExecution;
-import io.orderingengine.internal.execution.Execution;
+import io.orderingengine.internal.execution.EngineLifecycle;
+import io.orderingengine.internal.execution.ExecutionStrategy;
 import io.orderingengine.internal.execution.GroupedExecution;
-import io.orderingengine.internal.execution.IdBlocks;
+import io.orderingengine.internal.execution.IdAllocator;
 import io.orderingengine.internal.execution.JoinedExecution;
-import io.orderingengine.internal.execution.Lifecycle;
-import io.orderingengine.internal.execution.Listeners;
 import io.orderingengine.internal.execution.ReliableExecutor;
-import io.orderingengine.internal.execution.Retry;
+import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.internal.legacy.LegacyConfirmations;
 import io.orderingengine.internal.legacy.LegacyRepayments;
 import io.orderingengine.internal.maintenance.ShopMaintenanceWork;
@@ -68,20 +68,20 @@ final class ShopEngine implements OrderingEngine {
   private final EngineOrders orders;
   private final EnginePayments payments;
   private final Reports reports;
-  private final ShopTracking tracking;
+  private final RefundTrackingResolver tracking;
   private final LegacyRepayments repayments;
   private final EngineEvents events;
   private final boolean hasEvents;
-  private final IdempotencyKeys keys;
+  private final IdempotencyKeyPurger keys;
   private final EngineMaintenance maintenance;
 
   ShopEngine(OrderingEngineBuilder settings, OrderingStore store) {
     this.store = store;
     timeout = settings.commandTimeout;
-    Clock given = settings.clock;
-    InstantSource clock = () -> Require.now("the clock's time", given.instant());
-    var ids = new IdBlocks();
-    var retry = new Retry(timeout);
+    Clock applicationClock = settings.clock;
+    InstantSource clock = () -> Require.now("the clock's time", applicationClock.instant());
+    var ids = new IdAllocator();
+    var retry = new RetryPolicy(timeout);
     SalesRecorder sold = settings.bestSellers ? new SalesRecorder(clock.instant()) : null;
     executor =
         new ReliableExecutor(
@@ -89,17 +89,17 @@ final class ShopEngine implements OrderingEngine {
     gateway =
         gateway(new CommandContext(store, clock, ids, settings.events, sold), executor, settings);
     users = new EngineUsers(gateway);
-    BestSellers bestSellers =
+    BestSellerService bestSellers =
         sold == null
             ? null
-            : new BestSellers(gateway, new SalesLedger(store, () -> ids.take(1, store)));
+            : new BestSellerService(gateway, new SalesLedger(store, () -> ids.allocate(1, store)));
     catalog = new EngineCatalog(gateway, bestSellers);
     coupons = new EngineCoupons(gateway);
     balances = new EngineBalances(gateway);
     Runnable startTracking =
-        () -> ShopSettings.turnOn(RefundTrackingMode.setting(clock.instant()), store);
-    tracking = new ShopTracking(gateway, settings.repayments, startTracking);
-    var calls = new OrderCalls(gateway, tracking);
+        () -> ShopSettings.enable(RefundTrackingMode.setting(clock.instant()), store);
+    tracking = new RefundTrackingResolver(gateway, settings.repayments, startTracking);
+    var calls = new OrderGateway(gateway, tracking);
     orders =
         new EngineOrders(
             calls, LegacyConfirmations::new, settings.unpaidFor, settings.sharesRefunds);
@@ -108,9 +108,9 @@ final class ShopEngine implements OrderingEngine {
     repayments = new LegacyRepayments(calls);
     events = new EngineEvents(gateway, new Outbox(store, clock, ids, retry));
     hasEvents = settings.events;
-    keys = new IdempotencyKeys(gateway, store, retry);
+    keys = new IdempotencyKeyPurger(gateway, store, retry);
     MaintenanceSettings tasks = settings.maintenance.copy();
-    var unsent = new UnsentRefunds(gateway);
+    var unsent = new UnsentRefundMonitor(gateway);
     Runnable checkRefunds =
         () -> {
           if (tasks.refundHandler == null) {
@@ -140,13 +140,13 @@ final class ShopEngine implements OrderingEngine {
       CommandContext context, ReliableExecutor executor, OrderingEngineBuilder settings) {
     Duration timeout = settings.commandTimeout;
     Grouping grouping = settings.grouping == null ? context.store().grouping() : settings.grouping;
-    var lifecycle = new Lifecycle();
-    var listeners = new Listeners(settings.listeners);
-    Execution own =
+    var lifecycle = new EngineLifecycle();
+    var listeners = new CompositeListener(settings.listeners);
+    ExecutionStrategy own =
         grouping.isNone()
-            ? new DirectExecution(context, new Retry(timeout), executor, lifecycle)
+            ? new DirectExecution(context, new RetryPolicy(timeout), executor, lifecycle)
             : new GroupedExecution(context, timeout, executor, grouping, listeners);
-    Retry inTransactions = Retry.inTransactions(timeout);
+    RetryPolicy inTransactions = RetryPolicy.forJoinedTransaction(timeout);
     return new CommandGateway(
         context,
         own,
@@ -195,7 +195,7 @@ final class ShopEngine implements OrderingEngine {
   @Deprecated
   @Override
   public Repayments repayments() {
-    return on(tracking.mode().isAlwaysOn() ? repayments : null, "repayments");
+    return requireEnabled(tracking.mode().isAlwaysOn() ? repayments : null, "repayments");
   }
 
   @Override
@@ -204,10 +204,10 @@ final class ShopEngine implements OrderingEngine {
   }
 
   private EngineEvents enabledEvents() {
-    return on(hasEvents ? events : null, "events");
+    return requireEnabled(hasEvents ? events : null, "events");
   }
 
-  private static <T> T on(@Nullable T part, String setting) {
+  private static <T> T requireEnabled(@Nullable T part, String setting) {
     if (part == null) {
       throw new IllegalStateException(
           "%1$s are off: build the engine with %1$s(true)".formatted(setting));
@@ -224,13 +224,13 @@ final class ShopEngine implements OrderingEngine {
   @Override
   public int forgetKeys(Duration age, int max) {
     Require.within(1, MAX_KEYS, "max", max);
-    return keys.forget(Require.positive("age", age), max);
+    return keys.purge(Require.positive("age", age), max);
   }
 
   @Override
   public AuditReport audit(DoubleConsumer progress) {
     Require.present("progress", progress);
-    return gateway.outside("an audit", () -> StoreAuditor.of(store, progress));
+    return gateway.outsideTransaction("an audit", () -> StoreAuditor.of(store, progress));
   }
 
   @Override

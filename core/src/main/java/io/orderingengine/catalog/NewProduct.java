@@ -1,6 +1,6 @@
 package io.orderingengine.catalog;
 
-import io.orderingengine.check.CopiedFields;
+import io.orderingengine.check.CopyOnWriteFields;
 import io.orderingengine.check.Require;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.value.Money;
@@ -22,7 +22,7 @@ public final class NewProduct {
     this.fields = fields;
   }
 
-  private static final class Fields extends CopiedFields<Fields> {
+  private static final class Fields extends CopyOnWriteFields<Fields> {
     final String brand;
     final String name;
     @Nullable String externalId;

@@ -1,6 +1,6 @@
 package io.orderingengine.catalog;
 
-import io.orderingengine.check.CopiedFields;
+import io.orderingengine.check.CopyOnWriteFields;
 import io.orderingengine.check.Require;
 import io.orderingengine.value.Money;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ public final class NewProductOption {
     this.fields = fields;
   }
 
-  private static final class Fields extends CopiedFields<Fields> {
+  private static final class Fields extends CopyOnWriteFields<Fields> {
     final String value;
     final Money price;
     final long stock;

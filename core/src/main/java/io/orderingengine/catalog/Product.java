@@ -1,6 +1,6 @@
 package io.orderingengine.catalog;
 
-import io.orderingengine.check.Echo;
+import io.orderingengine.check.Truncate;
 import io.orderingengine.exception.InvalidArgumentException;
 import java.time.Instant;
 import java.util.List;
@@ -39,7 +39,7 @@ public record Product(
   public ProductOption onlyOption() {
     if (options.size() > 1) {
       throw new IllegalStateException(
-          Echo.of(name) + " has " + options.size() + " options: choose one");
+          Truncate.value(name) + " has " + options.size() + " options: choose one");
     }
     return options.get(0);
   }
@@ -59,7 +59,11 @@ public record Product(
               return new InvalidArgumentException(
                   "value",
                   value,
-                  "must be one of " + Echo.of(known) + ", but was '" + Echo.of(value) + "'");
+                  "must be one of "
+                      + Truncate.value(known)
+                      + ", but was '"
+                      + Truncate.value(value)
+                      + "'");
             });
   }
 }

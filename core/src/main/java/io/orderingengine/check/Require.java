@@ -23,7 +23,7 @@ public final class Require {
   private static final Duration CENTURY = Duration.ofDays(36_525);
   private static final Instant LAST_NOW = LAST.minus(CENTURY);
   private static final int NANOS_PER_MICRO = 1_000;
-  private static final int SHOWN = 40;
+  private static final int MAX_QUOTED_LENGTH = 40;
 
   private Require() {}
 
@@ -42,20 +42,20 @@ public final class Require {
     return atLeast(0, field, value);
   }
 
-  private static long atLeast(long least, String field, long value) {
-    if (value < least) {
-      throw invalid(field, value, "must be at least " + least);
+  private static long atLeast(long min, String field, long value) {
+    if (value < min) {
+      throw invalid(field, value, "must be at least " + min);
     }
     return value;
   }
 
-  public static int within(int least, int most, String field, int value) {
-    return (int) within((long) least, most, field, (long) value);
+  public static int within(int min, int max, String field, int value) {
+    return (int) within((long) min, max, field, (long) value);
   }
 
-  public static long within(long least, long most, String field, long value) {
-    if (value < least || value > most) {
-      throw invalid(field, value, "must be from " + least + " to " + most);
+  public static long within(long min, long max, String field, long value) {
+    if (value < min || value > max) {
+      throw invalid(field, value, "must be from " + min + " to " + max);
     }
     return value;
   }
@@ -71,7 +71,7 @@ public final class Require {
     } catch (NumberFormatException notANumber) {
       // Falls through to the exception below.
     }
-    throw invalid(field, shown(text), "must be a whole number");
+    throw invalid(field, quoted(text), "must be a whole number");
   }
 
   /** Requires a valid idempotency key: 1 to 255 characters, and not blank. */
@@ -83,18 +83,18 @@ public final class Require {
    * Requires a non-blank string of at most {@code max} characters that every database can store
    * unchanged.
    */
-  public static String text(String field, String value, int most) {
+  public static String text(String field, String value, int max) {
     present(field, value);
     if (value.isBlank()) {
-      throw invalid(field, shown(value), "must not be blank");
+      throw invalid(field, quoted(value), "must not be blank");
     }
-    if (value.length() > most) {
+    if (value.length() > max) {
       String rule = "must have at most %d characters, but has %d: %s";
       throw new InvalidArgumentException(
-          field, value, rule.formatted(most, value.length(), shown(value)));
+          field, value, rule.formatted(max, value.length(), quoted(value)));
     }
     for (int i = 0; i < value.length(); i++) {
-      i = storable(field, value, i);
+      i = checkStorable(field, value, i);
     }
     return value;
   }
@@ -103,7 +103,7 @@ public final class Require {
    * Rejects an unpaired surrogate or NUL at index {@code i}; PostgreSQL cannot store NUL. Returns
    * the index of the code point's last {@code char}.
    */
-  private static int storable(String field, String value, int i) {
+  private static int checkStorable(String field, String value, int i) {
     char c = value.charAt(i);
     if (Character.isHighSurrogate(c)
         && i + 1 < value.length()
@@ -122,10 +122,10 @@ public final class Require {
     return within(MICROSECOND, CENTURY, field, value).truncatedTo(ChronoUnit.MICROS);
   }
 
-  public static Duration within(Duration least, Duration most, String field, Duration value) {
+  public static Duration within(Duration min, Duration max, String field, Duration value) {
     present(field, value);
-    if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
-      throw invalid(field, value, "must be from " + least + " to " + most);
+    if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
+      throw invalid(field, value, "must be from " + min + " to " + max);
     }
     return value;
   }
@@ -155,7 +155,7 @@ public final class Require {
     return new InvalidArgumentException(field, value, rule + ", but was " + value);
   }
 
-  private static String shown(String text) {
-    return "'" + Echo.cut(text, SHOWN) + "'";
+  private static String quoted(String text) {
+    return "'" + Truncate.toLength(text, MAX_QUOTED_LENGTH) + "'";
   }
 }

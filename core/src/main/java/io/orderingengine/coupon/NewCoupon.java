@@ -1,6 +1,6 @@
 package io.orderingengine.coupon;
 
-import io.orderingengine.check.CopiedFields;
+import io.orderingengine.check.CopyOnWriteFields;
 import io.orderingengine.check.Require;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.value.Money;
@@ -35,7 +35,7 @@ public final class NewCoupon {
     requireAfter(fields.issueFrom, "usableUntil", fields.usableUntil);
   }
 
-  private static final class Fields extends CopiedFields<Fields> {
+  private static final class Fields extends CopyOnWriteFields<Fields> {
     final Money discount;
     final int percent;
     final long quantity;

@@ -10,12 +10,12 @@ import io.orderingengine.internal.command.NotFoundCommand;
 import io.orderingengine.internal.command.RepeatLookupCommand;
 import io.orderingengine.internal.command.order.PrefetchedOrder;
 import io.orderingengine.internal.execution.CommandContext;
+import io.orderingengine.internal.execution.CompositeListener;
 import io.orderingengine.internal.execution.Deadline;
-import io.orderingengine.internal.execution.Execution;
+import io.orderingengine.internal.execution.EngineLifecycle;
+import io.orderingengine.internal.execution.ExecutionStrategy;
 import io.orderingengine.internal.execution.GroupedExecution;
-import io.orderingengine.internal.execution.Lifecycle;
-import io.orderingengine.internal.execution.Listeners;
-import io.orderingengine.internal.execution.WatchedCommand;
+import io.orderingengine.internal.execution.MonitoredCommand;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Row;
@@ -37,37 +37,37 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry point for all commands and queries. Chooses the {@link Execution} for each call, and
- * rejects calls after the engine is closed. Thread-safe.
+ * The entry point for all commands and queries. Chooses the {@link ExecutionStrategy} for each
+ * call, and rejects calls after the engine is closed. Thread-safe.
  */
 public final class CommandGateway {
   private final CommandContext context;
-  private final Execution own;
-  private final Function<CommandContext, Execution> joining;
+  private final ExecutionStrategy ownExecution;
+  private final Function<CommandContext, ExecutionStrategy> joinedExecutionFactory;
   private final Executor executor;
-  private final Lifecycle lifecycle;
-  private final Listeners listeners;
+  private final EngineLifecycle lifecycle;
+  private final CompositeListener listeners;
   private final Duration timeout;
-  private final OrderLookups lookups = new OrderLookups();
+  private final OrderLookupBatcher lookups = new OrderLookupBatcher();
 
   /**
    * Creates a gateway.
    *
-   * @param own runs commands in the engine's own transactions
-   * @param joining creates the execution for a call in the application's transaction
+   * @param ownExecution runs commands in the engine's own transactions
+   * @param joinedExecutionFactory creates the execution for a call in the application's transaction
    * @param timeout how long a command may take, and how long {@link #close} waits for running calls
    */
   public CommandGateway(
       CommandContext context,
-      Execution own,
-      Function<CommandContext, Execution> joining,
+      ExecutionStrategy ownExecution,
+      Function<CommandContext, ExecutionStrategy> joinedExecutionFactory,
       Executor executor,
-      Lifecycle lifecycle,
-      Listeners listeners,
+      EngineLifecycle lifecycle,
+      CompositeListener listeners,
       Duration timeout) {
     this.context = context;
-    this.own = own;
-    this.joining = joining;
+    this.ownExecution = ownExecution;
+    this.joinedExecutionFactory = joinedExecutionFactory;
     this.executor = executor;
     this.lifecycle = lifecycle;
     this.listeners = listeners;
@@ -88,10 +88,10 @@ public final class CommandGateway {
   }
 
   <T> Outcome<T> run(Command<T> command, Deadline deadline) {
-    return lifecycle.during(
+    return lifecycle.track(
         () ->
-            listeners.areWatching()
-                ? new WatchedCommand<>(command, listeners).run(execution(), deadline)
+            listeners.isEnabled()
+                ? new MonitoredCommand<>(command, listeners).run(execution(), deadline)
                 : execution().run(command, deadline));
   }
 
@@ -107,18 +107,18 @@ public final class CommandGateway {
    * concurrent lookups share one query.
    */
   @Nullable PrefetchedOrder lookUp(long orderId, boolean needsLedger, StoreQueries queries) {
-    return own instanceof GroupedExecution && !isJoined()
+    return ownExecution instanceof GroupedExecution && !isJoined()
         ? lookups.find(orderId, needsLedger, queries)
-        : OrderLookups.findAlone(orderId, needsLedger, queries);
+        : OrderLookupBatcher.findAlone(orderId, needsLedger, queries);
   }
 
   /**
    * Returns the execution for the calling thread, which joins the application's transaction if one
    * is open.
    */
-  private Execution execution() {
+  private ExecutionStrategy execution() {
     OrderingStore joined = context.store().joined();
-    return joined == null ? own : joining.apply(context.in(joined));
+    return joined == null ? ownExecution : joinedExecutionFactory.apply(context.withStore(joined));
   }
 
   <T> Outcome<T> run(IdempotentCommand<T> command, String key) {
@@ -134,13 +134,13 @@ public final class CommandGateway {
    * a failed stage.
    */
   private <T> CompletionStage<Outcome<T>> submit(Command<T> command, Deadline deadline) {
-    requireAsync();
+    requireNoTransaction();
     try {
-      return lifecycle.until(
+      return lifecycle.trackAsync(
           () ->
-              listeners.areWatching()
-                  ? new WatchedCommand<>(command, listeners).submit(own, deadline)
-                  : own.submit(command, deadline));
+              listeners.isEnabled()
+                  ? new MonitoredCommand<>(command, listeners).submit(ownExecution, deadline)
+                  : ownExecution.submit(command, deadline));
     } catch (RuntimeException refused) {
       return CompletableFuture.failedStage(refused);
     }
@@ -155,7 +155,7 @@ public final class CommandGateway {
    * thread.
    */
   <T> CompletionStage<Outcome<T>> submit(CommandLookup<T> lookup) {
-    requireAsync();
+    requireNoTransaction();
     return CompletableFuture.supplyAsync(
             () -> {
               Deadline deadline = deadline();
@@ -168,14 +168,14 @@ public final class CommandGateway {
   /**
    * Runs a call that is not allowed inside the application's transaction.
    *
-   * @param what the name of the operation, for the error message
+   * @param operation the name of the operation, for the error message
    */
-  public <R> R outside(String what, Supplier<R> call) {
+  public <R> R outsideTransaction(String operation, Supplier<R> call) {
     if (isJoined()) {
       throw new UnsupportedOperationException(
-          what + " cannot run inside a transaction: end the transaction first");
+          operation + " cannot run inside a transaction: end the transaction first");
     }
-    return lifecycle.during(call);
+    return lifecycle.track(call);
   }
 
   /**
@@ -188,7 +188,7 @@ public final class CommandGateway {
 
   /** Runs a query as part of a command, within the command's deadline. */
   <R> R read(Function<StoreQueries, R> query, Deadline deadline) {
-    return lifecycle.during(() -> execution().read(query, deadline));
+    return lifecycle.track(() -> execution().read(query, deadline));
   }
 
   /**
@@ -197,7 +197,7 @@ public final class CommandGateway {
    * store that cannot read past the snapshot, that update fails if newer rows exist.
    */
   <R> R readLatest(Function<StoreQueries, R> query, Deadline deadline) {
-    return lifecycle.during(() -> execution().readLatest(query, deadline));
+    return lifecycle.track(() -> execution().readLatest(query, deadline));
   }
 
   /** Finds a row and converts it, if it exists. */
@@ -275,7 +275,7 @@ public final class CommandGateway {
     return lost;
   }
 
-  private void requireAsync() {
+  private void requireNoTransaction() {
     if (isJoined()) {
       throw new UnsupportedOperationException(
           "an async call cannot join the open transaction of the calling thread:"
@@ -285,7 +285,7 @@ public final class CommandGateway {
 
   public void close() {
     boolean first = lifecycle.close();
-    own.close();
+    ownExecution.close();
     lifecycle.await(timeout);
     if (first) {
       context.store().close();

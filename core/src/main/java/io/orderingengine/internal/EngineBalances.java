@@ -37,25 +37,25 @@ public final class EngineBalances implements Balances {
 
   @Override
   public Outcome<Balance> topUp(UserId userId, Money amount) {
-    return gateway.run(moving(userId, amount, Direction.IN));
+    return gateway.run(moveCommand(userId, amount, Direction.IN));
   }
 
   @Override
   public Outcome<Balance> topUp(UserId userId, Money amount, String key) {
-    return gateway.run(moving(userId, amount, Direction.IN), Require.key(key));
+    return gateway.run(moveCommand(userId, amount, Direction.IN), Require.key(key));
   }
 
   @Override
   public Outcome<Balance> withdraw(UserId userId, Money amount) {
-    return gateway.run(moving(userId, amount, Direction.OUT));
+    return gateway.run(moveCommand(userId, amount, Direction.OUT));
   }
 
   @Override
   public Outcome<Balance> withdraw(UserId userId, Money amount, String key) {
-    return gateway.run(moving(userId, amount, Direction.OUT), Require.key(key));
+    return gateway.run(moveCommand(userId, amount, Direction.OUT), Require.key(key));
   }
 
-  private ChangeBalance moving(UserId userId, Money amount, Direction direction) {
+  private ChangeBalance moveCommand(UserId userId, Money amount, Direction direction) {
     Require.present("userId", userId);
     Require.positive("amount", Require.present("amount", amount).amount());
     return new ChangeBalance(userId, amount, direction, reason);
@@ -80,6 +80,7 @@ public final class EngineBalances implements Balances {
 
   @Override
   public Page<StatementLine> statement(UserId userId, PageRequest request) {
-    return new Statements(gateway).page(Require.present("userId", userId).value(), request);
+    return new BalanceStatementReader(gateway)
+        .page(Require.present("userId", userId).value(), request);
   }
 }

@@ -58,15 +58,15 @@ public final class EngineCatalog implements Catalog {
   private static final Duration SHORTEST_WINDOW = Duration.ofHours(1);
 
   private final CommandGateway gateway;
-  private final @Nullable BestSellers bestSellers;
+  private final @Nullable BestSellerService bestSellers;
   private final @Nullable String reason;
 
-  public EngineCatalog(CommandGateway gateway, @Nullable BestSellers bestSellers) {
+  public EngineCatalog(CommandGateway gateway, @Nullable BestSellerService bestSellers) {
     this(gateway, bestSellers, null);
   }
 
   private EngineCatalog(
-      CommandGateway gateway, @Nullable BestSellers bestSellers, @Nullable String reason) {
+      CommandGateway gateway, @Nullable BestSellerService bestSellers, @Nullable String reason) {
     this.gateway = gateway;
     this.bestSellers = bestSellers;
     this.reason = reason;
@@ -79,27 +79,27 @@ public final class EngineCatalog implements Catalog {
 
   @Override
   public Outcome<Product> add(NewProduct product) {
-    return gateway.run(adding(product));
+    return gateway.run(addCommand(product));
   }
 
   @Override
   public Outcome<Product> add(NewProduct product, String key) {
-    return gateway.run(adding(product), Require.key(key));
+    return gateway.run(addCommand(product), Require.key(key));
   }
 
-  private static AddProduct adding(NewProduct product) {
+  private static AddProduct addCommand(NewProduct product) {
     Require.positive("options", Require.present("product", product).options().size());
     return new AddProduct(product);
   }
 
   @Override
   public Outcome<Product> rename(ProductId id, String name) {
-    return renaming(id, Require.text("name", name, Require.TEXT), null);
+    return changeNameOrBrand(id, Require.text("name", name, Require.TEXT), null);
   }
 
   @Override
   public Outcome<Product> changeBrand(ProductId id, String brand) {
-    return renaming(id, null, Require.text("brand", brand, Require.TEXT));
+    return changeNameOrBrand(id, null, Require.text("brand", brand, Require.TEXT));
   }
 
   /**
@@ -107,7 +107,8 @@ public final class EngineCatalog implements Catalog {
    * because that option may have copied the old name. Options that are added later get the new
    * name.
    */
-  private Outcome<Product> renaming(ProductId id, @Nullable String name, @Nullable String brand) {
+  private Outcome<Product> changeNameOrBrand(
+      ProductId id, @Nullable String name, @Nullable String brand) {
     Require.present("id", id);
     Deadline deadline = gateway.deadline();
     Function<StoreQueries, Optional<ProductRows>> product =
@@ -126,16 +127,16 @@ public final class EngineCatalog implements Catalog {
 
   @Override
   public Outcome<ProductOption> addOption(ProductId productId, NewProductOption option) {
-    return gateway.run(adding(productId, option));
+    return gateway.run(addCommand(productId, option));
   }
 
   @Override
   public Outcome<ProductOption> addOption(
       ProductId productId, NewProductOption option, String key) {
-    return gateway.run(adding(productId, option), Require.key(key));
+    return gateway.run(addCommand(productId, option), Require.key(key));
   }
 
-  private static AddOption adding(ProductId productId, NewProductOption option) {
+  private static AddOption addCommand(ProductId productId, NewProductOption option) {
     Require.present("productId", productId);
     return new AddOption(productId, Require.present("option", option));
   }
@@ -169,22 +170,23 @@ public final class EngineCatalog implements Catalog {
 
   @Override
   public Outcome<ProductOption> changePrice(ProductOptionId id, Money price) {
-    return gateway.run(pricing(id, price, null));
+    return gateway.run(priceCommand(id, price, null));
   }
 
   @Deprecated
   @Override
   public Outcome<ProductOption> changePrice(ProductOptionId id, Money price, String key) {
-    return gateway.run(pricing(id, price, null), Require.key(key));
+    return gateway.run(priceCommand(id, price, null), Require.key(key));
   }
 
   @Override
   public Outcome<ProductOption> compareAndSetPrice(
       ProductOptionId id, Money expected, Money price) {
-    return gateway.run(pricing(id, price, Require.present("expected", expected)));
+    return gateway.run(priceCommand(id, price, Require.present("expected", expected)));
   }
 
-  private static ChangePrice pricing(ProductOptionId id, Money price, @Nullable Money expected) {
+  private static ChangePrice priceCommand(
+      ProductOptionId id, Money price, @Nullable Money expected) {
     Require.present("id", id);
     Require.notNegative("price", Require.present("price", price).amount());
     return new ChangePrice(id, price, expected);
@@ -192,15 +194,15 @@ public final class EngineCatalog implements Catalog {
 
   @Override
   public Outcome<ProductOption> adjustStock(ProductOptionId id, long units) {
-    return gateway.run(adjusting(id, units));
+    return gateway.run(adjustStockCommand(id, units));
   }
 
   @Override
   public Outcome<ProductOption> adjustStock(ProductOptionId id, long units, String key) {
-    return gateway.run(adjusting(id, units), Require.key(key));
+    return gateway.run(adjustStockCommand(id, units), Require.key(key));
   }
 
-  private AdjustStock adjusting(ProductOptionId id, long units) {
+  private AdjustStock adjustStockCommand(ProductOptionId id, long units) {
     Require.present("id", id);
     Require.within(-NewProductOption.MAX_STOCK, NewProductOption.MAX_STOCK, "units", units);
     if (units == 0) {
@@ -212,28 +214,29 @@ public final class EngineCatalog implements Catalog {
   @Deprecated
   @Override
   public Outcome<ProductOption> setStock(ProductOptionId id, long units) {
-    return gateway.run(counted(id, units, null));
+    return gateway.run(setStockCommand(id, units, null));
   }
 
   @Deprecated
   @Override
   public Outcome<ProductOption> setStock(ProductOptionId id, long units, String key) {
-    return gateway.run(counted(id, units, null), Require.key(key));
+    return gateway.run(setStockCommand(id, units, null), Require.key(key));
   }
 
   @Override
   public Outcome<ProductOption> compareAndSetStock(ProductOptionId id, long expected, long units) {
-    return gateway.run(counted(id, units, Require.notNegative("expected", expected)));
+    return gateway.run(setStockCommand(id, units, Require.notNegative("expected", expected)));
   }
 
   @Override
   public Outcome<StockLevel> setStockOnHand(ProductOptionId id, long units) {
-    return new StockCounts(gateway, reason).count(id, units, null);
+    return new StockCountRunner(gateway, reason).count(id, units, null);
   }
 
   @Override
   public Outcome<StockLevel> setStockOnHand(ProductOptionId id, long units, Instant countedAt) {
-    return new StockCounts(gateway, reason).count(id, units, Require.time("countedAt", countedAt));
+    return new StockCountRunner(gateway, reason)
+        .count(id, units, Require.time("countedAt", countedAt));
   }
 
   @Override
@@ -242,7 +245,7 @@ public final class EngineCatalog implements Catalog {
     return gateway.find(queries -> queries.stock(id.value()), StockEditor::level);
   }
 
-  private AdjustStock counted(ProductOptionId id, long units, @Nullable Long expected) {
+  private AdjustStock setStockCommand(ProductOptionId id, long units, @Nullable Long expected) {
     Require.present("id", id);
     Require.within(0, NewProductOption.MAX_STOCK, "units", units);
     return new AdjustStock(id, units, true, expected, reason);
@@ -341,7 +344,7 @@ public final class EngineCatalog implements Catalog {
       throw new InvalidArgumentException(
           "window", window, "must be between 1 hour and 62 days, but was " + window);
     }
-    return bestSellers().of(window, null, limit);
+    return bestSellers().find(window, null, limit);
   }
 
   @Override
@@ -357,10 +360,10 @@ public final class EngineCatalog implements Catalog {
       throw new InvalidArgumentException(
           "until", until, "must be after " + from + ", but was " + until);
     }
-    return bestSellers().of(Duration.between(begin, end), end, limit);
+    return bestSellers().find(Duration.between(begin, end), end, limit);
   }
 
-  private BestSellers bestSellers() {
+  private BestSellerService bestSellers() {
     if (bestSellers == null) {
       throw new IllegalStateException(
           "best sellers are disabled: build the engine with bestSellers(true)");

@@ -36,11 +36,11 @@ import java.util.stream.Collectors;
 
 public final class EngineCoupons implements Coupons {
   private final CommandGateway gateway;
-  private final CouponEnds ends;
+  private final CouponEndDateUpdater endDateUpdater;
 
   public EngineCoupons(CommandGateway gateway) {
     this.gateway = gateway;
-    ends = new CouponEnds(gateway);
+    endDateUpdater = new CouponEndDateUpdater(gateway);
   }
 
   @Override
@@ -55,41 +55,41 @@ public final class EngineCoupons implements Coupons {
 
   @Override
   public Outcome<IssuedCoupon> issue(CouponId couponId, UserId userId) {
-    return gateway.run(issuing(couponId, userId));
+    return gateway.run(issueCommand(couponId, userId));
   }
 
   @Override
   public Outcome<IssuedCoupon> issue(CouponId couponId, UserId userId, String key) {
-    return gateway.run(issuing(couponId, userId), Require.key(key));
+    return gateway.run(issueCommand(couponId, userId), Require.key(key));
   }
 
   @Override
   public CompletionStage<Outcome<IssuedCoupon>> issueAsync(CouponId couponId, UserId userId) {
-    return gateway.submit(issuing(couponId, userId));
+    return gateway.submit(issueCommand(couponId, userId));
   }
 
   @Override
   public CompletionStage<Outcome<IssuedCoupon>> issueAsync(
       CouponId couponId, UserId userId, String key) {
-    return gateway.submit(issuing(couponId, userId), Require.key(key));
+    return gateway.submit(issueCommand(couponId, userId), Require.key(key));
   }
 
-  private static IssueCoupon issuing(CouponId couponId, UserId userId) {
+  private static IssueCoupon issueCommand(CouponId couponId, UserId userId) {
     Require.present("couponId", couponId);
     return new IssueCoupon(couponId, Require.present("userId", userId));
   }
 
   @Override
   public Outcome<Coupon> addQuantity(CouponId id, long coupons) {
-    return gateway.run(extending(id, coupons));
+    return gateway.run(extendCommand(id, coupons));
   }
 
   @Override
   public Outcome<Coupon> addQuantity(CouponId id, long coupons, String key) {
-    return gateway.run(extending(id, coupons), Require.key(key));
+    return gateway.run(extendCommand(id, coupons), Require.key(key));
   }
 
-  private static ChangeCouponQuantity extending(CouponId id, long coupons) {
+  private static ChangeCouponQuantity extendCommand(CouponId id, long coupons) {
     Require.present("id", id);
     if (coupons == 0) {
       throw new InvalidArgumentException("coupons", coupons, "must not be 0");
@@ -99,13 +99,13 @@ public final class EngineCoupons implements Coupons {
 
   @Override
   public Outcome<Coupon> stop(CouponId id) {
-    return ends.change(Require.present("id", id), null);
+    return endDateUpdater.change(Require.present("id", id), null);
   }
 
   @Override
   public Outcome<Coupon> changeEnd(CouponId id, Instant usableUntil) {
     Require.present("id", id);
-    return ends.change(id, Require.time("usableUntil", usableUntil));
+    return endDateUpdater.change(id, Require.time("usableUntil", usableUntil));
   }
 
   @Override
@@ -129,7 +129,7 @@ public final class EngineCoupons implements Coupons {
 
   @Override
   public Optional<IssuedCoupon> findIssued(CouponId couponId, UserId userId) {
-    UniqueKey<IssuedCouponRow> key = issuing(couponId, userId).issuedCouponKey();
+    UniqueKey<IssuedCouponRow> key = issueCommand(couponId, userId).issuedCouponKey();
     return gateway.find(queries -> queries.find(key), this::withTerms);
   }
 

@@ -7,9 +7,9 @@ import io.orderingengine.event.EventRelay;
 import io.orderingengine.event.Events;
 import io.orderingengine.event.WaitingEvents;
 import io.orderingengine.internal.delivery.Outbox;
-import io.orderingengine.internal.delivery.Relay;
-import io.orderingengine.internal.delivery.RetryDelays;
-import io.orderingengine.internal.delivery.RetryEvents;
+import io.orderingengine.internal.delivery.OutboxRelay;
+import io.orderingengine.internal.delivery.RetryDelayedEvents;
+import io.orderingengine.internal.delivery.RetrySubjectEvents;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;
@@ -34,7 +34,7 @@ public final class EngineEvents implements Events {
 
   private final CommandGateway gateway;
   private final Outbox outbox;
-  private final List<Relay> relays = new ArrayList<>();
+  private final List<OutboxRelay> relays = new ArrayList<>();
   private boolean closed;
 
   public EngineEvents(CommandGateway gateway, Outbox outbox) {
@@ -51,7 +51,8 @@ public final class EngineEvents implements Events {
   /** Delivers waiting events, and returns their number. */
   public int deliverOnce(Delivery delivery) {
     Require.present("delivery", delivery);
-    return gateway.outside(DELIVERY, () -> new Relay(outbox, delivery).deliverOnce());
+    return gateway.outsideTransaction(
+        DELIVERY, () -> new OutboxRelay(outbox, delivery).deliverOnce());
   }
 
   @Deprecated
@@ -61,13 +62,13 @@ public final class EngineEvents implements Events {
   }
 
   /** Starts a relay, and registers it to be closed by {@link #close}. */
-  public synchronized Relay startRelay(Delivery delivery) {
+  public synchronized OutboxRelay startRelay(Delivery delivery) {
     Require.present("delivery", delivery);
     if (closed) {
       throw new IllegalStateException("the engine is closed");
     }
-    relays.removeIf(Relay::isClosed);
-    var relay = new Relay(outbox, delivery).start();
+    relays.removeIf(OutboxRelay::isClosed);
+    var relay = new OutboxRelay(outbox, delivery).start();
     relays.add(relay);
     return relay;
   }
@@ -133,7 +134,7 @@ public final class EngineEvents implements Events {
   @Override
   public boolean retry(DelayedEvents events) {
     Require.present("events", events);
-    return gateway.run(new RetryEvents(events.subjectId(), events.eventId())).orElseThrow();
+    return gateway.run(new RetrySubjectEvents(events.subjectId(), events.eventId())).orElseThrow();
   }
 
   /**
@@ -152,7 +153,7 @@ public final class EngineEvents implements Events {
   }
 
   private int retry(List<EventDelayRow> delays) {
-    return delays.isEmpty() ? 0 : gateway.run(new RetryDelays(delays)).orElseThrow();
+    return delays.isEmpty() ? 0 : gateway.run(new RetryDelayedEvents(delays)).orElseThrow();
   }
 
   private List<EventDelayRow> chunkAfter(long id) {
@@ -161,12 +162,12 @@ public final class EngineEvents implements Events {
   }
 
   /** Closes all relays. */
-  public void close(Duration patience) {
-    List<Relay> open;
+  public void close(Duration timeout) {
+    List<OutboxRelay> open;
     synchronized (this) {
       closed = true;
       open = List.copyOf(relays);
     }
-    open.forEach(relay -> relay.close(patience));
+    open.forEach(relay -> relay.close(timeout));
   }
 }

@@ -38,19 +38,19 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-public final class EngineOrders extends OrderAccess implements Orders {
+public final class EngineOrders extends AbstractOrders implements Orders {
 
   private static final int MAX_COUNTED = 100_000;
   private static final int MAX_EXPIRED = 1_000;
 
   private final Duration unpaidFor;
 
-  private final Function<OrderCalls, PaymentConfirmations> confirmations;
+  private final Function<OrderGateway, PaymentConfirmations> confirmations;
   private final boolean sharesRefunds;
 
   public EngineOrders(
-      OrderCalls calls,
-      Function<OrderCalls, PaymentConfirmations> confirmations,
+      OrderGateway calls,
+      Function<OrderGateway, PaymentConfirmations> confirmations,
       Duration unpaidFor,
       boolean sharesRefunds) {
     super(calls);
@@ -61,40 +61,40 @@ public final class EngineOrders extends OrderAccess implements Orders {
 
   @Override
   public Outcome<Order> checkout(Checkout checkout) {
-    return gateway.run(placing(checkout, null));
+    return gateway.run(placeCommand(checkout, null));
   }
 
   @Override
   public Outcome<Order> checkout(Checkout checkout, String key) {
-    return gateway.run(placing(checkout, null), Require.key(key));
+    return gateway.run(placeCommand(checkout, null), Require.key(key));
   }
 
   @Override
   public CompletionStage<Outcome<Order>> checkoutAsync(Checkout checkout) {
-    return gateway.submit(placing(checkout, null));
+    return gateway.submit(placeCommand(checkout, null));
   }
 
   @Override
   public CompletionStage<Outcome<Order>> checkoutAsync(Checkout checkout, String key) {
-    return gateway.submit(placing(checkout, null), Require.key(key));
+    return gateway.submit(placeCommand(checkout, null), Require.key(key));
   }
 
   @Override
   public Outcome<Order> place(Checkout checkout) {
-    return gateway.run(placing(checkout));
+    return gateway.run(placeCommand(checkout));
   }
 
   @Override
   public Outcome<Order> place(Checkout checkout, String key) {
-    return gateway.run(placing(checkout), Require.key(key));
+    return gateway.run(placeCommand(checkout), Require.key(key));
   }
 
-  private PlaceOrder placing(Checkout checkout) {
+  private PlaceOrder placeCommand(Checkout checkout) {
     Duration own = Require.present("checkout", checkout).payWithin();
-    return placing(checkout, own == null ? unpaidFor : own);
+    return placeCommand(checkout, own == null ? unpaidFor : own);
   }
 
-  private PlaceOrder placing(Checkout checkout, @Nullable Duration unpaidFor) {
+  private PlaceOrder placeCommand(Checkout checkout, @Nullable Duration unpaidFor) {
     Require.positive("items", Require.present("checkout", checkout).items().size());
     calls.options().requireNoVersion("a checkout");
     return new PlaceOrder(
@@ -123,12 +123,12 @@ public final class EngineOrders extends OrderAccess implements Orders {
 
   @Override
   public Outcome<Refund> refundItems(OrderId orderId, List<ReturnedItem> items) {
-    return calls.run(orderId, OrderOperation.refundItems(returned(items)));
+    return calls.run(orderId, OrderOperation.refundItems(validatedCopy(items)));
   }
 
   @Override
   public Outcome<Refund> refundItems(OrderId orderId, List<ReturnedItem> items, String key) {
-    return calls.run(orderId, OrderOperation.refundItems(returned(items)), key);
+    return calls.run(orderId, OrderOperation.refundItems(validatedCopy(items)), key);
   }
 
   @Override
@@ -146,7 +146,7 @@ public final class EngineOrders extends OrderAccess implements Orders {
     return amount;
   }
 
-  private static List<ReturnedItem> returned(List<ReturnedItem> items) {
+  private static List<ReturnedItem> validatedCopy(List<ReturnedItem> items) {
     Require.within(1, Checkout.MAX_ITEMS, "items", Require.present("items", items).size());
     items.forEach(item -> Require.present("items", item));
     return List.copyOf(items);

@@ -29,14 +29,14 @@ import java.util.stream.Stream;
 public final class EnginePayments implements Payments {
   private static final int MAX_ATTEMPTS = 1_000;
 
-  private final OrderCalls calls;
+  private final OrderGateway calls;
   private final CommandGateway gateway;
-  private final ShopTracking tracking;
+  private final RefundTrackingResolver tracking;
   private volatile Runnable afterRetry = () -> {};
 
-  public EnginePayments(OrderCalls calls) {
+  public EnginePayments(OrderGateway calls) {
     this.calls = calls;
-    tracking = calls.shopTracking();
+    tracking = calls.trackingResolver();
     gateway = calls.gateway();
   }
 
@@ -76,7 +76,7 @@ public final class EnginePayments implements Payments {
                 .toList());
   }
 
-  OrderCalls calls() {
+  OrderGateway calls() {
     return calls;
   }
 
@@ -132,7 +132,7 @@ public final class EnginePayments implements Payments {
       BooleanSupplier isStopped,
       Runnable onSent,
       Consumer<Throwable> onFailure) {
-    return gateway.outside(
+    return gateway.outsideTransaction(
         "sending refunds",
         () -> {
           tracking.start();
@@ -179,6 +179,6 @@ public final class EnginePayments implements Payments {
     Require.positive("refundId", refundId);
     tracking.requireOn();
     return calls.runOnOwner(
-        OrderCalls.ownerOfRefund(refundId), new RefundNotPending(refundId), operation);
+        OrderGateway.ownerOfRefund(refundId), new RefundNotPending(refundId), operation);
   }
 }

@@ -29,7 +29,7 @@ import java.util.Objects;
  *
  * @param grace how long open payments keep an overdue order from expiring
  */
-public record EngineReports(OrderCalls calls, Duration grace) implements Reports {
+public record EngineReports(OrderGateway calls, Duration grace) implements Reports {
   private static final Duration MAX_REFUND_AGE = Duration.ofHours(1);
 
   /**
@@ -38,7 +38,7 @@ public record EngineReports(OrderCalls calls, Duration grace) implements Reports
    */
   private static final Duration MAX_EXPIRY_DELAY = Duration.ofMinutes(5);
 
-  private static final PageRequest COUNTED = PageRequest.newestFirst(OpenWork.MAX_COUNT);
+  private static final PageRequest COUNT_PAGE = PageRequest.newestFirst(OpenWork.MAX_COUNT);
 
   @Override
   public PeriodTotals totals(LocalDate first, LocalDate last, ZoneId zone) {
@@ -68,11 +68,11 @@ public record EngineReports(OrderCalls calls, Duration grace) implements Reports
   @Override
   public OpenWork openWork() {
     return new OpenWork(
-        stuckRefunds(COUNTED).items().size(),
-        reversedOrders(COUNTED).items().size(),
-        overdueOrders(COUNTED).items().size(),
-        shortages(COUNTED).items().size(),
-        deadLetters(COUNTED).items().size());
+        stuckRefunds(COUNT_PAGE).items().size(),
+        reversedOrders(COUNT_PAGE).items().size(),
+        overdueOrders(COUNT_PAGE).items().size(),
+        shortages(COUNT_PAGE).items().size(),
+        deadLetters(COUNT_PAGE).items().size());
   }
 
   @Override

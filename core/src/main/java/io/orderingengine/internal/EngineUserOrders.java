@@ -16,11 +16,11 @@ import io.orderingengine.value.PageRequest;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-final class EngineUserOrders extends OrderAccess implements UserOrders {
+final class EngineUserOrders extends AbstractOrders implements UserOrders {
   private final UserId userId;
 
-  EngineUserOrders(OrderCalls shop, UserId userId) {
-    super(new OrderCalls(shop.gateway(), shop.shopTracking(), userId, shop.options()));
+  EngineUserOrders(OrderGateway shop, UserId userId) {
+    super(new OrderGateway(shop.gateway(), shop.trackingResolver(), userId, shop.options()));
     this.userId = userId;
   }
 

@@ -1,6 +1,6 @@
 package io.orderingengine.internal;
 
-import io.orderingengine.check.Echo;
+import io.orderingengine.check.Truncate;
 import io.orderingengine.internal.command.order.ExpireOrders;
 import io.orderingengine.internal.command.order.PrefetchedOrder;
 import io.orderingengine.spi.StoreQueries;
@@ -15,7 +15,7 @@ import java.util.Set;
 /** Cancels the orders that were not paid in time. Thread-safe. */
 public final class OrderExpiry {
   private static final Logger LOGGER = System.getLogger("io.orderingengine.orders");
-  private static final int EXPIRED_AT_ONCE = 100;
+  private static final int BATCH_SIZE = 100;
 
   /**
    * The maximum number of order items in one commit, unless a single order has more. The commit
@@ -26,9 +26,9 @@ public final class OrderExpiry {
   /**
    * The maximum number of searches if other processes keep expiring all the orders that were found.
    */
-  private static final int MAX_LOOKS = 100;
+  private static final int MAX_SEARCHES = 100;
 
-  private final OrderCalls calls;
+  private final OrderGateway calls;
   private final CommandGateway gateway;
   private final Duration grace;
 
@@ -37,7 +37,7 @@ public final class OrderExpiry {
    *
    * @param grace how long open payments keep an overdue order from expiring
    */
-  public OrderExpiry(OrderCalls calls, Duration grace) {
+  public OrderExpiry(OrderGateway calls, Duration grace) {
     this.calls = calls;
     this.grace = grace;
     gateway = calls.gateway();
@@ -53,62 +53,62 @@ public final class OrderExpiry {
   /**
    * Cancels up to {@code max} expired orders, and returns their number.
    *
-   * @param broken receives the ids of the orders that cannot be cancelled
+   * @param failedIds receives the ids of the orders that cannot be cancelled
    */
-  public int expire(int max, Set<Long> broken) {
+  public int expire(int max, Set<Long> failedIds) {
     int expired = 0;
     int more;
     int known;
     do {
-      known = broken.size();
-      more = expireAtOnce(Math.min(max - expired, EXPIRED_AT_ONCE), broken);
+      known = failedIds.size();
+      more = expireBatch(Math.min(max - expired, BATCH_SIZE), failedIds);
       expired += more;
-    } while ((more == EXPIRED_AT_ONCE || broken.size() > known)
+    } while ((more == BATCH_SIZE || failedIds.size() > known)
         && expired < max
         && !gateway.isJoined());
-    if (!broken.isEmpty()) {
+    if (!failedIds.isEmpty()) {
       LOGGER.log(
           Level.WARNING,
           "these unpaid orders cannot expire, because their option or coupon is missing, or"
               + " the refund would overflow the balance: {0}",
-          Echo.of(broken));
+          Truncate.value(failedIds));
     }
     return expired;
   }
 
-  private int expireAtOnce(int most, Set<Long> broken) {
+  private int expireBatch(int limit, Set<Long> failedIds) {
     int expired = 0;
-    for (int look = 0; look < MAX_LOOKS && expired == 0; look++) {
-      List<PrefetchedOrder> over =
-          gateway.read(queries -> over(most, broken, queries), gateway.deadline());
-      if (over.isEmpty()) {
+    for (int search = 0; search < MAX_SEARCHES && expired == 0; search++) {
+      List<PrefetchedOrder> overdue =
+          gateway.read(queries -> findExpired(limit, failedIds, queries), gateway.deadline());
+      if (overdue.isEmpty()) {
         return 0;
       }
-      for (int done = 0; done < over.size(); ) {
-        List<PrefetchedOrder> batch = first(over.subList(done, over.size()));
+      for (int done = 0; done < overdue.size(); ) {
+        List<PrefetchedOrder> batch = firstCommitBatch(overdue.subList(done, overdue.size()));
         done += batch.size();
         ExpireOrders.Result result =
             gateway.run(new ExpireOrders(batch, calls.tracking(), grace)).orElseThrow();
         expired += result.expired();
-        broken.addAll(result.broken());
+        failedIds.addAll(result.broken());
       }
     }
     return expired;
   }
 
   /** Returns expired orders, excluding those that could not be cancelled earlier in this run. */
-  private List<PrefetchedOrder> over(int most, Set<Long> broken, StoreQueries queries) {
+  private List<PrefetchedOrder> findExpired(int limit, Set<Long> failedIds, StoreQueries queries) {
     Instant now = gateway.now();
     Instant withOpenPayments = Collections.max(List.of(Instant.EPOCH, now.minus(grace)));
-    return queries.expiredOrders(now, withOpenPayments, most + broken.size()).stream()
-        .filter(order -> !broken.contains(order.order().id()))
-        .limit(most)
+    return queries.expiredOrders(now, withOpenPayments, limit + failedIds.size()).stream()
+        .filter(order -> !failedIds.contains(order.order().id()))
+        .limit(limit)
         .map(order -> PrefetchedOrder.of(order, false, queries))
         .toList();
   }
 
   /** Returns as many orders from the start of the list as one commit can cancel. */
-  private static List<PrefetchedOrder> first(List<PrefetchedOrder> orders) {
+  private static List<PrefetchedOrder> firstCommitBatch(List<PrefetchedOrder> orders) {
     int count = 1;
     int items = items(orders.get(0));
     while (count < orders.size() && items <= MAX_ITEMS - items(orders.get(count))) {

@@ -45,7 +45,7 @@ final class RefundSender {
   private static final Duration LONGEST_LEASE = Duration.ofDays(1);
   private static final int PAGE = 100;
 
-  private final OrderCalls calls;
+  private final OrderGateway calls;
   private final Payments payments;
   private final RefundHandler handler;
   private final Runnable onSent;
@@ -54,7 +54,7 @@ final class RefundSender {
   private final Duration keyLifetime;
 
   RefundSender(
-      OrderCalls calls,
+      OrderGateway calls,
       Payments payments,
       RefundHandler handler,
       Runnable onSent,

@@ -20,7 +20,7 @@ public final class ShopSettings {
    * Stores a setting unless it already exists. A store failure, for example on a read-only replica,
    * is only logged.
    */
-  public static void turnOn(SettingRow setting, OrderingStore store) {
+  public static void enable(SettingRow setting, OrderingStore store) {
     try {
       if (store
               .read(RowKeys.builder().row(Table.SETTINGS, setting.id()).build())

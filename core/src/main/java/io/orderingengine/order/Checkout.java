@@ -1,7 +1,7 @@
 package io.orderingengine.order;
 
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.check.CopiedFields;
+import io.orderingengine.check.CopyOnWriteFields;
 import io.orderingengine.check.Require;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.exception.InvalidArgumentException;
@@ -37,7 +37,7 @@ public final class Checkout {
     this.fields = fields;
   }
 
-  private static final class Fields extends CopiedFields<Fields> {
+  private static final class Fields extends CopyOnWriteFields<Fields> {
     final UserId userId;
     List<CheckoutItem> items = List.of();
     @Nullable IssuedCouponId issuedCouponId;

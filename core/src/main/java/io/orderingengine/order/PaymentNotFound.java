@@ -1,6 +1,6 @@
 package io.orderingengine.order;
 
-import io.orderingengine.check.Echo;
+import io.orderingengine.check.Truncate;
 import io.orderingengine.value.Rejection;
 
 /**
@@ -25,6 +25,6 @@ public record PaymentNotFound(String reference) implements Rejection {
 
   @Override
   public String message() {
-    return "No payment %s was reported.".formatted(Echo.of(reference));
+    return "No payment %s was reported.".formatted(Truncate.value(reference));
   }
 }

@@ -1,6 +1,6 @@
 package io.orderingengine.payment;
 
-import io.orderingengine.check.Echo;
+import io.orderingengine.check.Truncate;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
@@ -15,7 +15,7 @@ public record ConflictingPaymentEvent(PaymentEvent event, Money recordedAmount)
   /** Creates the rejection. A refund key of more than 255 characters is shortened. */
   public ConflictingPaymentEvent {
     if (event.refundKey() != null) {
-      event = event.withRefundKey(Echo.of(event.refundKey()));
+      event = event.withRefundKey(Truncate.value(event.refundKey()));
     }
   }
 

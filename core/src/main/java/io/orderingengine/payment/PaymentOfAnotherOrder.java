@@ -1,6 +1,6 @@
 package io.orderingengine.payment;
 
-import io.orderingengine.check.Echo;
+import io.orderingengine.check.Truncate;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.value.Rejection;
 
@@ -23,6 +23,6 @@ public record PaymentOfAnotherOrder(String paymentId, OrderId orderId) implement
 
   @Override
   public String message() {
-    return "Payment '%s' belongs to order %s.".formatted(Echo.of(paymentId), orderId);
+    return "Payment '%s' belongs to order %s.".formatted(Truncate.value(paymentId), orderId);
   }
 }

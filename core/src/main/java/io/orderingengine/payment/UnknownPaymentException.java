@@ -1,6 +1,6 @@
 package io.orderingengine.payment;
 
-import io.orderingengine.check.Echo;
+import io.orderingengine.check.Truncate;
 
 /**
  * Thrown by a {@link RefundHandler} for a payment that its provider does not have, such as a bank
@@ -15,7 +15,7 @@ public final class UnknownPaymentException extends IllegalArgumentException {
 
   /** Creates an exception for the payment with this id. */
   public UnknownPaymentException(String paymentId) {
-    super("the refund handler does not know the payment " + Echo.of(paymentId));
+    super("the refund handler does not know the payment " + Truncate.value(paymentId));
     this.paymentId = paymentId;
   }
 

@@ -7,11 +7,12 @@ import org.jspecify.annotations.Nullable;
 public final class Changes {
   private static final Changes NONE = builder().build();
 
-  private final TableLists inserts;
-  private final TableLists updates;
-  private final TableLists deletes;
+  private final ChangeListsByTable inserts;
+  private final ChangeListsByTable updates;
+  private final ChangeListsByTable deletes;
 
-  private Changes(TableLists inserts, TableLists updates, TableLists deletes) {
+  private Changes(
+      ChangeListsByTable inserts, ChangeListsByTable updates, ChangeListsByTable deletes) {
     this.inserts = inserts;
     this.updates = updates;
     this.deletes = deletes;
@@ -90,15 +91,15 @@ public final class Changes {
 
   /** A builder of {@link Changes} that merges updates of the same row. Not thread-safe. */
   public static final class Builder {
-    private final TableLists inserts = new TableLists();
-    private final TableLists updates = new TableLists();
-    private final TableLists deletes = new TableLists();
+    private final ChangeListsByTable inserts = new ChangeListsByTable();
+    private final ChangeListsByTable updates = new ChangeListsByTable();
+    private final ChangeListsByTable deletes = new ChangeListsByTable();
 
     private Builder() {}
 
     /** Adds a row to insert. */
     public <R> Builder insert(Table<R> table, R row) {
-      inserts.forChange(table).append(row);
+      inserts.getMutable(table).append(row);
       return this;
     }
 
@@ -108,7 +109,7 @@ public final class Changes {
      * @throws IllegalStateException if the update conflicts with an earlier update of the same row
      */
     public <R extends Row> Builder update(Table<R> table, R before, R after) {
-      TableList<Update<R>> all = updates.forChange(table);
+      TableChangeList<Update<R>> all = updates.getMutable(table);
       int index = indexOf(all, before.id());
       if (index < 0) {
         all.insert(-index - 1, new Update<>(before, after));
@@ -128,7 +129,7 @@ public final class Changes {
       if (!Table.SHRINKING.contains(table)) {
         throw new IllegalArgumentException("rows of " + table + " cannot be deleted");
       }
-      deletes.forChange(table).append(row);
+      deletes.getMutable(table).append(row);
       return this;
     }
 
@@ -181,7 +182,7 @@ public final class Changes {
 
     /** Returns the changes added so far. */
     public Changes build() {
-      return new Changes(inserts.finished(), updates.finished(), deletes.finished());
+      return new Changes(inserts.snapshot(), updates.snapshot(), deletes.snapshot());
     }
   }
 }

@@ -206,7 +206,7 @@ public record CouponRow(
         isIssuedToTheEnd ? end : issueUntil,
         name,
         end,
-        before(end, old, earlierEnd),
+        justBeforeEarliest(end, old, earlierEnd),
         at);
   }
 
@@ -214,7 +214,7 @@ public record CouponRow(
    * Returns one microsecond before the earliest of the given times. The offset gives each
    * overlapping change of the coupon's end a distinct value.
    */
-  private static Instant before(Instant end, @Nullable Instant... others) {
+  private static Instant justBeforeEarliest(Instant end, @Nullable Instant... others) {
     Instant first = end;
     for (Instant other : others) {
       first = other != null && other.isBefore(first) ? other : first;

@@ -29,7 +29,7 @@ public record EventDelayRow(
     @Column(STATE) boolean isBeingTried)
     implements Row {
   /** The number of leading characters of a failure reason that identify its cause. */
-  private static final int SAME = 200;
+  private static final int CAUSE_PREFIX_LENGTH = 200;
 
   /**
    * Creates a row that counts as being delivered if {@code reason} is null.
@@ -62,7 +62,7 @@ public record EventDelayRow(
    */
   public static String cause(String reason) {
     // Use only the prefix, because a long reason may have been truncated when it was stored.
-    String start = reason.substring(0, Math.min(reason.length(), SAME));
+    String start = reason.substring(0, Math.min(reason.length(), CAUSE_PREFIX_LENGTH));
     return start.replaceAll("\\w*\\d\\w*", "#");
   }
 

@@ -1,6 +1,6 @@
 package io.orderingengine.spi;
 
-import io.orderingengine.check.Echo;
+import io.orderingengine.check.Truncate;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +65,7 @@ public final class FoundRows implements Rows {
   private static void requireNamed(boolean named, Table<?> table, Object key) {
     if (!named) {
       throw new IllegalStateException(
-          "the row was not named in the command's keys(): " + table + " " + Echo.of(key));
+          "the row was not named in the command's keys(): " + table + " " + Truncate.value(key));
     }
   }
 }

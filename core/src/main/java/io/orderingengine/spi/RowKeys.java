@@ -88,7 +88,7 @@ public final class RowKeys {
      * Whether {@code uniqueKeys} is private to this builder, so that it can be modified without
      * copying.
      */
-    private boolean isOwnSet;
+    private boolean ownsUniqueKeys;
 
     private Builder(RowIds[] ids, Set<UniqueKey<?>> uniqueKeys) {
       this.ids = ids.clone();
@@ -117,8 +117,8 @@ public final class RowKeys {
       if (uniqueKeys.isEmpty()) {
         uniqueKeys = Set.of(key);
       } else {
-        uniqueKeys = isOwnSet ? uniqueKeys : new LinkedHashSet<>(uniqueKeys);
-        isOwnSet = true;
+        uniqueKeys = ownsUniqueKeys ? uniqueKeys : new LinkedHashSet<>(uniqueKeys);
+        ownsUniqueKeys = true;
         uniqueKeys.add(key);
       }
       return this;
@@ -126,7 +126,7 @@ public final class RowKeys {
 
     /** Returns the keys added so far. */
     public RowKeys build() {
-      isOwnSet = false;
+      ownsUniqueKeys = false;
       return new RowKeys(ids, uniqueKeys);
     }
   }

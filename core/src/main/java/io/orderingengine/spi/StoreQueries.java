@@ -127,7 +127,7 @@ public interface StoreQueries {
    */
   default List<BalanceHistoryRow> balanceHistory(
       long userId, long orderId, Instant from, Instant until) {
-    return new Scans(this)
+    return new TableScans(this)
         .wholeHistory(userId).stream()
             .filter(row -> Objects.equals(row.orderId(), orderId))
             .toList();
@@ -138,7 +138,7 @@ public interface StoreQueries {
    * implementation loads the user's whole history.
    */
   default StatementRows statement(long userId, Keyset keyset) {
-    return new Scans(this).statement(userId, keyset);
+    return new TableScans(this).statement(userId, keyset);
   }
 
   /**
@@ -390,7 +390,7 @@ public interface StoreQueries {
 
   /** Returns the refunds of several orders. The default implementation scans the whole table. */
   default List<RefundRow> refunds(RowIds orderIds) {
-    return new Scans(this).ofOrders(Table.REFUNDS, RefundRow::orderId, orderIds);
+    return new TableScans(this).ofOrders(Table.REFUNDS, RefundRow::orderId, orderIds);
   }
 
   /**
@@ -398,7 +398,7 @@ public interface StoreQueries {
    * whole table.
    */
   default List<OrderChangeRow> orderChanges(RowIds orderIds) {
-    return new Scans(this).ofOrders(Table.ORDER_CHANGES, OrderChangeRow::orderId, orderIds);
+    return new TableScans(this).ofOrders(Table.ORDER_CHANGES, OrderChangeRow::orderId, orderIds);
   }
 
   /**
@@ -409,7 +409,7 @@ public interface StoreQueries {
    *     inclusive, to {@code bounds[i + 1]}
    */
   default List<PaidSums> paidSums(List<Instant> bounds) {
-    return new Scans(this).paidSums(bounds);
+    return new TableScans(this).paidSums(bounds);
   }
 
   /**
@@ -418,7 +418,7 @@ public interface StoreQueries {
    * {@code before} may be omitted. The default implementation scans both tables.
    */
   default RowIds refundedOrders(Instant from, Instant before) {
-    return new Scans(this).refundedOrders();
+    return new TableScans(this).refundedOrders();
   }
 
   /**
@@ -428,7 +428,7 @@ public interface StoreQueries {
    * default implementation scans that table.
    */
   default List<OrderRows> reversedOrders(OrderFilter filter, Keyset keyset) {
-    return new Scans(this).reversedOrders(keyset);
+    return new TableScans(this).reversedOrders(keyset);
   }
 
   /**
@@ -437,7 +437,7 @@ public interface StoreQueries {
    */
   default List<RepaymentRow> stuckRepayments(Instant time, long attempts, Keyset keyset) {
     return keyset.page(
-        new Scans(this)
+        new TableScans(this)
             .all(Table.REPAYMENTS)
             .filter(row -> row.doneAt() == null)
             .filter(
@@ -452,7 +452,7 @@ public interface StoreQueries {
    */
   default List<ProductOptionRow> shortages(Keyset keyset) {
     return keyset.page(
-        new Scans(this).all(Table.PRODUCT_OPTIONS).filter(row -> row.shortage() != null));
+        new TableScans(this).all(Table.PRODUCT_OPTIONS).filter(row -> row.shortage() != null));
   }
 
   /**
@@ -461,7 +461,7 @@ public interface StoreQueries {
    */
   default List<EventDelayRow> deadLetters(Keyset keyset) {
     return keyset.page(
-        new Scans(this).all(Table.EVENT_DELAYS).filter(row -> row.retryAt() == null));
+        new TableScans(this).all(Table.EVENT_DELAYS).filter(row -> row.retryAt() == null));
   }
 
   /**

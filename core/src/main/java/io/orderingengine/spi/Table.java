@@ -1,6 +1,6 @@
 package io.orderingengine.spi;
 
-import io.orderingengine.check.Echo;
+import io.orderingengine.check.Truncate;
 import io.orderingengine.spi.Column.Kind;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
@@ -153,7 +153,7 @@ public final class Table<R> {
    * The stored columns without a {@code STATE} guard. Only these need checking if the row has not
    * changed since it was read.
    */
-  private final List<TableColumn<R>> bound;
+  private final List<TableColumn<R>> nonStateColumns;
 
   private Table(int ordinal, String name, Class<R> rowType) {
     this.ordinal = ordinal;
@@ -163,7 +163,7 @@ public final class Table<R> {
     columns = Arrays.stream(components).map(TableColumn<R>::new).toList();
     stored = columns.stream().filter(column -> !column.isRetired()).toList();
     keyColumns = columns.stream().filter(column -> column.kind() == Kind.KEY).toList();
-    bound = stored.stream().filter(column -> column.guard() != Kind.STATE).toList();
+    nonStateColumns = stored.stream().filter(column -> column.guard() != Kind.STATE).toList();
     try {
       constructor =
           rowType.getConstructor(columns.stream().map(TableColumn::type).toArray(Class<?>[]::new));
@@ -232,18 +232,18 @@ public final class Table<R> {
    */
   public R row(@Nullable Object[] values) {
     if (values.length < columns.size()) {
-      return row(whole(values));
+      return row(withRetiredColumns(values));
     }
     try {
       return constructor.newInstance(values);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(
-          "cannot create a row of " + name + " from " + Echo.of(Arrays.toString(values)), e);
+          "cannot create a row of " + name + " from " + Truncate.value(Arrays.toString(values)), e);
     }
   }
 
   @SuppressWarnings("NullAway") // javac 17 ignores type annotations on array elements in jars
-  private @Nullable Object[] whole(@Nullable Object[] values) {
+  private @Nullable Object[] withRetiredColumns(@Nullable Object[] values) {
     @Nullable Object[] whole = new Object[columns.size()];
     int next = 0;
     for (int i = 0; i < whole.length; i++) {
@@ -264,11 +264,11 @@ public final class Table<R> {
    */
   public @Nullable R updated(R present, R before, R after) {
     boolean isDone = present == before;
-    for (TableColumn<R> column : isDone ? bound : stored) {
+    for (TableColumn<R> column : isDone ? nonStateColumns : stored) {
       if (!column.allows(present, before, after)) {
         return null;
       }
-      isDone = isDone && column.isDone(before, after);
+      isDone = isDone && column.hasFinalValue(before, after);
     }
     if (isDone) {
       return after;

@@ -32,7 +32,7 @@ public final class TableColumn<R> {
   private final Function<R, @Nullable Object> accessor;
 
   /** The accessor for a {@code long} column, which avoids boxing; null for other types. */
-  private final @Nullable ToLongFunction<R> number;
+  private final @Nullable ToLongFunction<R> longAccessor;
 
   @SuppressWarnings("unchecked") // accessor() returns an instance of the requested interface
   TableColumn(RecordComponent component) {
@@ -46,7 +46,7 @@ public final class TableColumn<R> {
     isRetired = column != null && column.isRetired();
     accessor =
         (Function<R, @Nullable Object>) accessor(component.getAccessor(), Function.class, "apply");
-    number =
+    longAccessor =
         type == long.class
             ? (ToLongFunction<R>)
                 accessor(component.getAccessor(), ToLongFunction.class, "applyAsLong")
@@ -130,11 +130,11 @@ public final class TableColumn<R> {
    * Returns whether this column's guard permits applying an update to the current row, which may
    * have changed since {@code before} was read.
    */
-  boolean allows(R present, R before, R after) {
+  boolean allows(R current, R before, R after) {
     return switch (guard) {
       case FIXED, KEY, TIME -> true;
-      case STATE -> present == before || areEqual(present, before);
-      case COUNTER -> moved(present, before, after) >= 0;
+      case STATE -> current == before || areEqual(current, before);
+      case COUNTER -> updatedCounter(current, before, after) >= 0;
     };
   }
 
@@ -142,7 +142,7 @@ public final class TableColumn<R> {
    * Returns whether {@code after} already holds this column's final value, assuming that the stored
    * row still equals {@code before}.
    */
-  boolean isDone(R before, R after) {
+  boolean hasFinalValue(R before, R after) {
     return switch (guard) {
       case FIXED, KEY -> areEqual(before, after);
       case STATE, COUNTER -> true;
@@ -151,12 +151,12 @@ public final class TableColumn<R> {
   }
 
   /** Returns the value of this column after the update is applied to the current row. */
-  @Nullable Object updated(R present, R before, R after) {
+  @Nullable Object updated(R current, R before, R after) {
     return switch (guard) {
-      case FIXED, KEY -> isErasable && get(after) == null ? null : get(present);
+      case FIXED, KEY -> isErasable && get(after) == null ? null : get(current);
       case STATE -> get(after);
-      case TIME -> Table.later((Instant) value(present), (Instant) value(after));
-      case COUNTER -> moved(present, before, after);
+      case TIME -> Table.later((Instant) value(current), (Instant) value(after));
+      case COUNTER -> updatedCounter(current, before, after);
     };
   }
 
@@ -164,17 +164,17 @@ public final class TableColumn<R> {
    * Returns the counter's value after the update. The result is negative if the counter would fall
    * below zero or overflow.
    */
-  private long moved(R present, R before, R after) {
-    ToLongFunction<R> counter = Objects.requireNonNull(number);
-    return present == before
+  private long updatedCounter(R current, R before, R after) {
+    ToLongFunction<R> counter = Objects.requireNonNull(longAccessor);
+    return current == before
         ? counter.applyAsLong(after)
-        : counter.applyAsLong(present) + counter.applyAsLong(after) - counter.applyAsLong(before);
+        : counter.applyAsLong(current) + counter.applyAsLong(after) - counter.applyAsLong(before);
   }
 
   private boolean areEqual(R one, R other) {
-    return number == null
+    return longAccessor == null
         ? Objects.equals(get(one), get(other))
-        : number.applyAsLong(one) == number.applyAsLong(other);
+        : longAccessor.applyAsLong(one) == longAccessor.applyAsLong(other);
   }
 
   private Object value(R row) {

@@ -1,6 +1,6 @@
 package io.orderingengine.user;
 
-import io.orderingengine.check.CopiedFields;
+import io.orderingengine.check.CopyOnWriteFields;
 import io.orderingengine.check.Require;
 import io.orderingengine.value.Money;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ public final class NewUser {
     this.fields = fields;
   }
 
-  private static final class Fields extends CopiedFields<Fields> {
+  private static final class Fields extends CopyOnWriteFields<Fields> {
     final String name;
     @Nullable String email;
     @Nullable String externalId;

@@ -1,6 +1,6 @@
 package io.orderingengine.value;
 
-import io.orderingengine.check.Echo;
+import io.orderingengine.check.Truncate;
 
 /**
  * A total would overflow the 64-bit integer in which amounts are stored.
@@ -22,6 +22,7 @@ public record AmountOutOfRange(String field, Money amount) implements Rejection 
 
   @Override
   public String message() {
-    return "The %s would exceed %d; use smaller amounts.".formatted(Echo.of(field), Long.MAX_VALUE);
+    return "The %s would exceed %d; use smaller amounts."
+        .formatted(Truncate.value(field), Long.MAX_VALUE);
   }
 }

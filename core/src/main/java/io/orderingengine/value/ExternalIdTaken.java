@@ -1,6 +1,6 @@
 package io.orderingengine.value;
 
-import io.orderingengine.check.Echo;
+import io.orderingengine.check.Truncate;
 
 /**
  * An external id or an application-assigned id is already in use.
@@ -24,6 +24,6 @@ public record ExternalIdTaken(String externalId, String type, long takenBy) impl
   @Override
   public String message() {
     return "External id '%s' already belongs to %s %d; use that one, or choose another external id."
-        .formatted(Echo.of(externalId), Echo.of(type), takenBy);
+        .formatted(Truncate.value(externalId), Truncate.value(type), takenBy);
   }
 }

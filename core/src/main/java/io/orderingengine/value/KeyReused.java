@@ -1,6 +1,6 @@
 package io.orderingengine.value;
 
-import io.orderingengine.check.Echo;
+import io.orderingengine.check.Truncate;
 
 /**
  * The idempotency key was already used with different arguments.
@@ -21,6 +21,6 @@ public record KeyReused(String key) implements Rejection {
   @Override
   public String message() {
     return "The key or payment reference '%s' was already used for a different request."
-        .formatted(Echo.of(key));
+        .formatted(Truncate.value(key));
   }
 }

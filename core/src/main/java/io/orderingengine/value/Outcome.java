@@ -48,7 +48,7 @@ public sealed interface Outcome<T> {
    */
   static <T> Outcome<T> replayed(T value) {
     Outcome<T> outcome = accepted(value);
-    Replays.add(outcome);
+    ReplayedOutcomeSet.add(outcome);
     return outcome;
   }
 
@@ -103,7 +103,7 @@ public sealed interface Outcome<T> {
    * the results of {@link #map} have the flag; a copy does not.
    */
   default boolean wasReplayed() {
-    return isAccepted() && Replays.contains(this);
+    return isAccepted() && ReplayedOutcomeSet.contains(this);
   }
 
   /** Returns the reason for the rejection, or empty if the command was accepted. */

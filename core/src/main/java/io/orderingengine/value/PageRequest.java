@@ -1,7 +1,7 @@
 package io.orderingengine.value;
 
-import io.orderingengine.check.Echo;
 import io.orderingengine.check.Require;
+import io.orderingengine.check.Truncate;
 import io.orderingengine.exception.InvalidArgumentException;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,7 +80,9 @@ public record PageRequest(
       // Falls through to the exception below.
     }
     throw new InvalidArgumentException(
-        "token", token, "must come from PageRequest.token(), but was '" + Echo.of(token) + "'");
+        "token",
+        token,
+        "must come from PageRequest.token(), but was '" + Truncate.value(token) + "'");
   }
 
   private static PageRequest parsed(String token) {

@@ -20,17 +20,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventBatch {
   /** The maximum length of a stored failure reason. */
-  private static final int MAX_CHARACTERS = 255;
+  private static final int MAX_REASON_LENGTH = 255;
 
   private final long subject;
-  private final Queue<EventRow> left;
+  private final Queue<EventRow> remaining;
   private @Nullable EventDelayRow delay;
   private List<EventRow> delivered = new ArrayList<>();
   private @Nullable Thread thread;
-  private long begun;
+  private long startNanos;
   private boolean stopped;
   private @Nullable String failure;
-  private boolean toldRunning;
+  private boolean reportedRunning;
 
   /**
    * Creates a batch.
@@ -39,8 +39,8 @@ final class EventBatch {
    *     leased through their bucket
    */
   EventBatch(Collection<EventRow> events, @Nullable EventDelayRow delay) {
-    left = new ArrayDeque<>(events);
-    subject = EventSubject.of(left.element());
+    remaining = new ArrayDeque<>(events);
+    subject = EventSubject.of(remaining.element());
     this.delay = delay;
   }
 
@@ -53,12 +53,12 @@ final class EventBatch {
     return delay;
   }
 
-  synchronized void delay(EventDelayRow present) {
-    delay = present;
+  synchronized void delay(EventDelayRow current) {
+    delay = current;
   }
 
   /** Passes the events to the handler, on the calling thread. */
-  void handOver(OrderingEventHandler handler) {
+  void deliver(OrderingEventHandler handler) {
     for (EventRow row = begin(); row != null; row = begin()) {
       try {
         handler.handle(event(row));
@@ -82,12 +82,12 @@ final class EventBatch {
   }
 
   private synchronized @Nullable EventRow begin() {
-    if (stopped || failure != null || left.isEmpty()) {
+    if (stopped || failure != null || remaining.isEmpty()) {
       return null;
     }
     thread = Thread.currentThread();
-    begun = System.nanoTime();
-    return left.element();
+    startNanos = System.nanoTime();
+    return remaining.element();
   }
 
   private synchronized void end(@Nullable String reason) {
@@ -97,7 +97,7 @@ final class EventBatch {
       return; // the handler returned after a timeout or after the batch was abandoned
     }
     if (reason == null) {
-      delivered.add(left.remove());
+      delivered.add(remaining.remove());
     } else {
       failure = reason;
     }
@@ -111,10 +111,10 @@ final class EventBatch {
     String text;
     try {
       text = String.valueOf(thrown);
-    } catch (RuntimeException | Error unspeakable) {
+    } catch (RuntimeException | Error toStringFailure) {
       text = thrown.getClass().getName();
     }
-    return text.substring(0, Math.min(text.length(), MAX_CHARACTERS))
+    return text.substring(0, Math.min(text.length(), MAX_REASON_LENGTH))
         .replaceAll("[\\x00\\p{Cs}]", "?");
   }
 
@@ -124,15 +124,15 @@ final class EventBatch {
   }
 
   /** Returns whether the last call of {@link #stop} reported that the handler was still running. */
-  synchronized boolean isToldRunning() {
-    return toldRunning;
+  synchronized boolean wasReportedRunning() {
+    return reportedRunning;
   }
 
   /**
    * Interrupts the handler if it has exceeded the timeout, and marks the current event as failed.
    */
   synchronized void interruptAfter(Duration timeout) {
-    if (thread != null && failure == null && System.nanoTime() - begun >= timeout.toNanos()) {
+    if (thread != null && failure == null && System.nanoTime() - startNanos >= timeout.toNanos()) {
       failure = "the handler did not return within " + timeout.toMillis() / 1_000.0 + " s";
       thread.interrupt();
     }
@@ -144,7 +144,7 @@ final class EventBatch {
    */
   synchronized void abandon() {
     stopped = true;
-    toldRunning = false;
+    reportedRunning = false;
     if (thread != null && failure == null) {
       failure = "abandoned";
       thread.interrupt();
@@ -168,8 +168,8 @@ final class EventBatch {
   /** Prevents further events from starting, and returns the progress. */
   synchronized Progress stop() {
     stopped = true;
-    toldRunning = thread != null && failure == null;
-    var progress = new Progress(delivered, left.peek(), failure, toldRunning);
+    reportedRunning = thread != null && failure == null;
+    var progress = new Progress(delivered, remaining.peek(), failure, reportedRunning);
     delivered = new ArrayList<>();
     return progress;
   }

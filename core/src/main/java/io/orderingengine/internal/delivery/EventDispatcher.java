@@ -21,12 +21,12 @@ final class EventDispatcher {
   private static final int MAX_EVENTS = 500;
 
   /** How long a round waits for its handlers. Slower handlers keep running during later rounds. */
-  private static final Duration PATIENCE = Duration.ofMillis(500);
+  private static final Duration ROUND_TIMEOUT = Duration.ofMillis(500);
 
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
   /** The maximum number of threads that may be stuck in handlers that ignore interrupts. */
-  private static final int MAX_LOST = 100;
+  private static final int MAX_STUCK_THREADS = 100;
 
   private final IntFunction<Claim> source;
   private final int threads;
@@ -34,9 +34,9 @@ final class EventDispatcher {
   private final Executor executor;
   private final Outbox outbox;
   private List<EventBatch> slow = new ArrayList<>();
-  private final List<EventBatch> lost = new ArrayList<>();
-  private int most = MAX_EVENTS;
-  private boolean found;
+  private final List<EventBatch> stuck = new ArrayList<>();
+  private int claimLimit = MAX_EVENTS;
+  private boolean foundEvents;
 
   /** Whether handlers are running or their results are being stored. */
   private volatile boolean delivering;
@@ -61,7 +61,7 @@ final class EventDispatcher {
    * running.
    */
   boolean isBusy() {
-    return found || !slow.isEmpty();
+    return foundEvents || !slow.isEmpty();
   }
 
   /** Returns whether events are being delivered. May be called from any thread. */
@@ -75,17 +75,17 @@ final class EventDispatcher {
    * @return the number of delivered events
    * @throws IllegalStateException if too many threads hang in handlers that ignore interrupts
    */
-  int round() throws InterruptedException {
+  int runRound() throws InterruptedException {
     delivering = !slow.isEmpty();
-    lost.removeIf(batch -> !batch.hasThread());
-    boolean isLame = lost.size() >= MAX_LOST;
-    int free = isLame ? 0 : threads - slow.size();
-    Claim claim = free > 0 ? source.apply(most) : Claim.NOTHING;
-    found = free > 0 ? !claim.batches().isEmpty() : found;
-    int delivered = finish(claim, free);
-    if (isLame) {
+    stuck.removeIf(batch -> !batch.hasThread());
+    boolean tooManyStuck = stuck.size() >= MAX_STUCK_THREADS;
+    int freeThreads = tooManyStuck ? 0 : threads - slow.size();
+    Claim claim = freeThreads > 0 ? source.apply(claimLimit) : Claim.NOTHING;
+    foundEvents = freeThreads > 0 ? !claim.batches().isEmpty() : foundEvents;
+    int delivered = finish(claim, freeThreads);
+    if (tooManyStuck) {
       throw new IllegalStateException(
-          MAX_LOST
+          MAX_STUCK_THREADS
               + " event handlers are blocked and ignore interrupts: add timeouts to the handler");
     }
     return delivered;
@@ -96,25 +96,25 @@ final class EventDispatcher {
    * the number of delivered events.
    */
   int finish() throws InterruptedException {
-    found = false;
+    foundEvents = false;
     return finish(Claim.NOTHING, 0);
   }
 
-  private int finish(Claim claim, int free) throws InterruptedException {
+  private int finish(Claim claim, int freeThreads) throws InterruptedException {
     if (claim.batches().isEmpty() && slow.isEmpty()) {
       return 0;
     }
     boolean interrupted = false;
     delivering = true;
     try {
-      handOver(claim.batches(), free);
+      deliver(claim.batches(), freeThreads);
     } catch (InterruptedException e) {
       interrupted = true;
     } finally {
       slow.forEach(batch -> batch.interruptAfter(delivery.timeout()));
       slow.addAll(claim.batches());
     }
-    int delivered = settle(claim);
+    int delivered = storeResults(claim);
     delivering = !slow.isEmpty();
     if (interrupted) {
       throw new InterruptedException();
@@ -122,49 +122,51 @@ final class EventDispatcher {
     return delivered;
   }
 
-  private int settle(Claim claim) {
+  private int storeResults(Claim claim) {
     List<EventBatch> all = slow;
     slow = new ArrayList<>();
     try {
-      return outbox.settle(all, claim.buckets(), delivery);
+      return outbox.storeResults(all, claim.buckets(), delivery);
     } catch (RuntimeException | Error failure) {
       all.forEach(EventBatch::abandon);
       throw failure;
     } finally {
       for (EventBatch batch : all) {
-        if (batch.isToldRunning()) {
+        if (batch.wasReportedRunning()) {
           slow.add(batch);
         } else if (batch.hasThread()) {
-          lost.add(batch);
+          stuck.add(batch);
         }
       }
     }
   }
 
-  private void handOver(List<EventBatch> batches, int free) throws InterruptedException {
-    int workers = Math.min(free, batches.size());
+  private void deliver(List<EventBatch> batches, int freeThreads) throws InterruptedException {
+    int workers = Math.min(freeThreads, batches.size());
     if (workers == 0) {
-      TimeUnit.NANOSECONDS.sleep(LOOK_AGAIN.toNanos());
+      TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
       return;
     }
     Queue<EventBatch> queue = new ConcurrentLinkedQueue<>(batches);
     var done = new CountDownLatch(workers);
     for (int i = 0; i < workers; i++) {
-      executor.execute(() -> handOver(queue, done));
+      executor.execute(() -> deliver(queue, done));
     }
-    boolean inTime = done.await(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
-    most =
-        inTime ? Math.min(2 * most, MAX_EVENTS) : Math.max(threads, batches.size() - queue.size());
+    boolean inTime = done.await(ROUND_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+    claimLimit =
+        inTime
+            ? Math.min(2 * claimLimit, MAX_EVENTS)
+            : Math.max(threads, batches.size() - queue.size());
   }
 
   /**
    * Delivers batches from the queue until it is empty. Batches that are still queued when the round
    * ends have been stopped, and deliver nothing.
    */
-  private void handOver(Queue<EventBatch> queue, CountDownLatch done) {
+  private void deliver(Queue<EventBatch> queue, CountDownLatch done) {
     try {
       for (EventBatch batch = queue.poll(); batch != null; batch = queue.poll()) {
-        batch.handOver(delivery.handler());
+        batch.deliver(delivery.handler());
       }
     } finally {
       done.countDown();

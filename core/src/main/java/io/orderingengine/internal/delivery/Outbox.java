@@ -5,8 +5,8 @@ import io.orderingengine.check.ThrottledLogger;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.internal.delivery.EventBatch.Progress;
-import io.orderingengine.internal.execution.IdBlocks;
-import io.orderingengine.internal.execution.Retry;
+import io.orderingengine.internal.execution.IdAllocator;
+import io.orderingengine.internal.execution.RetryPolicy;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.EventBucketRow;
 import io.orderingengine.spi.EventDelayRow;
@@ -56,10 +56,10 @@ public final class Outbox {
    * The longest plausible lease. A longer lease was written by a process whose clock is ahead, and
    * is ignored.
    */
-  private static final Duration LONGEST_LEASE = LEASE.multipliedBy(10);
+  private static final Duration MAX_LEASE = LEASE.multipliedBy(10);
 
   /** The minimum time that must remain on a lease for the lease to be used. */
-  private static final Duration HALF_A_LEASE = LEASE.dividedBy(2);
+  private static final Duration MIN_REMAINING_LEASE = LEASE.dividedBy(2);
 
   private static final ExponentialBackoff BACKOFF =
       new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofHours(1));
@@ -68,7 +68,7 @@ public final class Outbox {
    * The maximum number of delay rows that are scanned for events that can be retried early, because
    * the cause of their failure is resolved.
    */
-  private static final int MAX_EARLY = 5_000;
+  private static final int MAX_EARLY_RETRY_SCAN = 5_000;
 
   /** The lease end of a free bucket, which is in the past for every clock. */
   private static final Instant FREE = Instant.EPOCH;
@@ -77,18 +77,18 @@ public final class Outbox {
 
   private final OrderingStore store;
   private final InstantSource clock;
-  private final IdBlocks ids;
-  private final Retry retry;
-  private final FreshEvents fresh;
-  private final Recoveries recoveries = new Recoveries();
+  private final IdAllocator ids;
+  private final RetryPolicy retry;
+  private final UndelayedEventReader undelayedEvents;
+  private final RecoveryDetector recoveryDetector = new RecoveryDetector();
   private final ThrottledLogger throttledLogger = new ThrottledLogger(LOGGER);
 
-  public Outbox(OrderingStore store, InstantSource clock, IdBlocks ids, Retry retry) {
+  public Outbox(OrderingStore store, InstantSource clock, IdAllocator ids, RetryPolicy retry) {
     this.store = store;
     this.clock = clock;
     this.ids = ids;
     this.retry = retry;
-    fresh = new FreshEvents(store);
+    undelayedEvents = new UndelayedEventReader(store);
   }
 
   private static RowKeys keysOfBuckets() {
@@ -101,11 +101,11 @@ public final class Outbox {
   /** Returns whether a process currently holds the lease on a delay row to deliver its event. */
   static boolean isLeased(EventDelayRow delay, Instant now) {
     Instant end = delay.retryAt();
-    return delay.isBeingTried() && end != null && isLease(end, now);
+    return delay.isBeingTried() && end != null && isActiveLease(end, now);
   }
 
-  private static boolean isLease(Instant end, Instant now) {
-    return end.isAfter(now) && !end.isAfter(now.plus(LONGEST_LEASE));
+  private static boolean isActiveLease(Instant end, Instant now) {
+    return end.isAfter(now) && !end.isAfter(now.plus(MAX_LEASE));
   }
 
   /** The batches that a process has claimed, and the buckets that it has leased for them. */
@@ -118,12 +118,12 @@ public final class Outbox {
    * are guarded by the commit, so a successful commit proves that no other process has delivered
    * these events.
    */
-  Claim takeFresh(int limit) {
+  Claim claimUndelayed(int limit) {
     Instant now = clock.instant();
-    Map<Long, EventBucketRow> free = free(now);
+    Map<Long, EventBucketRow> free = freeBuckets(now);
     Map<Long, List<EventRow>> subjects = new LinkedHashMap<>();
     Map<Long, EventBucketRow> leased = new LinkedHashMap<>();
-    for (EventRow event : fresh.read(limit)) {
+    for (EventRow event : undelayedEvents.read(limit)) {
       EventBucketRow bucket = free.get(event.leasedBucket());
       if (bucket != null) {
         subjects.computeIfAbsent(EventSubject.of(event), none -> new ArrayList<>()).add(event);
@@ -136,10 +136,10 @@ public final class Outbox {
             changes.update(Table.EVENT_BUCKETS, Objects.requireNonNull(free.get(number)), after));
     List<EventBatch> batches =
         subjects.values().stream().map(events -> new EventBatch(events, null)).toList();
-    return take(changes, new Claim(batches, List.copyOf(leased.values())));
+    return commitClaim(changes, new Claim(batches, List.copyOf(leased.values())));
   }
 
-  private Map<Long, EventBucketRow> free(Instant now) {
+  private Map<Long, EventBucketRow> freeBuckets(Instant now) {
     List<EventBucketRow> all = buckets();
     if (all.isEmpty()) {
       addBuckets(now);
@@ -147,7 +147,7 @@ public final class Outbox {
     }
     Map<Long, EventBucketRow> free = new LinkedHashMap<>();
     for (EventBucketRow bucket : all) {
-      if (!isLease(bucket.leasedUntil(), now)) {
+      if (!isActiveLease(bucket.leasedUntil(), now)) {
         free.put(bucket.bucket(), bucket);
       }
     }
@@ -165,19 +165,19 @@ public final class Outbox {
 
   /** Inserts the bucket rows. Needed only before the shop's first delivery. */
   private void addBuckets(Instant now) {
-    long first = ids.take(EventRow.BUCKETS, store);
+    long first = ids.allocate(EventRow.BUCKETS, store);
     var changes = Changes.builder();
     LongStream.range(0, EventRow.BUCKETS)
         .mapToObj(number -> new EventBucketRow(first + number, number, 0, FREE, now))
         .forEach(bucket -> changes.insert(Table.EVENT_BUCKETS, bucket));
-    take(changes, Claim.NOTHING);
+    commitClaim(changes, Claim.NOTHING);
   }
 
   /**
    * Claims delayed events whose retry time has come, or whose cause of failure appears to be
    * resolved.
    */
-  Claim takeDelayed(int limit) {
+  Claim claimDelayed(int limit) {
     Instant now = clock.instant();
     List<EventDelayRow> due = due(now, limit);
     if (due.isEmpty()) {
@@ -198,26 +198,27 @@ public final class Outbox {
         batches.add(new EventBatch(List.of(event), leased));
       }
     }
-    return take(changes, new Claim(batches, List.of()));
+    return commitClaim(changes, new Claim(batches, List.of()));
   }
 
   private List<EventDelayRow> due(Instant now, int limit) {
     List<EventDelayRow> due = store.queries().dueEventDelays(now, limit);
-    if (due.size() == limit || recoveries.isEmpty()) {
+    if (due.size() == limit || recoveryDetector.isEmpty()) {
       return due;
     }
     List<EventDelayRow> early =
-        store.queries().dueEventDelays(now.plus(BACKOFF.max()), MAX_EARLY).stream()
-            .filter(delay -> isEarly(delay, now) && recoveries.include(delay.reason()))
+        store.queries().dueEventDelays(now.plus(BACKOFF.max()), MAX_EARLY_RETRY_SCAN).stream()
+            .filter(
+                delay -> isBackingOff(delay, now) && recoveryDetector.isResolved(delay.reason()))
             .limit((long) limit - due.size())
             .toList();
     if (early.isEmpty()) {
-      recoveries.clear();
+      recoveryDetector.clear();
     }
     return Stream.concat(due.stream(), early.stream()).toList();
   }
 
-  private static boolean isEarly(EventDelayRow delay, Instant now) {
+  private static boolean isBackingOff(EventDelayRow delay, Instant now) {
     return now.isBefore(Objects.requireNonNull(delay.retryAt())) && !isLeased(delay, now);
   }
 
@@ -225,16 +226,16 @@ public final class Outbox {
    * Commits the leases of a claim, and returns the claim. Returns an empty claim if another process
    * took a lease first, or if the commit used up half of the lease time.
    */
-  private Claim take(Changes.Builder changes, Claim claim) {
+  private Claim commitClaim(Changes.Builder changes, Claim claim) {
     Changes all = changes.build();
     long begin = System.nanoTime();
     try {
       if (!all.isEmpty()) {
         store.commit(all);
       }
-      boolean isFresh = System.nanoTime() - begin < HALF_A_LEASE.toNanos();
-      return isFresh ? claim : Claim.NOTHING;
-    } catch (StoreConflictException quicker) {
+      boolean isInTime = System.nanoTime() - begin < MIN_REMAINING_LEASE.toNanos();
+      return isInTime ? claim : Claim.NOTHING;
+    } catch (StoreConflictException lostRace) {
       return Claim.NOTHING;
     }
   }
@@ -246,7 +247,8 @@ public final class Outbox {
    *
    * @return the number of delivered events
    */
-  int settle(Collection<EventBatch> batches, List<EventBucketRow> buckets, Delivery delivery) {
+  int storeResults(
+      Collection<EventBatch> batches, List<EventBucketRow> buckets, Delivery delivery) {
     Instant now = clock.instant();
     var deletions = Changes.builder();
     var changes = Changes.builder();
@@ -255,8 +257,8 @@ public final class Outbox {
       Progress progress = batch.stop();
       progress.delivered().forEach(event -> deletions.delete(Table.EVENTS, event));
       delivered += progress.delivered().size();
-      recoveries.note(batch.delay(), progress);
-      delay(batch, progress, delivery, now, changes);
+      recoveryDetector.recordResult(batch.delay(), progress);
+      updateDelay(batch, progress, delivery, now, changes);
     }
     for (EventBucketRow bucket : buckets) {
       changes.update(Table.EVENT_BUCKETS, bucket, bucket.leasedUntil(FREE));
@@ -275,49 +277,50 @@ public final class Outbox {
   }
 
   /** Inserts, updates or deletes the delay row of the batch's subject. */
-  private void delay(
+  private void updateDelay(
       EventBatch batch,
       Progress progress,
       Delivery delivery,
       Instant now,
       Changes.Builder changes) {
-    EventDelayRow present = batch.delay();
-    EventDelayRow next = next(batch, progress, delivery, now);
+    EventDelayRow current = batch.delay();
+    EventDelayRow next = nextDelay(batch, progress, delivery, now);
     if (next != null) {
       batch.delay(next);
     }
-    if (present == null && next != null) {
+    if (current == null && next != null) {
       changes.insert(Table.EVENT_DELAYS, next);
-    } else if (present != null && next == null) {
-      changes.delete(Table.EVENT_DELAYS, present);
-    } else if (present != null && next != null && !present.equals(next)) {
-      changes.update(Table.EVENT_DELAYS, present, next);
+    } else if (current != null && next == null) {
+      changes.delete(Table.EVENT_DELAYS, current);
+    } else if (current != null && next != null && !current.equals(next)) {
+      changes.update(Table.EVENT_DELAYS, current, next);
     }
   }
 
-  private @Nullable EventDelayRow next(
+  private @Nullable EventDelayRow nextDelay(
       EventBatch batch, Progress progress, Delivery delivery, Instant now) {
-    EventDelayRow present = batch.delay();
+    EventDelayRow current = batch.delay();
     EventRow event = progress.next();
     boolean isDone =
-        present == null
+        current == null
             ? progress.failure() == null && !progress.isRunning()
-            : event != null && event.id() != present.eventId();
+            : event != null && event.id() != current.eventId();
     if (event == null || isDone) {
       return null;
     }
-    if (present == null) {
-      long id = retry.run(() -> ids.take(1, store));
-      present = new EventDelayRow(id, batch.subject(), event.id(), 0, null, now, now, true);
+    if (current == null) {
+      long id = retry.run(() -> ids.allocate(1, store));
+      current = new EventDelayRow(id, batch.subject(), event.id(), 0, null, now, now, true);
     }
     if (progress.failure() != null) {
-      return failed(present, progress.failure(), delivery, now);
+      return failed(current, progress.failure(), delivery, now);
     }
     if (!progress.isRunning()) {
-      return present.leasedUntil(now);
+      return current.leasedUntil(now);
     }
-    boolean lasts = isLease(Objects.requireNonNull(present.retryAt()), now.plus(HALF_A_LEASE));
-    return lasts ? present : present.leasedUntil(now.plus(LEASE));
+    boolean hasEnoughLease =
+        isActiveLease(Objects.requireNonNull(current.retryAt()), now.plus(MIN_REMAINING_LEASE));
+    return hasEnoughLease ? current : current.leasedUntil(now.plus(LEASE));
   }
 
   private EventDelayRow failed(EventDelayRow delay, String reason, Delivery delivery, Instant now) {

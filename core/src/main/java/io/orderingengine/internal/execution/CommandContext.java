@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 public record CommandContext(
     OrderingStore store,
     InstantSource clock,
-    IdBlocks blocks,
+    IdAllocator idAllocator,
     boolean events,
     @Nullable SalesRecorder sold)
     implements IdGenerator {
   /** Returns a copy that uses a store which has joined the application's transaction. */
-  public CommandContext in(OrderingStore joined) {
-    return new CommandContext(joined, clock, blocks, events, sold);
+  public CommandContext withStore(OrderingStore joined) {
+    return new CommandContext(joined, clock, idAllocator, events, sold);
   }
 
   Rows read(RowKeys keys) {
@@ -42,12 +42,12 @@ public record CommandContext(
 
   @Override
   public long next() {
-    return blocks.take(1, store);
+    return idAllocator.allocate(1, store);
   }
 
   @Override
   public String key(long id) {
-    return blocks.key(id);
+    return idAllocator.key(id);
   }
 
   DecisionContext decision(Rows rows, Instant now) {

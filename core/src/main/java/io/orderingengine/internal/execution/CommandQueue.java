@@ -27,30 +27,32 @@ final class CommandQueue {
   private static final int MAX_WAITING = 100_000;
 
   /** How often an idle commit thread polls for commands that are waiting behind a busy thread. */
-  private static final long LOOK_AGAIN = Duration.ofMillis(50).toNanos();
+  private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
 
   private final Queue<QueuedCommand<?>> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicInteger size = new AtomicInteger();
   private final AtomicInteger running = new AtomicInteger();
-  private final ReentrantLock taking = new ReentrantLock();
+  private final ReentrantLock takeLock = new ReentrantLock();
 
   /** Whether a commit thread has been woken but has not yet taken its group. */
-  private final AtomicBoolean coming = new AtomicBoolean();
+  private final AtomicBoolean wakeUpPending = new AtomicBoolean();
 
   private volatile long lastTaken = System.nanoTime();
-  private final int rows;
-  private final LockedRows locked;
-  private final GroupCommit groups;
+  private final int maxRowsPerGroup;
+  private final LockedRowTracker locked;
+  private final GroupCommit groupCommit;
   private final CommitThreadLimit limit;
-  private final Workers lanes;
+  private final WorkerPool commitThreads;
   private volatile boolean closed;
 
-  CommandQueue(CommandContext context, RowCache memory, Grouping grouping, Listeners listeners) {
-    rows = grouping.rows();
-    locked = new LockedRows(context.store());
-    groups = new GroupCommit(context, memory, locked, listeners);
+  CommandQueue(
+      CommandContext context, RowCache rowCache, Grouping grouping, CompositeListener listeners) {
+    maxRowsPerGroup = grouping.rows();
+    locked = new LockedRowTracker(context.store());
+    groupCommit = new GroupCommit(context, rowCache, locked, listeners);
     limit = new CommitThreadLimit(grouping, System.nanoTime());
-    lanes = new Workers("ordering-engine-lane", grouping.lanes(), limit::lanes, this::runGroup);
+    commitThreads =
+        new WorkerPool("ordering-engine-lane", grouping.lanes(), limit::threads, this::runGroup);
   }
 
   /**
@@ -60,8 +62,8 @@ final class CommandQueue {
    *     called back into the engine
    * @throws StoreUnavailableException if too many commands are waiting
    */
-  void enter(QueuedCommand<?> command) {
-    if (lanes.isCalling()) {
+  void enqueue(QueuedCommand<?> command) {
+    if (commitThreads.ownsCurrentThread()) {
       throw new IllegalStateException(
           "the engine was called from inside its own store or clock: reentrant calls are not allowed");
     }
@@ -71,7 +73,7 @@ final class CommandQueue {
     }
     add(command);
     if (closed && remove(command)) {
-      throw closed();
+      throw closedException();
     }
     if (!wake()) {
       failAll();
@@ -108,18 +110,18 @@ final class CommandQueue {
    * and none can be started.
    */
   private boolean wake() {
-    boolean isWorthIt = 2 * size.get() >= running.get() || !lanes.oneLooksSoon();
-    if (!isWorthIt || !coming.compareAndSet(false, true)) {
+    boolean shouldWake = 2 * size.get() >= running.get() || !commitThreads.hasPollingWorker();
+    if (!shouldWake || !wakeUpPending.compareAndSet(false, true)) {
       return true;
     }
-    if (!lanes.isOneFree()) {
-      limit.wantMore();
+    if (!commitThreads.hasFreeWorker()) {
+      limit.recordSaturation();
     }
-    boolean oneWorks = lanes.wake();
-    if (!oneWorks) {
-      coming.set(false);
+    boolean hasThread = commitThreads.wake();
+    if (!hasThread) {
+      wakeUpPending.set(false);
     }
-    return oneWorks;
+    return hasThread;
   }
 
   /**
@@ -131,25 +133,27 @@ final class CommandQueue {
   }
 
   /** Fails a command that was withdrawn because it timed out. */
-  void failLate(QueuedCommand<?> command) {
-    command.fail(groups.late(command));
+  void failTimedOut(QueuedCommand<?> command) {
+    command.fail(groupCommit.timeoutException(command));
   }
 
   private long runGroup() {
     List<QueuedCommand<?>> group = new ArrayList<>();
     try {
       take(group);
-      groups.run(group);
+      groupCommit.run(group);
     } catch (Error failure) {
       group.forEach(member -> member.fail(failure));
     } finally {
       running.addAndGet(-group.size());
     }
     if (!group.isEmpty()) {
-      limit.ended(group.size(), System.nanoTime());
+      limit.recordGroup(group.size(), System.nanoTime());
     }
     if (closed && locked.size() == 0) {
-      return group.isEmpty() ? Workers.NOTHING_TO_DO : 0; // no command is waiting for a locked row
+      return group.isEmpty()
+          ? WorkerPool.NOTHING_TO_DO
+          : 0; // no command is waiting for a locked row
     }
     List<QueuedCommand<?>> released = locked.release();
     released.forEach(this::add);
@@ -157,19 +161,21 @@ final class CommandQueue {
       return 0;
     }
     boolean isBusy =
-        running.get() > 0 || !locked.isEmpty() || System.nanoTime() - lastTaken < LOOK_AGAIN;
-    return isBusy ? LOOK_AGAIN : Workers.NOTHING_TO_DO;
+        running.get() > 0
+            || !locked.isEmpty()
+            || System.nanoTime() - lastTaken < POLL_INTERVAL_NANOS;
+    return isBusy ? POLL_INTERVAL_NANOS : WorkerPool.NOTHING_TO_DO;
   }
 
   /** Moves the oldest queued commands into {@code group}, as many as fit into one commit. */
   private void take(List<QueuedCommand<?>> group) {
-    taking.lock();
+    takeLock.lock();
     try {
-      coming.set(false);
+      wakeUpPending.set(false);
       long sum = 0;
       for (QueuedCommand<?> next = waiting.peek(); next != null; next = waiting.peek()) {
         sum += next.rows();
-        if (sum > rows && !group.isEmpty()) {
+        if (sum > maxRowsPerGroup && !group.isEmpty()) {
           break;
         }
         group.add(next); // add before removing, because adding can run out of memory
@@ -183,7 +189,7 @@ final class CommandQueue {
         lastTaken = System.nanoTime();
       }
     } finally {
-      taking.unlock();
+      takeLock.unlock();
     }
     if (!waiting.isEmpty()) {
       wake();
@@ -195,11 +201,11 @@ final class CommandQueue {
     closed = true;
     Stream.concat(waiting.stream(), locked.waiting().stream())
         .filter(this::withdraw)
-        .forEach(left -> left.fail(closed()));
-    lanes.close();
+        .forEach(command -> command.fail(closedException()));
+    commitThreads.close();
   }
 
-  private static IllegalStateException closed() {
+  private static IllegalStateException closedException() {
     return new IllegalStateException("the engine is closed");
   }
 }

@@ -17,127 +17,129 @@ import java.time.Duration;
  * <p>Thread-safe. Only commit threads take the lock.
  */
 final class CommitThreadLimit {
-  private static final long TURN = Duration.ofMillis(200).toNanos();
-  private static final long SHORTEST_PAUSE = Duration.ofMillis(500).toNanos();
-  private static final long LONGEST_PAUSE = Duration.ofSeconds(10).toNanos();
+  private static final long MIN_PHASE_NANOS = Duration.ofMillis(200).toNanos();
+  private static final long MIN_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
+  private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
 
   /** The minimum number of groups that a trial phase measures, per commit thread. */
-  private static final int GROUPS = 4;
+  private static final int MIN_GROUPS_PER_THREAD = 4;
 
-  private static final int TURNS = 4;
-  private static final double MORE = 1.1;
-  private static final double ABOUT_AS_MANY = 0.95;
+  private static final int PHASES = 4;
+  private static final double MIN_RATIO_TO_GROW = 1.1;
+  private static final double MIN_RATIO_TO_SHRINK = 0.95;
 
   /** A trial raises or lowers the limit by one third, unless the limit is doubling. */
-  private static final int SMALL_STEP = 3;
+  private static final int STEP_DIVISOR = 3;
 
-  private final int least;
-  private final int most;
-  private volatile int present;
+  private final int min;
+  private final int max;
+  private volatile int current;
 
   /** Whether work has arrived while all permitted commit threads were busy. */
-  private volatile boolean isWanted;
+  private volatile boolean isSaturated;
 
-  private int settled;
-  private int other;
+  private int baseline;
+  private int candidate;
   private boolean triesMore = true;
 
   /** Whether the next increase doubles the limit. True at first and after a successful increase. */
   private boolean isDoubling = true;
 
-  private long pause = SHORTEST_PAUSE;
+  private long pause = MIN_PAUSE_NANOS;
 
   /** The index of the current trial phase, or -1 between trials. */
-  private int turn = -1;
+  private int phase = -1;
 
-  private double speed;
-  private double otherSpeed;
-  private long begun;
+  private double baselineThroughput;
+  private double candidateThroughput;
+  private long phaseStart;
   private int commands;
   private int groups;
 
   CommitThreadLimit(Grouping grouping, long now) {
-    least = grouping.leastLanes();
-    most = grouping.lanes();
-    settled = least;
-    present = least;
-    begun = now;
+    min = grouping.leastLanes();
+    max = grouping.lanes();
+    baseline = min;
+    current = min;
+    phaseStart = now;
   }
 
-  int lanes() {
-    return present;
+  int threads() {
+    return current;
   }
 
   /** Records that there is work for another commit thread while all permitted threads are busy. */
-  void wantMore() {
-    if (!isWanted && least < most) {
-      isWanted = true;
+  void recordSaturation() {
+    if (!isSaturated && min < max) {
+      isSaturated = true;
     }
   }
 
   /** Records that a commit thread has completed a group of {@code size} commands. */
-  synchronized void ended(int size, long now) {
-    if (least == most) {
+  synchronized void recordGroup(int size, long now) {
+    if (min == max) {
       return;
     }
     commands += size;
     groups++;
-    long time = now - begun;
-    if (turn < 0 && time >= pause) {
+    long time = now - phaseStart;
+    if (phase < 0 && time >= pause) {
       beginTrial(now);
-    } else if (turn >= 0 && time >= TURN && groups >= GROUPS * present) {
-      endTurn((double) commands / time, now);
+    } else if (phase >= 0 && time >= MIN_PHASE_NANOS && groups >= MIN_GROUPS_PER_THREAD * current) {
+      endPhase((double) commands / time, now);
     }
   }
 
   private void beginTrial(long now) {
-    boolean canTryMore = settled < most && isWanted;
-    boolean canTryFewer = settled > least;
+    boolean canTryMore = baseline < max && isSaturated;
+    boolean canTryFewer = baseline > min;
     if (canTryMore || canTryFewer) {
       triesMore = canTryMore && (triesMore || !canTryFewer);
-      int step = triesMore && isDoubling ? settled : Math.max(1, settled / SMALL_STEP);
-      other = triesMore ? Math.min(most, settled + step) : Math.max(least, settled - step);
-      turn = 0;
-      speed = 0;
-      otherSpeed = 0;
+      int step = triesMore && isDoubling ? baseline : Math.max(1, baseline / STEP_DIVISOR);
+      candidate = triesMore ? Math.min(max, baseline + step) : Math.max(min, baseline - step);
+      phase = 0;
+      baselineThroughput = 0;
+      candidateThroughput = 0;
     }
-    isWanted = false;
-    begin(now);
+    isSaturated = false;
+    beginPhase(now);
   }
 
-  private void endTurn(double commandsPerNano, long now) {
-    if (isOther(turn)) {
-      otherSpeed += commandsPerNano;
+  private void endPhase(double commandsPerNano, long now) {
+    if (isCandidatePhase(phase)) {
+      candidateThroughput += commandsPerNano;
     } else {
-      speed += commandsPerNano;
+      baselineThroughput += commandsPerNano;
     }
-    turn++;
-    if (turn == TURNS) {
+    phase++;
+    if (phase == PHASES) {
       endTrial();
     }
-    begin(now);
+    beginPhase(now);
   }
 
-  private static boolean isOther(int turn) {
-    return turn == 1 || turn == 2;
+  private static boolean isCandidatePhase(int phase) {
+    return phase == 1 || phase == 2;
   }
 
   private void endTrial() {
-    turn = -1;
-    boolean isBetter = otherSpeed >= speed * (triesMore ? MORE : ABOUT_AS_MANY);
+    phase = -1;
+    boolean isBetter =
+        candidateThroughput
+            >= baselineThroughput * (triesMore ? MIN_RATIO_TO_GROW : MIN_RATIO_TO_SHRINK);
     isDoubling = triesMore && isBetter;
     if (isBetter) {
-      settled = other;
+      baseline = candidate;
       pause = 0;
     } else {
       triesMore = !triesMore;
-      pause = Math.min(LONGEST_PAUSE, Math.max(SHORTEST_PAUSE, 2 * pause));
+      pause = Math.min(MAX_PAUSE_NANOS, Math.max(MIN_PAUSE_NANOS, 2 * pause));
     }
   }
 
-  private void begin(long now) {
-    present = isOther(turn) ? other : settled;
-    begun = now;
+  private void beginPhase(long now) {
+    current = isCandidatePhase(phase) ? candidate : baseline;
+    phaseStart = now;
     commands = 0;
     groups = 0;
   }

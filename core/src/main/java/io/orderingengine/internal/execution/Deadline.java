@@ -13,7 +13,7 @@ public record Deadline(Duration timeout, long nanoTime) {
    * How long a standalone query is retried. Short, because a user is typically waiting for the
    * result.
    */
-  private static final Duration QUERY = Duration.ofSeconds(2);
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
 
   public static Deadline after(Duration timeout) {
     return new Deadline(timeout, System.nanoTime() + timeout.toNanos());
@@ -26,25 +26,25 @@ public record Deadline(Duration timeout, long nanoTime) {
    * @param timeout the command timeout, which is the upper limit
    */
   public static Deadline ofQuery(Duration timeout) {
-    return after(timeout.compareTo(QUERY) < 0 ? timeout : QUERY);
+    return after(timeout.compareTo(QUERY_TIMEOUT) < 0 ? timeout : QUERY_TIMEOUT);
   }
 
-  boolean isOver() {
-    return nanosLeft() <= 0;
+  boolean isExpired() {
+    return remainingNanos() <= 0;
   }
 
   /** Returns the exception for a command that timed out before it ran. The cause may be null. */
-  StoreTimeoutException exception(@Nullable StoreTimeoutException reason) {
+  StoreTimeoutException timeoutException(@Nullable StoreTimeoutException reason) {
     return new StoreTimeoutException(
         "the command did not run within its timeout of " + timeout.toMillis() / 1_000.0 + " s",
         reason);
   }
 
-  Duration left() {
-    return Duration.ofNanos(Math.max(0, nanosLeft()));
+  Duration remaining() {
+    return Duration.ofNanos(Math.max(0, remainingNanos()));
   }
 
-  long nanosLeft() {
+  long remainingNanos() {
     return nanoTime - System.nanoTime();
   }
 }

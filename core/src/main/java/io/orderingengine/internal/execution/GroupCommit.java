@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a group of commands in one transaction. Reads the rows of all members, decides the members
- * in order on shared {@link WorkingRows}, and commits all changes together. Thread-safe.
+ * in order on shared {@link UncommittedRowOverlay}, and commits all changes together. Thread-safe.
  *
  * <p>The group is retried after a conflict, a lost connection or the first failed guard. If other
  * transactions have locked some of its rows, the group continues without the members that need
@@ -29,15 +29,19 @@ final class GroupCommit {
   private static final int PARTS = 8;
 
   private final CommandContext context;
-  private final LockedRows locked;
-  private final Listeners listeners;
-  private final RowCache memory;
+  private final LockedRowTracker locked;
+  private final CompositeListener listeners;
+  private final RowCache rowCache;
 
   /** The failure of the last attempt if the store was unreachable, otherwise null. */
   private volatile @Nullable StoreUnavailableException unreachable;
 
-  GroupCommit(CommandContext context, RowCache memory, LockedRows locked, Listeners listeners) {
-    this.memory = memory;
+  GroupCommit(
+      CommandContext context,
+      RowCache rowCache,
+      LockedRowTracker locked,
+      CompositeListener listeners) {
+    this.rowCache = rowCache;
     this.listeners = listeners;
     this.context = context;
     this.locked = locked;
@@ -50,16 +54,16 @@ final class GroupCommit {
     }
     var attempt = new Attempt(members);
     try {
-      Retry.run(attempt.deadline(), attempt::mayRunAgain, attempt::run);
+      RetryPolicy.run(attempt.deadline(), attempt::shouldRetry, attempt::run);
     } catch (StoreException failure) {
-      List<QueuedCommand<?>> left = attempt.members;
-      if (left.size() > 1 && !attempt.isLost(failure)) {
-        runParts(left);
-      } else if (left.size() == 1 && failure instanceof StoreTimeoutException reason) {
-        left.get(0).tryAlone();
-        locked.delay(left.get(0), reason);
+      List<QueuedCommand<?>> remaining = attempt.members;
+      if (remaining.size() > 1 && !attempt.isIndependentOfGroupSize(failure)) {
+        runParts(remaining);
+      } else if (remaining.size() == 1 && failure instanceof StoreTimeoutException reason) {
+        remaining.get(0).scheduleSoloAttempt();
+        locked.defer(remaining.get(0), reason);
       } else {
-        left.forEach(member -> member.fail(failure));
+        remaining.forEach(member -> member.fail(failure));
       }
     } catch (RuntimeException | Error failure) {
       attempt.members.forEach(member -> member.fail(failure));
@@ -70,9 +74,9 @@ final class GroupCommit {
    * Returns the exception for a command that timed out before it ran. If the store is unreachable,
    * returns the connection failure instead of a timeout.
    */
-  StoreException late(QueuedCommand<?> member) {
+  StoreException timeoutException(QueuedCommand<?> member) {
     StoreException reason = unreachable;
-    return reason == null ? member.late() : reason;
+    return reason == null ? member.timeoutException() : reason;
   }
 
   private void runParts(List<QueuedCommand<?>> members) {
@@ -88,9 +92,9 @@ final class GroupCommit {
     private List<QueuedCommand<?>> members;
 
     /** The rows that were known to be locked when the members were last decided. */
-    private RowKeys known = locked.rows();
+    private RowKeys knownLockedRows = locked.rows();
 
-    private int refusals;
+    private int guardFailures;
 
     Attempt(List<QueuedCommand<?>> members) {
       this.members = members;
@@ -100,7 +104,7 @@ final class GroupCommit {
     Deadline deadline() {
       return members.stream()
           .map(QueuedCommand::deadline)
-          .max(Comparator.comparingLong(Deadline::nanosLeft))
+          .max(Comparator.comparingLong(Deadline::remainingNanos))
           .orElseThrow();
     }
 
@@ -108,23 +112,23 @@ final class GroupCommit {
      * Returns whether to retry the group without splitting it. A group with several members is not
      * retried after its second failed guard, because one member could make every attempt fail.
      */
-    boolean mayRunAgain(StoreException failure) {
+    boolean shouldRetry(StoreException failure) {
       if (failure instanceof StoreTimeoutException timeout) {
         locked.findAmong(keys(), timeout);
-        return locked.rows() != known;
+        return locked.rows() != knownLockedRows;
       }
       if (failure instanceof StoreGuardException) {
-        refusals++;
-        memory.remove(keys());
+        guardFailures++;
+        rowCache.remove(keys());
       }
-      return Retry.isPassing(failure) && (members.size() == 1 || refusals < 2);
+      return RetryPolicy.isTransient(failure) && (members.size() == 1 || guardFailures < 2);
     }
 
     /**
      * Returns whether a smaller group would fail in the same way, so that splitting is pointless.
      */
-    boolean isLost(StoreException failure) {
-      return Retry.isPassing(failure) && !(failure instanceof StoreGuardException);
+    boolean isIndependentOfGroupSize(StoreException failure) {
+      return RetryPolicy.isTransient(failure) && !(failure instanceof StoreGuardException);
     }
 
     private RowKeys keys() {
@@ -139,58 +143,58 @@ final class GroupCommit {
         unreachable = null;
         return null;
       } catch (StoreUnavailableException failure) {
-        memory.clear();
+        rowCache.clear();
         unreachable = failure;
         throw failure;
       } catch (OutcomeUnknownException failure) {
-        memory.clear();
+        rowCache.clear();
         throw failure;
       }
     }
 
     private void runOnce() {
-      members = inTime();
+      members = dropTimedOutMembers();
       if (!members.isEmpty()) {
-        var event = new GroupEvent();
+        var event = new GroupCommitJfrEvent();
         event.begin();
-        known = locked.rows();
-        if (members.size() > 1 || !isDoneFromMemory()) {
+        knownLockedRows = locked.rows();
+        if (members.size() > 1 || !tryRunFromCache()) {
           readDecideCommit();
         }
         event.commands = members.size();
         event.commit();
         listeners.groupEnded(members.size());
-        members.forEach(QueuedCommand::answer);
+        members.forEach(QueuedCommand::complete);
       }
     }
 
     private void readDecideCommit() {
       RowKeys keys = keys();
       Rows rows = context.read(keys);
-      memory.add(keys, rows);
+      rowCache.add(keys, rows);
       Changes changes = decide(rows, context.now());
       if (!changes.isEmpty()) {
         context.commit(changes);
-        memory.add(changes);
+        rowCache.add(changes);
       }
     }
 
     /**
      * Runs the only member on cached rows. Returns false if the rows must be read from the store.
      */
-    private boolean isDoneFromMemory() {
+    private boolean tryRunFromCache() {
       RowKeys keys = keys();
-      Rows rows = members.get(0).needsFreshRows() ? null : memory.find(keys);
+      Rows rows = members.get(0).needsFreshRows() ? null : rowCache.find(keys);
       if (rows == null) {
         return false;
       }
       Changes changes = decide(rows, context.now());
       if (changes.isEmpty()) {
-        return members.isEmpty() || members.get(0).needsMore();
+        return members.isEmpty() || members.get(0).needsAnotherLookup();
       }
       try {
         context.commit(changes);
-        memory.add(changes);
+        rowCache.add(changes);
         return true;
       } catch (StoreConflictException | StoreTimeoutException | StoreUnavailableException failure) {
         if (!(failure instanceof StoreGuardException)) {
@@ -199,21 +203,21 @@ final class GroupCommit {
       } catch (StoreException missing) {
         // The commit needs a row that does not exist, such as an unknown user's balance.
       }
-      memory.remove(keys);
+      rowCache.remove(keys);
       return false;
     }
 
     /** Fails the members that have timed out, and returns the members that still have to run. */
-    private List<QueuedCommand<?>> inTime() {
-      List<QueuedCommand<?>> inTime = new ArrayList<>(members.size());
+    private List<QueuedCommand<?>> dropTimedOutMembers() {
+      List<QueuedCommand<?>> runnable = new ArrayList<>(members.size());
       for (QueuedCommand<?> member : members) {
-        if (member.deadline().isOver()) {
-          member.fail(late(member));
-        } else if (!member.isAnswered()) {
-          inTime.add(member);
+        if (member.deadline().isExpired()) {
+          member.fail(timeoutException(member));
+        } else if (!member.isCompleted()) {
+          runnable.add(member);
         }
       }
-      return inTime;
+      return runnable;
     }
 
     /**
@@ -221,20 +225,20 @@ final class GroupCommit {
      * row.
      */
     private Changes decide(Rows read, Instant now) {
-      var rows = new WorkingRows(read);
+      var rows = new UncommittedRowOverlay(read);
       List<QueuedCommand<?>> decided = new ArrayList<>(members.size());
-      List<QueuedCommand<?>> aside = new ArrayList<>(0);
+      List<QueuedCommand<?>> deferred = new ArrayList<>(0);
       for (QueuedCommand<?> member : members) {
         Changes changes = member.decide(context.decision(rows, now));
-        if (!changes.isEmpty() && locked.areWantedBy(member)) {
-          aside.add(member);
+        if (!changes.isEmpty() && locked.blocks(member)) {
+          deferred.add(member);
         } else {
           rows.apply(changes);
           decided.add(member);
         }
       }
       members = decided;
-      aside.forEach(locked::delay);
+      deferred.forEach(locked::defer);
       return rows.changes();
     }
   }

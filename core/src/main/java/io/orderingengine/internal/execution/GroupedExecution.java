@@ -20,25 +20,25 @@ import java.util.function.Function;
  * does no work for other callers, holds no connection, and takes no lock that a commit thread
  * needs. A caller's thread that is blocked, pinned or interrupted therefore delays no other caller.
  */
-public final class GroupedExecution implements Execution {
-  private static final long ASK_AGAIN = Duration.ofMillis(100).toNanos();
+public final class GroupedExecution implements ExecutionStrategy {
+  private static final long MIN_PARK_NANOS = Duration.ofMillis(100).toNanos();
 
   private final CommandContext context;
   private final Executor executor;
-  private final RowCache memory = new RowCache();
+  private final RowCache rowCache = new RowCache();
   private final CommandQueue queue;
-  private final Retry retry;
+  private final RetryPolicy retry;
 
   public GroupedExecution(
       CommandContext context,
       Duration timeout,
       Executor executor,
       Grouping grouping,
-      Listeners listeners) {
+      CompositeListener listeners) {
     this.context = context;
     this.executor = executor;
-    queue = new CommandQueue(context, memory, grouping, listeners);
-    retry = new Retry(timeout);
+    queue = new CommandQueue(context, rowCache, grouping, listeners);
+    retry = new RetryPolicy(timeout);
   }
 
   @Override
@@ -52,8 +52,8 @@ public final class GroupedExecution implements Execution {
 
   private <T> Decision<T> decide(Command<T> command, Deadline deadline) {
     Thread caller = Thread.currentThread();
-    var queued = new QueuedCommand<>(command, deadline, told -> LockSupport.unpark(caller));
-    queue.enter(queued);
+    var queued = new QueuedCommand<>(command, deadline, completed -> LockSupport.unpark(caller));
+    queue.enqueue(queued);
     await(queued);
     return queued.decisionForCaller();
   }
@@ -64,12 +64,12 @@ public final class GroupedExecution implements Execution {
    */
   private void await(QueuedCommand<?> queued) {
     boolean interrupted = false;
-    while (!queued.isAnswered()) {
-      if (queued.deadline().isOver() && queue.withdraw(queued)) {
-        queue.failLate(queued);
+    while (!queued.isCompleted()) {
+      if (queued.deadline().isExpired() && queue.withdraw(queued)) {
+        queue.failTimedOut(queued);
       } else {
-        long left = queued.deadline().nanosLeft();
-        LockSupport.parkNanos(queue, Math.max(left, ASK_AGAIN));
+        long left = queued.deadline().remainingNanos();
+        LockSupport.parkNanos(queue, Math.max(left, MIN_PARK_NANOS));
         interrupted |= Thread.interrupted();
       }
     }
@@ -81,15 +81,17 @@ public final class GroupedExecution implements Execution {
   @Override
   public <T> CompletionStage<Outcome<T>> submit(Command<T> command, Deadline deadline) {
     var decided = new CompletableFuture<Decision<T>>();
-    CompletionStage<Outcome<T>> answer =
-        decided.thenCompose(decision -> answer(decision, deadline)).minimalCompletionStage();
-    queue.enter(
+    CompletionStage<Outcome<T>> result =
+        decided
+            .thenCompose(decision -> toOutcomeStage(decision, deadline))
+            .minimalCompletionStage();
+    queue.enqueue(
         new QueuedCommand<>(
-            command, deadline, told -> decided.completeAsync(told::decision, executor)));
-    return answer;
+            command, deadline, completed -> decided.completeAsync(completed::decision, executor)));
+    return result;
   }
 
-  private <T> CompletionStage<Outcome<T>> answer(Decision<T> decision, Deadline deadline) {
+  private <T> CompletionStage<Outcome<T>> toOutcomeStage(Decision<T> decision, Deadline deadline) {
     return decision instanceof Decision.NeedsRows<T> more
         ? submit(read(more.lookup()::command, deadline), deadline)
         : CompletableFuture.completedStage(outcome(decision));
@@ -102,14 +104,14 @@ public final class GroupedExecution implements Execution {
   @Override
   public <R> R read(Function<StoreQueries, R> query, Deadline deadline) {
     R result = retry.run(deadline, () -> query.apply(context.store().queries()));
-    memory.addResult(result);
+    rowCache.addResult(result);
     return result;
   }
 
   /** Reads the result of a committed command, with a new timeout as long as the command's. */
   private <R> R readResult(Function<StoreQueries, R> query) {
     R result = retry.run(() -> query.apply(context.store().queries()));
-    memory.addResult(result);
+    rowCache.addResult(result);
     return result;
   }
 

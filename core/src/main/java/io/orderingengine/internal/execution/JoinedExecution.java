@@ -34,7 +34,7 @@ public final class JoinedExecution extends DirectExecution {
   private boolean readsLatest;
 
   public JoinedExecution(
-      CommandContext joined, Retry retry, Executor executor, Lifecycle lifecycle) {
+      CommandContext joined, RetryPolicy retry, Executor executor, EngineLifecycle lifecycle) {
     super(joined, retry, executor, lifecycle);
     snapshot = new TransactionSnapshot(joined.store());
   }
@@ -56,7 +56,7 @@ public final class JoinedExecution extends DirectExecution {
    */
   private <R> R call(Deadline deadline, Supplier<R> work) {
     try {
-      return context.store().waitingAtMost(deadline.left(), work);
+      return context.store().waitingAtMost(deadline.remaining(), work);
     } catch (HostTransactionLostException lost) {
       context.store().abort(lost);
       throw lost;
@@ -78,7 +78,7 @@ public final class JoinedExecution extends DirectExecution {
   @Override
   <T> Decision<T> attempt(Command<T> command, RowKeys keys) {
     readsLatest |= snapshot.isStale();
-    RefreshedRows rows = new RefreshedRows(snapshot, keys);
+    RefreshableRows rows = new RefreshableRows(snapshot, keys);
     if (readsLatest) {
       rows.refreshKnown();
     }
@@ -88,7 +88,7 @@ public final class JoinedExecution extends DirectExecution {
         rows.refreshUniqueKeys();
       }
       Decision<T> decision = command.decide(context.decision(rows, context.now()));
-      if (decision.changes().isEmpty() ? confirm(decision, rows) : commit(decision, rows)) {
+      if (decision.changes().isEmpty() ? isConfirmed(decision, rows) : commit(decision, rows)) {
         return decision;
       }
     }
@@ -99,7 +99,7 @@ public final class JoinedExecution extends DirectExecution {
    * keys are locked only if the snapshot may be stale: an earlier attempt of the same command,
    * committed after the snapshot, would also have changed one of the existing rows.
    */
-  private boolean confirm(Decision<?> decision, RefreshedRows rows) {
+  private boolean isConfirmed(Decision<?> decision, RefreshableRows rows) {
     if (decision instanceof Decision.NeedsRows && !readsLatest) {
       return true;
     }
@@ -108,7 +108,7 @@ public final class JoinedExecution extends DirectExecution {
     }
     if (decision instanceof Decision.Reject<?> rejection
         && rejection.unusedKey() != null
-        && !rows.areLocked()) {
+        && !rows.hasLockedRows()) {
       context.store().requireUnused(rejection.unusedKey());
     }
     return true;
@@ -118,7 +118,7 @@ public final class JoinedExecution extends DirectExecution {
    * Commits a decision and returns true. If a guard fails because of stale rows, refreshes those
    * rows and returns false.
    */
-  private boolean commit(Decision<?> decision, RefreshedRows rows) {
+  private boolean commit(Decision<?> decision, RefreshableRows rows) {
     Changes changes = decision.changes();
     if (snapshot.hasStaleOrder() && writesAnything(changes)) {
       throw new HostTransactionLostException(

@@ -27,7 +27,7 @@ final class QueuedCommand<T> {
   private final RowKeys keys;
   private final Deadline deadline;
   private final int rows;
-  private final Consumer<QueuedCommand<T>> told;
+  private final Consumer<QueuedCommand<T>> onComplete;
   private @Nullable Decision<T> decision;
   private @Nullable Throwable failure;
 
@@ -35,22 +35,22 @@ final class QueuedCommand<T> {
    * Whether {@code failure} was thrown by this command's decision, as opposed to being shared by
    * the whole group.
    */
-  private boolean isItsOwn;
+  private boolean isOwnFailure;
 
-  private @Nullable StoreTimeoutException delay;
-  private int triesAlone;
-  private long nextTry = System.nanoTime();
-  private volatile boolean answered;
+  private @Nullable StoreTimeoutException deferralReason;
+  private int soloAttempts;
+  private long nextAttemptAt = System.nanoTime();
+  private volatile boolean completed;
 
   /**
    * Creates a queued command.
    *
-   * @param told called on completion; must be fast and must not throw
+   * @param onComplete called on completion; must be fast and must not throw
    */
-  QueuedCommand(Command<T> command, Deadline deadline, Consumer<QueuedCommand<T>> told) {
+  QueuedCommand(Command<T> command, Deadline deadline, Consumer<QueuedCommand<T>> onComplete) {
     this.command = command;
     this.deadline = deadline;
-    this.told = told;
+    this.onComplete = onComplete;
     keys = command.keys();
     rows = command.estimatedRows(keys);
   }
@@ -68,7 +68,7 @@ final class QueuedCommand<T> {
    * Integer.MAX_VALUE} if the command must run alone, so that it fits into no group.
    */
   int rows() {
-    return triesAlone == 0 ? rows : Integer.MAX_VALUE;
+    return soloAttempts == 0 ? rows : Integer.MAX_VALUE;
   }
 
   /**
@@ -88,7 +88,7 @@ final class QueuedCommand<T> {
       throw noIds;
     } catch (RuntimeException | Error thrown) {
       failure = thrown;
-      isItsOwn = true;
+      isOwnFailure = true;
       return Changes.none();
     }
   }
@@ -99,15 +99,15 @@ final class QueuedCommand<T> {
   }
 
   /** Returns whether the decision asks for another lookup, after which a follow-up command runs. */
-  boolean needsMore() {
+  boolean needsAnotherLookup() {
     return decision instanceof Decision.NeedsRows;
   }
 
   /**
    * Records why the command was deferred. The reason becomes the cause if the command times out.
    */
-  void delay(@Nullable StoreTimeoutException reason) {
-    delay = reason;
+  void deferralReason(@Nullable StoreTimeoutException reason) {
+    deferralReason = reason;
   }
 
   /**
@@ -115,38 +115,39 @@ final class QueuedCommand<T> {
    * attempt with exponential backoff. The delay has jitter, so that two commands that timed out
    * together do not collide again.
    */
-  void tryAlone() {
-    long pause = BACKOFF.delay(++triesAlone).toNanos();
-    nextTry = System.nanoTime() + ThreadLocalRandom.current().nextLong(pause / 2, 3 * pause / 2);
+  void scheduleSoloAttempt() {
+    long pause = BACKOFF.delay(++soloAttempts).toNanos();
+    nextAttemptAt =
+        System.nanoTime() + ThreadLocalRandom.current().nextLong(pause / 2, 3 * pause / 2);
   }
 
-  boolean isToBeTried() {
-    return System.nanoTime() - nextTry >= 0;
+  boolean isDue() {
+    return System.nanoTime() - nextAttemptAt >= 0;
   }
 
   /** Returns the exception to throw if the command times out before it runs. */
-  StoreTimeoutException late() {
-    return deadline.exception(delay);
+  StoreTimeoutException timeoutException() {
+    return deadline.timeoutException(deferralReason);
   }
 
   /** Completes the command and notifies the caller. Any changes must already be committed. */
-  void answer() {
-    answered = true;
-    told.accept(this);
+  void complete() {
+    completed = true;
+    onComplete.accept(this);
   }
 
   /** Completes the command with a failure, unless it is already complete. */
   void fail(Throwable cause) {
-    if (!answered) {
+    if (!completed) {
       decision = null;
       failure = cause;
-      isItsOwn = false;
-      answer();
+      isOwnFailure = false;
+      complete();
     }
   }
 
-  boolean isAnswered() {
-    return answered;
+  boolean isCompleted() {
+    return completed;
   }
 
   /**
@@ -155,7 +156,9 @@ final class QueuedCommand<T> {
    */
   Decision<T> decisionForCaller() {
     if (decision == null && failure instanceof RuntimeException thrown) {
-      throw isItsOwn ? CallerTraces.ofOwn(thrown) : CallerTraces.ofShared(thrown);
+      throw isOwnFailure
+          ? CallerStackTraces.forSingleCaller(thrown)
+          : CallerStackTraces.forGroupMember(thrown);
     }
     return decision();
   }
@@ -168,7 +171,7 @@ final class QueuedCommand<T> {
     if (failure instanceof RuntimeException thrown) {
       throw thrown;
     }
-    if (isItsOwn && failure instanceof Error thrown) {
+    if (isOwnFailure && failure instanceof Error thrown) {
       throw thrown;
     }
     throw new OutcomeUnknownException("the engine failed while it ran the command", failure);

@@ -19,44 +19,46 @@ public final class ReliableExecutor implements Executor {
   private static final int THREADS = 8;
 
   /** How often started tasks are removed from the queue of tracked tasks. */
-  private static final long CLEAN_UP = Duration.ofSeconds(1).toNanos();
+  private static final long CLEANUP_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
-  private final Queue<Task> fresh = new ConcurrentLinkedQueue<>();
-  private final Queue<Task> refused = new ConcurrentLinkedQueue<>();
+  private final Queue<Task> unsubmitted = new ConcurrentLinkedQueue<>();
+  private final Queue<Task> rejected = new ConcurrentLinkedQueue<>();
 
   /**
    * The tasks in deadline order. Contains every task that has not started; started tasks are
    * removed lazily.
    */
-  private final Queue<Task> given = new ConcurrentLinkedQueue<>();
+  private final Queue<Task> tracked = new ConcurrentLinkedQueue<>();
 
   /** Whether a fallback thread is monitoring the tasks' deadlines. */
   private final AtomicBoolean watched = new AtomicBoolean();
 
-  private final Workers givers = new Workers("ordering-engine-async", THREADS, this::give);
-  private final Workers rescuers = new Workers("ordering-engine-rescue", THREADS, this::rescue);
+  private final WorkerPool submitThreads =
+      new WorkerPool("ordering-engine-async", THREADS, this::submitNext);
+  private final WorkerPool fallbackThreads =
+      new WorkerPool("ordering-engine-rescue", THREADS, this::runRejectedOrOverdue);
   private final ThrottledLogger logger =
       new ThrottledLogger(System.getLogger("io.orderingengine.execution"));
-  private final Executor host;
-  private final Duration patience;
+  private final Executor delegate;
+  private final Duration startTimeout;
 
   /**
    * Wraps an executor.
    *
-   * @param patience how long the executor may take to start a task
+   * @param startTimeout how long the executor may take to start a task
    */
-  public ReliableExecutor(Executor host, Duration patience) {
-    this.host = host;
-    this.patience = patience;
+  public ReliableExecutor(Executor delegate, Duration startTimeout) {
+    this.delegate = delegate;
+    this.startTimeout = startTimeout;
   }
 
   @Override
   public void execute(Runnable task) {
-    var next = new Task(task, Deadline.after(patience));
-    given.add(next);
-    fresh.add(next);
+    var next = new Task(task, Deadline.after(startTimeout));
+    tracked.add(next);
+    unsubmitted.add(next);
     watch();
-    if (!givers.wake()) {
+    if (!submitThreads.wake()) {
       next.run();
     }
   }
@@ -65,43 +67,43 @@ public final class ReliableExecutor implements Executor {
    * Ends the engine's threads as soon as they are idle. Tasks that are submitted later still run.
    */
   public void close() {
-    givers.close();
-    rescuers.close();
+    submitThreads.close();
+    fallbackThreads.close();
   }
 
-  private long give() {
-    Task task = fresh.poll();
+  private long submitNext() {
+    Task task = unsubmitted.poll();
     if (task == null) {
-      return Workers.NOTHING_TO_DO;
+      return WorkerPool.NOTHING_TO_DO;
     }
     try {
-      host.execute(task);
-    } catch (RuntimeException | Error refusal) {
+      delegate.execute(task);
+    } catch (RuntimeException | Error rejection) {
       logger.warnPerExceptionClass(
-          "the executor rejected a task; an engine thread runs it instead", refusal);
-      refused.add(task);
-      rescuers.wake();
+          "the executor rejected a task; an engine thread runs it instead", rejection);
+      rejected.add(task);
+      fallbackThreads.wake();
     }
     return 0;
   }
 
   /** Ensures that one fallback thread monitors the tasks' deadlines. */
   private void watch() {
-    if (!given.isEmpty() && watched.compareAndSet(false, true)) {
-      rescuers.wake();
+    if (!tracked.isEmpty() && watched.compareAndSet(false, true)) {
+      fallbackThreads.wake();
     }
   }
 
-  private long rescue() {
-    Task next = refused.poll();
+  private long runRejectedOrOverdue() {
+    Task next = rejected.poll();
     Task task = next == null ? oldest() : next;
-    if (task != null && next == null && !task.deadline.isOver()) {
-      return Math.min(task.deadline.nanosLeft(), CLEAN_UP);
+    if (task != null && next == null && !task.deadline.isExpired()) {
+      return Math.min(task.deadline.remainingNanos(), CLEANUP_INTERVAL_NANOS);
     }
     watched.set(false);
     watch();
     if (task == null) {
-      return Workers.NOTHING_TO_DO;
+      return WorkerPool.NOTHING_TO_DO;
     }
     task.run();
     return 0;
@@ -109,10 +111,10 @@ public final class ReliableExecutor implements Executor {
 
   /** Returns the oldest task that has not started, or null if there is none. */
   private @Nullable Task oldest() {
-    Task oldest = given.peek();
-    while (oldest != null && oldest.hasBegun()) {
-      given.remove(oldest);
-      oldest = given.peek();
+    Task oldest = tracked.peek();
+    while (oldest != null && oldest.hasStarted()) {
+      tracked.remove(oldest);
+      oldest = tracked.peek();
     }
     return oldest;
   }
@@ -127,15 +129,15 @@ public final class ReliableExecutor implements Executor {
       this.deadline = deadline;
     }
 
-    boolean hasBegun() {
+    boolean hasStarted() {
       return work.get() == null;
     }
 
     @Override
     public void run() {
-      Runnable mine = work.getAndSet(null);
-      if (mine != null) {
-        mine.run();
+      Runnable claimed = work.getAndSet(null);
+      if (claimed != null) {
+        claimed.run();
       }
     }
   }

@@ -30,17 +30,18 @@ import org.jspecify.annotations.Nullable;
  * rows.
  */
 final class RowCache {
-  private static final List<Table<? extends Row>> KEPT =
+  private static final List<Table<? extends Row>> CACHED_TABLES =
       List.of(Table.USERS, Table.COUPONS, Table.ISSUED_COUPONS, Table.PRODUCT_OPTIONS);
 
   /**
    * The balance that is assumed for every user: large enough for any payment, and small enough that
    * credits cannot overflow.
    */
-  private static final long ENOUGH = Long.MAX_VALUE / 4;
+  private static final long ASSUMED_BALANCE = Long.MAX_VALUE / 4;
 
-  private final Map<Table<?>, RecentRows> tables =
-      KEPT.stream().collect(Collectors.toMap(Function.identity(), table -> new RecentRows()));
+  private final Map<Table<?>, BoundedRowMap> tables =
+      CACHED_TABLES.stream()
+          .collect(Collectors.toMap(Function.identity(), table -> new BoundedRowMap()));
 
   /** Returns the cached rows for {@code keys}, or null if any row is missing. */
   @Nullable Rows find(RowKeys keys) {
@@ -54,27 +55,29 @@ final class RowCache {
 
   private <R extends Row> boolean add(Table<R> table, RowKeys keys, FoundRows found) {
     RowIds ids = keys.ids(table);
-    boolean areKnown = true;
-    for (int i = 0; i < ids.size() && areKnown; i++) {
+    boolean allCached = true;
+    for (int i = 0; i < ids.size() && allCached; i++) {
       long id = ids.get(i);
       Row row =
           table == Table.BALANCES
-              ? new BalanceRow(id, id, ENOUGH, Instant.EPOCH, Instant.EPOCH)
+              ? new BalanceRow(id, id, ASSUMED_BALANCE, Instant.EPOCH, Instant.EPOCH)
               : get(table, id);
-      areKnown = row != null && (!(row instanceof IssuedCouponRow issued) || bring(issued, found));
+      allCached =
+          row != null
+              && (!(row instanceof IssuedCouponRow issued) || addParentCoupon(issued, found));
       if (row != null) {
         found.add(table, table.rowType().cast(row));
       }
     }
-    return areKnown;
+    return allCached;
   }
 
   private @Nullable Row get(Table<?> table, long id) {
-    RecentRows rows = tables.get(table);
+    BoundedRowMap rows = tables.get(table);
     return rows == null ? null : rows.get(id);
   }
 
-  private boolean bring(IssuedCouponRow issued, FoundRows found) {
+  private boolean addParentCoupon(IssuedCouponRow issued, FoundRows found) {
     if (get(Table.COUPONS, issued.couponId()) instanceof CouponRow coupon) {
       found.bring(coupon);
       return true;
@@ -94,9 +97,9 @@ final class RowCache {
     } else if (result instanceof ProductRows product) {
       product.options().forEach(this::addResult);
     } else if (result instanceof Row row) {
-      KEPT.stream()
+      CACHED_TABLES.stream()
           .filter(table -> table.rowType().isInstance(row))
-          .forEach(table -> keep(table, row));
+          .forEach(table -> put(table, row));
     }
   }
 
@@ -106,9 +109,9 @@ final class RowCache {
       if (tables.containsKey(table)) {
         for (long id : keys.ids(table).toArray()) {
           Row row = read.find(table, id);
-          keep(table, row);
+          put(table, row);
           if (row instanceof IssuedCouponRow issued) {
-            keep(Table.COUPONS, read.find(Table.COUPONS, issued.couponId()));
+            put(Table.COUPONS, read.find(Table.COUPONS, issued.couponId()));
           }
         }
       }
@@ -117,14 +120,14 @@ final class RowCache {
 
   /** Caches the rows that a commit has inserted or updated. */
   void add(Changes committed) {
-    for (Table<? extends Row> table : KEPT) {
-      committed.inserts(table).forEach(row -> keep(table, row));
-      committed.updates(table).forEach(update -> keep(table, update.after()));
+    for (Table<? extends Row> table : CACHED_TABLES) {
+      committed.inserts(table).forEach(row -> put(table, row));
+      committed.updates(table).forEach(update -> put(table, update.after()));
     }
   }
 
-  private void keep(Table<?> table, @Nullable Row row) {
-    RecentRows rows = tables.get(table);
+  private void put(Table<?> table, @Nullable Row row) {
+    BoundedRowMap rows = tables.get(table);
     if (row != null && rows != null) {
       rows.add(row);
     }
@@ -135,13 +138,13 @@ final class RowCache {
    * read has certainly changed nothing, whereas the outcome of a failed commit may remain unknown.
    */
   void clear() {
-    tables.values().forEach(RecentRows::clear);
+    tables.values().forEach(BoundedRowMap::clear);
   }
 
   /** Evicts the given rows. */
   void remove(RowKeys keys) {
     for (Table<?> table : keys.tables()) {
-      RecentRows rows = tables.get(table);
+      BoundedRowMap rows = tables.get(table);
       if (rows != null) {
         for (long id : keys.ids(table).toArray()) {
           rows.remove(id);

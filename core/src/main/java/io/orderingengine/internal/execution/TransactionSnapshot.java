@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * found that snapshot to be stale. Not thread-safe.
  */
 final class TransactionSnapshot {
-  private static final Set<Table<?>> PARTS_OF_ORDERS =
+  private static final Set<Table<?>> ORDER_TABLES =
       Set.of(
           Table.ORDERS,
           Table.ORDER_ITEMS,
@@ -24,7 +24,7 @@ final class TransactionSnapshot {
           Table.REPAYMENTS);
 
   private final OrderingStore joined;
-  private boolean hasAsked;
+  private boolean isLockingReadsCached;
   private @Nullable LockingReads lockingReads;
   private boolean isStale;
   private boolean hasStaleOrder;
@@ -42,9 +42,9 @@ final class TransactionSnapshot {
    * obtaining it may take a round trip.
    */
   @Nullable LockingReads lockingReads() {
-    if (!hasAsked) {
+    if (!isLockingReadsCached) {
       lockingReads = joined.lockingReads();
-      hasAsked = true;
+      isLockingReadsCached = true;
     }
     return lockingReads;
   }
@@ -52,7 +52,7 @@ final class TransactionSnapshot {
   /** Records that a row of this table has changed since the snapshot was taken. */
   void markStale(Table<?> table) {
     isStale = true;
-    hasStaleOrder |= PARTS_OF_ORDERS.contains(table);
+    hasStaleOrder |= ORDER_TABLES.contains(table);
   }
 
   boolean isStale() {

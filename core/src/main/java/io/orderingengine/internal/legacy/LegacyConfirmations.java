@@ -1,7 +1,7 @@
 package io.orderingengine.internal.legacy;
 
 import io.orderingengine.check.Require;
-import io.orderingengine.internal.OrderCalls;
+import io.orderingengine.internal.OrderGateway;
 import io.orderingengine.internal.PaymentConfirmations;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Implements the deprecated {@code confirmPayment} and {@code reportPayment} on the ledger.
  * Thread-safe.
  */
-public record LegacyConfirmations(OrderCalls calls) implements PaymentConfirmations {
+public record LegacyConfirmations(OrderGateway calls) implements PaymentConfirmations {
   @Override
   public Outcome<Order> report(OrderId orderId, String reference, Money amount) {
     Require.text("reference", reference, Require.TEXT);

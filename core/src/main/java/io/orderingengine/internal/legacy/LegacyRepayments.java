@@ -2,7 +2,7 @@ package io.orderingengine.internal.legacy;
 
 import io.orderingengine.check.Require;
 import io.orderingengine.internal.CommandGateway;
-import io.orderingengine.internal.OrderCalls;
+import io.orderingengine.internal.OrderGateway;
 import io.orderingengine.internal.command.ledger.LedgerEntryEncoding;
 import io.orderingengine.internal.command.ledger.PaymentEventRecorder;
 import io.orderingengine.internal.command.ledger.PaymentLedger;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements the deprecated {@link Repayments} API on the ledger. Thread-safe. */
 @SuppressWarnings("deprecation")
-public record LegacyRepayments(OrderCalls calls) implements Repayments {
+public record LegacyRepayments(OrderGateway calls) implements Repayments {
   @Override
   public Page<Repayment> due(PageRequest request) {
     return calls
@@ -124,7 +124,7 @@ public record LegacyRepayments(OrderCalls calls) implements Repayments {
   private <T> Outcome<T> onEntry(
       String kind, long id, BiFunction<OrderUpdate, ProviderRefund, T> change) {
     return calls.runOnOwner(
-        OrderCalls.ownerOfRefund(id),
+        OrderGateway.ownerOfRefund(id),
         new RepaymentNotFound(id),
         OrderOperation.onLedger(
             kind,

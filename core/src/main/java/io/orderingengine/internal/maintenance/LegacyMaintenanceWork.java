@@ -27,11 +27,11 @@ public record LegacyMaintenanceWork(
    * The number of refunds per batch. Small, because a stop request takes effect only between
    * batches.
    */
-  private static final int FEW_REFUNDS = 5;
+  private static final int SMALL_REFUND_BATCH_SIZE = 5;
 
   @Override
   public boolean expireOrders(TaskRun run) {
-    return run.count(orders.get().expireUnpaid(ORDERS)) == ORDERS;
+    return run.count(orders.get().expireUnpaid(ORDER_BATCH_SIZE)) == ORDER_BATCH_SIZE;
   }
 
   /** Does nothing, because the deprecated {@code expireUnpaid} does not wait for open payments. */
@@ -42,17 +42,18 @@ public record LegacyMaintenanceWork(
 
   @Override
   public boolean sendRefunds(RefundHandler handler, TaskRun run) {
-    return run.count(payments.get().sendRefunds(handler, FEW_REFUNDS)) == FEW_REFUNDS;
+    return run.count(payments.get().sendRefunds(handler, SMALL_REFUND_BATCH_SIZE))
+        == SMALL_REFUND_BATCH_SIZE;
   }
 
   @Override
   public boolean deliverEvents(Delivery delivery, TaskRun run) {
-    return run.count(events.get().deliver(delivery)) >= EVENTS;
+    return run.count(events.get().deliver(delivery)) >= EVENT_BATCH_SIZE;
   }
 
   @Override
   public boolean purgeKeys(Duration age, TaskRun run) {
-    return run.count(forgetKeys.applyAsInt(age, KEYS)) == KEYS;
+    return run.count(forgetKeys.applyAsInt(age, KEY_BATCH_SIZE)) == KEY_BATCH_SIZE;
   }
 
   @Override

@@ -11,10 +11,10 @@ import java.util.function.Supplier;
  * processes one batch, adds its size to the run's count, and returns whether more work may remain.
  */
 public interface MaintenanceWork {
-  int ORDERS = 1_000;
-  int REFUNDS = 1_000;
-  int EVENTS = 10_000;
-  int KEYS = 10_000;
+  int ORDER_BATCH_SIZE = 1_000;
+  int REFUND_BATCH_SIZE = 1_000;
+  int EVENT_BATCH_SIZE = 10_000;
+  int KEY_BATCH_SIZE = 10_000;
 
   boolean expireOrders(TaskRun run);
 

@@ -1,15 +1,15 @@
 package io.orderingengine.internal.maintenance;
 
-import io.orderingengine.check.Echo;
+import io.orderingengine.check.Truncate;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.OrderingEventHandler;
-import io.orderingengine.internal.BestSellers;
+import io.orderingengine.internal.BestSellerService;
 import io.orderingengine.internal.CommandGateway;
 import io.orderingengine.internal.EngineEvents;
 import io.orderingengine.internal.EnginePayments;
-import io.orderingengine.internal.IdempotencyKeys;
+import io.orderingengine.internal.IdempotencyKeyPurger;
+import io.orderingengine.internal.OpenPaymentCloser;
 import io.orderingengine.internal.OrderExpiry;
-import io.orderingengine.internal.PaymentClosing;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import java.time.Duration;
@@ -35,8 +35,8 @@ public record ShopMaintenanceWork(
     Runnable checkUnsentRefunds,
     Supplier<EngineEvents> events,
     boolean writesEvents,
-    IdempotencyKeys keys,
-    @Nullable BestSellers bestSellers)
+    IdempotencyKeyPurger keys,
+    @Nullable BestSellerService bestSellers)
     implements MaintenanceWork {
   @Override
   public boolean expireOrders(TaskRun run) {
@@ -50,24 +50,26 @@ public record ShopMaintenanceWork(
 
   private boolean expire(OrderExpiry orders, TaskRun run) {
     Set<Long> broken = new LinkedHashSet<>();
-    int expired = run.count(orders.expire(ORDERS, broken));
+    int expired = run.count(orders.expire(ORDER_BATCH_SIZE, broken));
     if (!broken.isEmpty()) {
-      run.failed(
-          new IllegalStateException("these unpaid orders cannot expire: " + Echo.of(broken)));
+      run.recordFailure(
+          new IllegalStateException(
+              "these unpaid orders cannot expire: " + Truncate.value(broken)));
     }
     checkUnsentRefunds.run();
-    return expired == ORDERS;
+    return expired == ORDER_BATCH_SIZE;
   }
 
   @Override
   public boolean closePayments(PaymentCloser closer, TaskRun run) {
-    return new PaymentClosing(payments, closer, run::isStopped, run::failed).run();
+    return new OpenPaymentCloser(payments, closer, run::isStopped, run::recordFailure).run();
   }
 
   @Override
   public boolean sendRefunds(RefundHandler handler, TaskRun run) {
-    return payments.send(handler, REFUNDS, run::isStopped, () -> run.count(1), run::failed)
-        == REFUNDS;
+    return payments.send(
+            handler, REFUND_BATCH_SIZE, run::isStopped, () -> run.count(1), run::recordFailure)
+        == REFUND_BATCH_SIZE;
   }
 
   @Override
@@ -80,7 +82,7 @@ public record ShopMaintenanceWork(
             delivery.handler().handle(event);
           } catch (Throwable failure) {
             notThrown.decrementAndGet();
-            run.failed(failure);
+            run.recordFailure(failure);
             throw failure;
           }
         };
@@ -91,14 +93,14 @@ public record ShopMaintenanceWork(
             .attempts(delivery.attempts());
     int delivered = run.count(events.get().deliverOnce(copy));
     if (notThrown.get() > delivered) {
-      run.failed(new TimeoutException("the event handler did not return in time"));
+      run.recordFailure(new TimeoutException("the event handler did not return in time"));
     }
-    return delivered >= EVENTS;
+    return delivered >= EVENT_BATCH_SIZE;
   }
 
   @Override
   public boolean purgeKeys(Duration age, TaskRun run) {
-    return run.count(keys.forget(age, KEYS)) == KEYS;
+    return run.count(keys.purge(age, KEY_BATCH_SIZE)) == KEY_BATCH_SIZE;
   }
 
   @Override
@@ -118,6 +120,6 @@ public record ShopMaintenanceWork(
 
   @Override
   public <R> R outsideTransaction(Supplier<R> call) {
-    return gateway.outside("maintenance", call);
+    return gateway.outsideTransaction("maintenance", call);
   }
 }

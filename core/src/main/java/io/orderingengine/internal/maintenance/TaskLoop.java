@@ -28,7 +28,7 @@ final class TaskLoop {
           var unused = wakeUps.tryAcquire(task.interval().toNanos(), NANOSECONDS);
           wakeUps.drainPermits();
         }
-      } catch (InterruptedException | OutOfMemoryError survived) {
+      } catch (InterruptedException | OutOfMemoryError ignored) {
         // Keep running until stop() is called. A handler may have left the interrupt flag set.
       }
     }

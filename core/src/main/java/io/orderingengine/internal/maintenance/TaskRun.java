@@ -41,7 +41,7 @@ public final class TaskRun {
       }
       return hasMore || isStopped();
     } catch (Throwable failure) {
-      failed(failure);
+      recordFailure(failure);
       log(failure);
       return false;
     }
@@ -51,7 +51,7 @@ public final class TaskRun {
     try {
       Level level = isStopped() ? Level.DEBUG : Level.WARNING;
       LOGGER.log(level, "maintenance task " + taskName + " failed and will run again", failure);
-    } catch (Throwable unlogged) {
+    } catch (Throwable ignored) {
       // Maintenance continues even if logging fails.
     }
   }
@@ -71,7 +71,7 @@ public final class TaskRun {
   }
 
   /** Records a failure for the maintenance report, without logging it. */
-  synchronized void failed(Throwable failure) {
+  synchronized void recordFailure(Throwable failure) {
     if (failures.size() < MAX_FAILURES) {
       failures.add(failure);
     }

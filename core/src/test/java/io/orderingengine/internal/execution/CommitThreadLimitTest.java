@@ -32,52 +32,52 @@ class CommitThreadLimitTest {
     double end = now + time.toNanos() / 1e3;
     var ends = new PriorityQueue<Double>();
     while (now < end) {
-      while (ends.size() < limit.lanes()) {
-        int lanes = limit.lanes();
+      while (ends.size() < limit.threads()) {
+        int lanes = limit.threads();
         double slower = Math.max(1, (double) lanes / cores.applyAsInt(lanes));
         double noise = 0.8 + 0.4 * random.nextDouble();
         ends.add(now + (GROUP_MICROS + COMMAND_MICROS * slower * CALLERS / lanes) * noise);
-        limit.wantMore();
+        limit.recordSaturation();
       }
-      int lanes = limit.lanes();
+      int lanes = limit.threads();
       now = ends.remove();
-      limit.ended(CALLERS / lanes, (long) (now * 1e3));
+      limit.recordGroup(CALLERS / lanes, (long) (now * 1e3));
     }
   }
 
   @Test
   void limitRisesQuicklyOnLargeServer() {
     run(Duration.ofSeconds(10), lanes -> 32);
-    assertThat(limit.lanes()).isGreaterThanOrEqualTo(16);
+    assertThat(limit.threads()).isGreaterThanOrEqualTo(16);
   }
 
   @Test
   void limitStaysLowOnSmallServer() {
     run(Duration.ofMinutes(1), lanes -> 2);
-    assertThat(limit.lanes()).isLessThanOrEqualTo(4);
+    assertThat(limit.threads()).isLessThanOrEqualTo(4);
   }
 
   /** Simulates commit threads that wait for each other's row locks. */
   @Test
   void limitStaysLowUnderLockContention() {
     run(Duration.ofMinutes(1), lanes -> Math.max(1, 6 - lanes));
-    assertThat(limit.lanes()).isLessThanOrEqualTo(4);
+    assertThat(limit.threads()).isLessThanOrEqualTo(4);
   }
 
   @Test
   void limitAdaptsToChangingServerCapacity() {
     run(Duration.ofSeconds(20), lanes -> 32);
     run(Duration.ofMinutes(2), lanes -> 2);
-    assertThat(limit.lanes()).isLessThanOrEqualTo(4);
+    assertThat(limit.threads()).isLessThanOrEqualTo(4);
     run(Duration.ofMinutes(1), lanes -> 32);
-    assertThat(limit.lanes()).isGreaterThanOrEqualTo(12);
+    assertThat(limit.threads()).isGreaterThanOrEqualTo(12);
   }
 
   @Test
   void limitStaysAtMinimumUnderLightLoad() {
     for (long at = 0; at < 60_000; at++) {
-      limit.ended(1, at * 1_000_000);
+      limit.recordGroup(1, at * 1_000_000);
     }
-    assertThat(limit.lanes()).isEqualTo(2);
+    assertThat(limit.threads()).isEqualTo(2);
   }
 }

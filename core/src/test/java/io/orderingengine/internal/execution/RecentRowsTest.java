@@ -8,9 +8,9 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class RecentRowsTest {
-  private static final int HALF = RecentRows.HALF;
+  private static final int HALF = BoundedRowMap.GENERATION_SIZE;
 
-  private final RecentRows rows = new RecentRows();
+  private final BoundedRowMap rows = new BoundedRowMap();
 
   private void add(long first, long last) {
     LongStream.rangeClosed(first, last)

@@ -29,13 +29,13 @@ class RetryTest {
 
   @Test
   void conflictIsRetried() {
-    assertThat(new Retry(Duration.ofSeconds(10)).run(() -> conflictUntil(4)))
+    assertThat(new RetryPolicy(Duration.ofSeconds(10)).run(() -> conflictUntil(4)))
         .isEqualTo("done in run 4");
   }
 
   @Test
   void lastConflictHasEarlierConflictsAsSuppressed() {
-    var retry = new Retry(Duration.ofSeconds(10));
+    var retry = new RetryPolicy(Duration.ofSeconds(10));
     StoreConflictException last =
         catchThrowableOfType(
             StoreConflictException.class, () -> retry.run(() -> conflictUntil(1_000)));
@@ -51,7 +51,7 @@ class RetryTest {
   @Test
   void outageDoesNotCountAgainstAttemptLimit() {
     String result =
-        new Retry(Duration.ofMinutes(1))
+        new RetryPolicy(Duration.ofMinutes(1))
             .run(
                 () -> {
                   if (runs.incrementAndGet() <= 500) {
@@ -65,7 +65,7 @@ class RetryTest {
 
   @Test
   void conflictIsNotRetriedAfterDeadline() {
-    assertThatThrownBy(() -> new Retry(Duration.ofNanos(1)).run(() -> conflictUntil(9)))
+    assertThatThrownBy(() -> new RetryPolicy(Duration.ofNanos(1)).run(() -> conflictUntil(9)))
         .isInstanceOf(StoreConflictException.class);
     assertThat(runs).hasValue(1);
   }
@@ -82,7 +82,7 @@ class RetryTest {
 
   @Test
   void queryFailsWithinSecondsDuringOutage() {
-    var retry = new Retry(Duration.ofMinutes(1));
+    var retry = new RetryPolicy(Duration.ofMinutes(1));
     Deadline deadline = Deadline.ofQuery(Duration.ofMinutes(1));
     assertThatThrownBy(() -> retry.run(deadline, this::failSlowly))
         .isInstanceOf(StoreUnavailableException.class);
@@ -92,7 +92,7 @@ class RetryTest {
   /** A retry is unsafe, because the interrupt may have ended the application's transaction. */
   @Test
   void interruptInJoinedTransactionIsNotRetried() {
-    Retry retry = Retry.inTransactions(Duration.ofSeconds(10));
+    RetryPolicy retry = RetryPolicy.forJoinedTransaction(Duration.ofSeconds(10));
     assertThatThrownBy(() -> retry.run(this::interruptedInTheFirstRun)).hasMessage("interrupted");
     assertThat(Thread.interrupted()).as("the flag on return").isTrue();
     assertThat(runs).hasValue(1);
@@ -102,7 +102,7 @@ class RetryTest {
   void nonTransientFailureIsNotRetried() {
     assertThatThrownBy(
             () ->
-                new Retry(Duration.ofSeconds(10))
+                new RetryPolicy(Duration.ofSeconds(10))
                     .run(
                         () -> {
                           runs.incrementAndGet();
@@ -115,14 +115,14 @@ class RetryTest {
   @Test
   void interruptFlagIsClearedDuringWorkAndThenRestored() {
     Thread.currentThread().interrupt();
-    boolean seen = new Retry(Duration.ofSeconds(10)).run(Thread::interrupted);
+    boolean seen = new RetryPolicy(Duration.ofSeconds(10)).run(Thread::interrupted);
     assertThat(Thread.interrupted()).as("the flag on return").isTrue();
     assertThat(seen).as("the flag in the work").isFalse();
   }
 
   @Test
   void failureCausedByInterruptIsRetried() {
-    String result = new Retry(Duration.ofSeconds(10)).run(this::interruptedInTheFirstRun);
+    String result = new RetryPolicy(Duration.ofSeconds(10)).run(this::interruptedInTheFirstRun);
     assertThat(Thread.interrupted()).as("the flag on return").isTrue();
     assertThat(result).isEqualTo("done");
   }
@@ -137,7 +137,8 @@ class RetryTest {
 
   @Test
   void interruptFlagIsRestoredAfterFailure() {
-    assertThatThrownBy(() -> new Retry(Duration.ofNanos(1)).run(this::interruptedInTheFirstRun))
+    assertThatThrownBy(
+            () -> new RetryPolicy(Duration.ofNanos(1)).run(this::interruptedInTheFirstRun))
         .hasMessage("interrupted");
     assertThat(Thread.interrupted()).as("the flag on return").isTrue();
   }

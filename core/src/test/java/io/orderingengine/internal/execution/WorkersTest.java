@@ -32,13 +32,13 @@ class WorkersTest {
   void noWakeUpIsLost(int maxWorkers) throws InterruptedException {
     Queue<Semaphore> tasks = new ConcurrentLinkedQueue<>();
     var workers =
-        new Workers(
+        new WorkerPool(
             "test",
             maxWorkers,
             () -> {
               Semaphore task = tasks.poll();
               if (task == null) {
-                return Workers.NOTHING_TO_DO;
+                return WorkerPool.NOTHING_TO_DO;
               }
               task.release();
               return 0;
@@ -59,12 +59,12 @@ class WorkersTest {
     var maxWorkers = new AtomicInteger();
     var left = new AtomicInteger(10);
     var workers =
-        new Workers(
+        new WorkerPool(
             "test",
             3,
             () -> {
               if (left.getAndDecrement() <= 0) {
-                return Workers.NOTHING_TO_DO;
+                return WorkerPool.NOTHING_TO_DO;
               }
               maxWorkers.accumulateAndGet(working.incrementAndGet(), Math::max);
               begun.release();
@@ -86,7 +86,7 @@ class WorkersTest {
     var calls = new AtomicInteger();
     var threeCalls = new CountDownLatch(3);
     var workers =
-        new Workers(
+        new WorkerPool(
             "test",
             1,
             () -> {
@@ -110,7 +110,7 @@ class WorkersTest {
         new ConcurrentLinkedQueue<>(List.of(exception, error, exception, checked));
     var survived = new CompletableFuture<Boolean>();
     var workers =
-        new Workers(
+        new WorkerPool(
             "test",
             1,
             () -> {
@@ -118,7 +118,7 @@ class WorkersTest {
                 WorkersTest.<RuntimeException>sneakyThrow(failures.remove());
               }
               survived.complete(true);
-              return Workers.NOTHING_TO_DO;
+              return WorkerPool.NOTHING_TO_DO;
             });
     try (var log = new LoggedFailures()) {
       workers.wake();
@@ -152,12 +152,12 @@ class WorkersTest {
   void closeStopsIdleThreadsButLaterWorkStillRuns() throws InterruptedException {
     var threads = new LinkedBlockingQueue<Thread>();
     var workers =
-        new Workers(
+        new WorkerPool(
             "test",
             1,
             () -> {
               threads.add(Thread.currentThread());
-              return Workers.NOTHING_TO_DO;
+              return WorkerPool.NOTHING_TO_DO;
             });
     for (int i = 0; i < 2; i++) {
       threads.clear();
@@ -198,19 +198,19 @@ class WorkersTest {
   void recognizesItsOwnThreads() throws InterruptedException {
     var asked = new CountDownLatch(1);
     var calling = new AtomicBoolean();
-    var workers = new Workers[1];
+    var workers = new WorkerPool[1];
     workers[0] =
-        new Workers(
+        new WorkerPool(
             "test",
             1,
             () -> {
-              calling.set(workers[0].isCalling());
+              calling.set(workers[0].ownsCurrentThread());
               asked.countDown();
-              return Workers.NOTHING_TO_DO;
+              return WorkerPool.NOTHING_TO_DO;
             });
     workers[0].wake();
     assertThat(asked.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
     assertThat(calling).isTrue();
-    assertThat(workers[0].isCalling()).isFalse();
+    assertThat(workers[0].ownsCurrentThread()).isFalse();
   }
 }

@@ -31,7 +31,7 @@ class WorkingRowsTest {
               .row(Table.ISSUED_COUPONS, ISSUED.id())
               .row(HELD)
               .build());
-  private final WorkingRows rows = new WorkingRows(read);
+  private final UncommittedRowOverlay rows = new UncommittedRowOverlay(read);
 
   private void topUp(long amount) {
     BalanceRow row = rows.find(Table.BALANCES, 1);

@@ -1,6 +1,6 @@
 package io.orderingengine.spring;
 
-import io.orderingengine.check.Echo;
+import io.orderingengine.check.Truncate;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.value.RejectedException;
@@ -67,7 +67,7 @@ final class ProblemDetailFactory {
    */
   static ResponseEntity<ProblemDetail> unavailable(
       RuntimeException failure, HttpMethod method, HttpHeaders headers) {
-    LOGGER.log(Level.WARNING, "responding with status 503: " + Echo.failure(failure));
+    LOGGER.log(Level.WARNING, "responding with status 503: " + Truncate.failure(failure));
     if (SAFE_METHODS.contains(method)) {
       return tryAgain("The shop is busy. Try again in a moment.");
     }

@@ -1,7 +1,7 @@
 package io.orderingengine.spring;
 
-import io.orderingengine.check.Echo;
 import io.orderingengine.check.ExponentialBackoff;
+import io.orderingengine.check.Truncate;
 import io.orderingengine.order.Repayment;
 import io.orderingengine.order.Repayments;
 import io.orderingengine.value.Page;
@@ -163,7 +163,11 @@ final class RepaymentJob {
           Level.WARNING,
           "repayment %d of order %s, %s through %s, is still due: %s"
               .formatted(
-                  due.id(), due.orderId(), due.amount(), due.reference(), Echo.failure(failure)),
+                  due.id(),
+                  due.orderId(),
+                  due.amount(),
+                  due.reference(),
+                  Truncate.failure(failure)),
           before.count() == 0 ? failure : null);
     }
   }

@@ -1,0 +1,55 @@
+package io.orderingengine.internal;
+
+import io.orderingengine.check.Require;
+import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.util.Optional;
+
+/** The methods that {@link EngineOrders} and {@link EngineUserOrders} share. Thread-safe. */
+abstract class AbstractOrders {
+  final OrderGateway calls;
+  final CommandGateway gateway;
+
+  AbstractOrders(OrderGateway calls) {
+    this.calls = calls;
+    gateway = calls.gateway();
+  }
+
+  public final Outcome<Order> pay(OrderId orderId) {
+    return calls.run(orderId, OrderOperation.pay());
+  }
+
+  public final Outcome<Order> pay(OrderId orderId, String key) {
+    return calls.run(orderId, OrderOperation.pay(), key);
+  }
+
+  public final Outcome<Order> payFromBalance(OrderId orderId, Money amount) {
+    Require.notNegative("amount", Require.present("amount", amount).amount());
+    return calls.run(orderId, OrderOperation.payFromBalance(amount));
+  }
+
+  public final Outcome<Order> applyCoupon(OrderId orderId, IssuedCouponId coupon) {
+    return calls.run(orderId, OrderOperation.applyCoupon(Require.present("coupon", coupon)));
+  }
+
+  public final Outcome<Order> removeCoupon(OrderId orderId) {
+    return calls.run(orderId, OrderOperation.removeCoupon());
+  }
+
+  public final Outcome<Order> cancel(OrderId orderId) {
+    return calls.run(orderId, OrderOperation.cancel());
+  }
+
+  public final Outcome<Order> cancel(OrderId orderId, String key) {
+    return calls.run(orderId, OrderOperation.cancel(), key);
+  }
+
+  public final Optional<Order> find(OrderId orderId) {
+    Require.present("orderId", orderId);
+    return calls.find(queries -> Optional.of(orderId.value()));
+  }
+}

@@ -1,0 +1,129 @@
+package io.orderingengine.internal;
+
+import io.orderingengine.catalog.BestSeller;
+import io.orderingengine.internal.command.RowConverter;
+import io.orderingengine.internal.sales.SalesLedger;
+import io.orderingengine.internal.sales.SalesLedger.Sales;
+import io.orderingengine.spi.SalesRow;
+import io.orderingengine.spi.StoreQueries;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the best-selling products. A result that required reading many rows is cached for one
+ * minute. After 30 seconds, one caller refreshes the result while other callers still get the
+ * cached value. Thread-safe.
+ */
+public final class BestSellerService {
+  /**
+   * The row count above which a result is cached. Reading this many rows takes a few milliseconds.
+   */
+  private static final int CACHE_THRESHOLD_ROWS = 1_000;
+
+  private static final int MAX_CACHE_SIZE = 100;
+  private static final Duration CACHE_TTL = Duration.ofMinutes(1);
+
+  private final CommandGateway gateway;
+  private final SalesLedger ledger;
+  private final Map<Query, CachedResult> cache = new ConcurrentHashMap<>();
+
+  public BestSellerService(CommandGateway gateway, SalesLedger ledger) {
+    this.gateway = gateway;
+    this.ledger = ledger;
+  }
+
+  /**
+   * The parameters of a best-seller query, also used as the cache key.
+   *
+   * @param until the end of the window, or null if the window ends now
+   */
+  private record Query(Duration window, @Nullable Instant until, int limit) {
+    Instant from(Instant now) {
+      return until == null
+          ? now.minus(window).truncatedTo(ChronoUnit.HOURS)
+          : SalesRow.periodOf(until.minus(window));
+    }
+
+    /** Returns the exclusive end of the window. */
+    Instant end(Instant now) {
+      Instant next = now.truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.HOURS);
+      if (until == null || until.isAfter(next)) {
+        return next;
+      }
+      Instant start = SalesRow.periodOf(until);
+      return start.equals(until) ? until : start.plus(SalesRow.PERIOD);
+    }
+  }
+
+  private record CachedResult(
+      Instant time, List<BestSeller> products, AtomicBoolean refreshClaimed) {
+    /**
+     * Returns whether the caller may use this cached result. In the second half of the result's
+     * lifetime, returns false to the first caller, who then refreshes it.
+     */
+    boolean isUsable(Instant now) {
+      Duration age = Duration.between(time, now);
+      return !age.isNegative()
+          && age.compareTo(CACHE_TTL) < 0
+          && (age.compareTo(CACHE_TTL.dividedBy(2)) < 0 || refreshClaimed.getAndSet(true));
+    }
+  }
+
+  /**
+   * Returns the best sellers in a time window.
+   *
+   * @param until the end of the window, or null if the window ends now
+   */
+  List<BestSeller> find(Duration window, @Nullable Instant until, int limit) {
+    var query = new Query(window, until, limit);
+    Instant now = gateway.now();
+    CachedResult last = cache.get(query);
+    return last != null && last.isUsable(now)
+        ? last.products
+        : gateway.read(queries -> compute(query, now, queries));
+  }
+
+  /**
+   * Compacts the sales counts, and returns whether more expired rows may remain.
+   *
+   * @param removed receives the net number of rows removed
+   */
+  public boolean compact(IntConsumer removed) {
+    return gateway.read(queries -> ledger.compact(gateway.now(), queries, removed));
+  }
+
+  private List<BestSeller> compute(Query query, Instant now, StoreQueries queries) {
+    Sales sales =
+        ledger.between(
+            query.from(now), query.end(now), query.limit, queries, gateway.isJoined() ? null : now);
+    List<BestSeller> products =
+        sales.top().stream()
+            .flatMap(product -> bestSeller(product.getKey(), product.getValue(), queries))
+            .toList();
+    if (sales.rows() > CACHE_THRESHOLD_ROWS && !gateway.isJoined()) {
+      addToCache(query, new CachedResult(now, products, new AtomicBoolean()));
+    }
+    return products;
+  }
+
+  /** Returns the product's best-seller entry, or an empty stream if the product was deleted. */
+  private static Stream<BestSeller> bestSeller(long product, long units, StoreQueries queries) {
+    return Stream.ofNullable(queries.product(product))
+        .map(rows -> new BestSeller(RowConverter.product(rows), units));
+  }
+
+  private void addToCache(Query query, CachedResult result) {
+    if (cache.size() >= MAX_CACHE_SIZE) {
+      cache.clear();
+    }
+    cache.put(query, result);
+  }
+}

@@ -1,0 +1,126 @@
+package io.orderingengine.internal;
+
+import io.orderingengine.internal.command.order.OpenPaymentTracker;
+import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.CloseRequest;
+import io.orderingengine.payment.CloseResult;
+import io.orderingengine.payment.PaymentCloser;
+import io.orderingengine.spi.OpenPaymentRow;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * One maintenance run that calls the provider to close the open payments that are due. The rules
+ * are in {@link OpenPaymentTracker}. Each step is a separate command, so no transaction is open
+ * while the provider is called.
+ */
+public final class OpenPaymentCloser {
+  private static final Logger LOGGER = System.getLogger("io.orderingengine.payments");
+  private static final int BATCH = 1_000;
+  private static final int THREADS = 10;
+
+  /**
+   * The number of failures that ends a run, because the provider is probably down or rate limiting.
+   */
+  private static final int MAX_FAILURES = 50;
+
+  private final EnginePayments payments;
+  private final OrderGateway calls;
+  private final PaymentCloser closer;
+  private final BooleanSupplier isStopped;
+  private final Consumer<Throwable> onFailure;
+  private final AtomicInteger failures = new AtomicInteger();
+
+  public OpenPaymentCloser(
+      EnginePayments payments,
+      PaymentCloser closer,
+      BooleanSupplier isStopped,
+      Consumer<Throwable> onFailure) {
+    this.payments = payments;
+    this.closer = closer;
+    this.isStopped = isStopped;
+    this.onFailure = onFailure;
+    calls = payments.calls();
+  }
+
+  /** Closes one batch of payments, and returns whether more may be due. */
+  public boolean run() {
+    CommandGateway gateway = calls.gateway();
+    List<OpenPaymentRow> due =
+        gateway.read(queries -> queries.dueOpenPayments(gateway.now(), BATCH));
+    if (due.isEmpty()) {
+      return false;
+    }
+    ExecutorService threads = Executors.newFixedThreadPool(THREADS, OpenPaymentCloser::daemon);
+    try {
+      threads.invokeAll(
+          due.stream().map(row -> Executors.callable(() -> tryToClose(row))).toList());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      threads.shutdownNow();
+    }
+    return due.size() == BATCH && failures.get() < MAX_FAILURES;
+  }
+
+  private static Thread daemon(Runnable task) {
+    var thread = new Thread(task, "ordering-engine-payment-closer");
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  private void tryToClose(OpenPaymentRow row) {
+    try {
+      if (!isStopped.getAsBoolean() && failures.get() < MAX_FAILURES) {
+        close(OrderId.of(row.orderId()), row.reference());
+      }
+    } catch (Throwable failure) {
+      onFailure.accept(failure);
+      Level level = failures.getAndIncrement() == 0 ? Level.WARNING : Level.DEBUG;
+      LOGGER.log(
+          level,
+          "payment " + row.reference() + " of order " + row.orderId() + " is still open",
+          failure);
+    }
+  }
+
+  private void close(OrderId order, String paymentId) throws Exception {
+    CloseRequest request =
+        step(order, "claim open payment", open -> open.claim(paymentId)).orElse(null);
+    if (request == null) {
+      return;
+    }
+    CloseResult result;
+    try {
+      result = Objects.requireNonNull(closer.close(request), "the payment closer returned null");
+      result.events().forEach(event -> payments.record(order, event).orElseThrow());
+    } catch (Exception | Error failure) {
+      change(order, "open payment failed", open -> open.backOff(paymentId));
+      throw failure;
+    }
+    Duration wait = result.checkAgainAfter();
+    if (wait == null) {
+      change(order, "close payment", open -> open.close(paymentId));
+    } else {
+      change(order, "keep open payment", open -> open.keepFor(paymentId, wait));
+    }
+  }
+
+  private void change(OrderId order, String kind, Consumer<OpenPaymentTracker> change) {
+    var unused = calls.run(order, OrderOperation.changeOpenPayments(kind, change)).orElseThrow();
+  }
+
+  private <T> T step(OrderId order, String kind, Function<OpenPaymentTracker, T> step) {
+    return calls.run(order, OrderOperation.onOpenPayments(kind, step)).orElseThrow();
+  }
+}

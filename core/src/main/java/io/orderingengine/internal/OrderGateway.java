@@ -1,0 +1,139 @@
+package io.orderingengine.internal;
+
+import io.orderingengine.check.Require;
+import io.orderingengine.internal.command.CommandLookup;
+import io.orderingengine.internal.command.KeyedCommand;
+import io.orderingengine.internal.command.NotFoundCommand;
+import io.orderingengine.internal.command.order.OrderChangeOptions;
+import io.orderingengine.internal.command.order.OrderCommand;
+import io.orderingengine.internal.command.order.OrderConverter;
+import io.orderingengine.internal.command.order.OrderFacts;
+import io.orderingengine.internal.command.order.OrderOperation;
+import io.orderingengine.internal.command.order.PrefetchedOrder;
+import io.orderingengine.internal.command.order.RefundTrackingMode;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderNotFound;
+import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Outcome;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.Position;
+import io.orderingengine.value.Rejection;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs operations and queries on existing orders, on behalf of the shop or of one user.
+ * Thread-safe.
+ *
+ * @param caller the user whose orders are visible, or null for the shop, which sees all orders
+ */
+public record OrderGateway(
+    CommandGateway gateway,
+    RefundTrackingResolver trackingResolver,
+    @Nullable UserId caller,
+    OrderChangeOptions options) {
+  /** Creates an instance that acts on behalf of the shop. */
+  public OrderGateway(CommandGateway gateway, RefundTrackingResolver trackingResolver) {
+    this(gateway, trackingResolver, null, OrderChangeOptions.NONE);
+  }
+
+  public RefundTrackingMode tracking() {
+    return trackingResolver.mode();
+  }
+
+  OrderGateway with(OrderChangeOptions others) {
+    return new OrderGateway(gateway, trackingResolver, caller, others);
+  }
+
+  public <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation) {
+    return gateway.run(lookup(orderId, operation, null));
+  }
+
+  <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation, String key) {
+    return gateway.run(lookup(orderId, operation, Require.key(key)));
+  }
+
+  /**
+   * Runs an operation on the order that owns another row, such as a refund.
+   *
+   * @param owner looks up the order's id; if the result is empty, the call is rejected with {@code
+   *     notFound}
+   */
+  public <T> Outcome<T> runOnOwner(
+      Function<StoreQueries, Optional<Long>> owner,
+      Rejection notFound,
+      OrderOperation<T> operation) {
+    CommandLookup<T> lookup =
+        queries ->
+            owner
+                .apply(queries)
+                .map(id -> lookup(OrderId.of(id), operation, null).command(queries))
+                .orElseGet(() -> new NotFoundCommand<>(operation.kind(), notFound, null));
+    return gateway.run(lookup);
+  }
+
+  /** Returns a query for the id of the order that a refund belongs to. */
+  public static Function<StoreQueries, Optional<Long>> ownerOfRefund(long id) {
+    return queries ->
+        Optional.ofNullable(queries.find(Table.REPAYMENTS, id)).map(RepaymentRow::orderId);
+  }
+
+  <T> CommandLookup<T> lookup(OrderId orderId, OrderOperation<T> operation, @Nullable String key) {
+    Require.present("orderId", orderId);
+    return queries -> {
+      PrefetchedOrder known = gateway.lookUp(orderId.value(), operation.needsLedger(), queries);
+      if (known == null || !isVisible(known.rows())) {
+        return new NotFoundCommand<>(
+            operation.kind(),
+            new OrderNotFound(orderId),
+            key == null ? null : Table.COMMAND_KEYS.key(scope(), operation.kind(), key));
+      }
+      var command = new OrderCommand<>(known, operation, scope(), tracking(), options);
+      return key == null ? command : new KeyedCommand<>(command, key);
+    };
+  }
+
+  /** Runs a query for an order id, and returns that order if it is visible to the caller. */
+  Optional<Order> find(Function<StoreQueries, Optional<Long>> id) {
+    return gateway.read(
+        queries ->
+            id.apply(queries)
+                .map(found -> visible(found, queries))
+                .map(rows -> OrderConverter.order(rows, tracking(), queries)));
+  }
+
+  Page<Order> page(PageRequest request, CommandGateway.PageQuery<OrderRows> query) {
+    return pageOfFacts(
+        request, (queries, keyset) -> OrderFacts.read(query.rows(queries, keyset), queries));
+  }
+
+  Page<Order> pageOfFacts(PageRequest request, CommandGateway.PageQuery<OrderFacts> query) {
+    return gateway.page(
+        request,
+        (queries, keyset) ->
+            OrderConverter.orders(query.rows(queries, keyset), tracking(), queries),
+        order -> new Position(order.createdAt(), order.id().value()),
+        Function.identity());
+  }
+
+  /** Returns the scope of the caller's idempotency keys: the user id, or 0 for the shop. */
+  long scope() {
+    return caller == null ? 0 : caller.value();
+  }
+
+  private @Nullable OrderRows visible(long orderId, StoreQueries queries) {
+    OrderRows rows = queries.order(orderId);
+    return rows != null && isVisible(rows) ? rows : null;
+  }
+
+  private boolean isVisible(OrderRows rows) {
+    return caller == null || rows.order().userId() == caller.value();
+  }
+}

@@ -1,0 +1,97 @@
+package io.orderingengine.internal;
+
+import io.orderingengine.internal.command.order.RefundTrackingMode;
+import io.orderingengine.spi.SettingRow;
+import io.orderingengine.spi.Table;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines whether an engine tracks provider refunds. Tracking is enabled by the engine's own
+ * setting, by a refund handler, or by a setting stored for the whole shop. Thread-safe.
+ */
+public final class RefundTrackingResolver {
+  private final CommandGateway gateway;
+  private final Runnable enableForShop;
+  private volatile RefundTrackingMode mode;
+
+  /** Whether the shop's refund tracking setting has been found in the store. */
+  private volatile boolean isStored;
+
+  /**
+   * Creates an instance.
+   *
+   * @param setting the builder's {@code repayments} setting, or null if it was not set
+   */
+  public RefundTrackingResolver(
+      CommandGateway gateway, @Nullable Boolean setting, Runnable enableForShop) {
+    this.gateway = gateway;
+    this.enableForShop = enableForShop;
+    mode =
+        setting == null
+            ? RefundTrackingMode.AS_STORED
+            : setting ? RefundTrackingMode.ON : RefundTrackingMode.OFF;
+  }
+
+  public RefundTrackingMode mode() {
+    return mode;
+  }
+
+  /**
+   * Enables tracking because a refund handler was registered, unless the engine has an explicit
+   * setting.
+   */
+  public void onRefundHandler() {
+    if (mode == RefundTrackingMode.AS_STORED) {
+      mode = RefundTrackingMode.FOR_HANDLER;
+      enableForShop.run();
+    }
+  }
+
+  /**
+   * Returns whether refunds are tracked. Also true for a shop without provider payments, because
+   * its first payment enables tracking.
+   */
+  boolean isOn() {
+    if (mode != RefundTrackingMode.AS_STORED || isStored) {
+      return mode != RefundTrackingMode.OFF;
+    }
+    // Read the setting after the payments, because the first payment is committed with the setting.
+    boolean hasPayments =
+        !gateway.read(queries -> queries.chunk(Table.OUTSIDE_PAYMENTS, 0, 1)).isEmpty();
+    return isStored() || !hasPayments;
+  }
+
+  private boolean isStored() {
+    isStored =
+        isStored
+            || gateway
+                .find(
+                    queries -> queries.find(Table.SETTINGS, SettingRow.REFUND_TRACKING), row -> row)
+                .isPresent();
+    return isStored;
+  }
+
+  void requireOn() {
+    if (mode == RefundTrackingMode.OFF) {
+      throw new IllegalStateException(
+          "this engine was built with repayments(false), so it tracks no refunds: remove that setting");
+    }
+    if (!isOn()) {
+      throw new IllegalStateException(
+          "this shop has provider payments whose refunds the engine has not tracked. Stop sending"
+              + " toReturn() amounts yourself, if you do. Then register a refund handler, or build an"
+              + " engine with repayments(true) once: earlier refunds count as sent from then on");
+    }
+  }
+
+  /**
+   * Stores the shop's refund tracking setting if it is missing, for example because an earlier
+   * write failed.
+   */
+  void start() {
+    requireOn();
+    if (!isStored()) {
+      enableForShop.run();
+    }
+  }
+}

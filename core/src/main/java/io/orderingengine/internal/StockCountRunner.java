@@ -1,0 +1,60 @@
+package io.orderingengine.internal;
+
+import io.orderingengine.catalog.NewProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductOptionNotFound;
+import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.check.Require;
+import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.internal.command.catalog.RecordStockCount;
+import io.orderingengine.internal.execution.Deadline;
+import io.orderingengine.value.Outcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the stock movements that a {@link RecordStockCount} needs, and runs the command.
+ *
+ * @param reason the reason to record in the stock history, or null
+ */
+record StockCountRunner(CommandGateway gateway, @Nullable String reason) {
+  private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
+
+  /**
+   * Records a stock count. A concurrent cancellation may restock units just before the count stores
+   * a shortage, and no guard detects that race. If the result has both available units and a
+   * shortage, a second count is therefore run, backdated so that it only offsets those units
+   * against the shortage. Later cancellations are guarded by the stored shortage.
+   */
+  Outcome<StockLevel> count(ProductOptionId id, long units, @Nullable Instant countedAt) {
+    Require.present("id", id);
+    Require.within(0, NewProductOption.MAX_STOCK, "units", units);
+    Instant now = gateway.now();
+    if (countedAt != null && countedAt.isAfter(now.plus(CLOCK_SKEW))) {
+      throw new InvalidArgumentException(
+          "countedAt", countedAt, "must not be in the future, but was " + countedAt + " at " + now);
+    }
+    boolean isRecent =
+        countedAt != null && !countedAt.isBefore(now.minus(RecordStockCount.MAX_AGE));
+    Outcome<StockLevel> first =
+        run(id, units, countedAt, isRecent ? Objects.requireNonNull(countedAt) : now);
+    return first instanceof Outcome.Accepted<StockLevel> counted
+            && Math.min(counted.value().available(), counted.value().shortage()) > 0
+        ? run(id, units, Instant.EPOCH, now)
+        : first;
+  }
+
+  private Outcome<StockLevel> run(
+      ProductOptionId id, long units, @Nullable Instant countedAt, Instant since) {
+    Deadline deadline = gateway.deadline();
+    return gateway
+        .readLatest(queries -> Optional.ofNullable(queries.stockSince(id.value(), since)), deadline)
+        .map(
+            known ->
+                gateway.run(new RecordStockCount(known, since, units, countedAt, reason), deadline))
+        .orElseGet(() -> Outcome.rejected(new ProductOptionNotFound(id)));
+  }
+}

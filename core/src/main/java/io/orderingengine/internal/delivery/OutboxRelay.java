@@ -1,0 +1,195 @@
+package io.orderingengine.internal.delivery;
+
+import io.orderingengine.event.Delivery;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Delivers events with two dispatchers: one for new events, one for retries. */
+public final class OutboxRelay {
+  private static final Logger LOGGER = System.getLogger("io.orderingengine.events");
+
+  /**
+   * The pause after a round that delivered events. It lets new events accumulate, because each
+   * round has a fixed cost.
+   */
+  private static final Duration BUSY_PAUSE = Duration.ofMillis(100);
+
+  private static final Duration IDLE_PAUSE = Duration.ofMillis(250);
+  private static final Duration FAILURE_PAUSE = Duration.ofSeconds(1);
+
+  /**
+   * The extra time that closing allows for storing the results after the last handler has timed
+   * out.
+   */
+  private static final Duration CLOSE_GRACE_PERIOD = Duration.ofSeconds(10);
+
+  /**
+   * How long closing waits if no handler is running. Short, because a dispatcher may be blocked on
+   * an unreachable database.
+   */
+  private static final Duration IDLE_CLOSE_TIMEOUT = Duration.ofSeconds(1);
+
+  /**
+   * How long closing waits for interrupted threads to store their results and end, before the store
+   * is closed.
+   */
+  private static final Duration TERMINATION_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+  private static final int MAX_EVENTS_PER_CALL = 10_000;
+
+  /** The caller's context class loader, used on handler threads. */
+  private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
+  private final ExecutorService executor = Executors.newCachedThreadPool(RelayThread::new);
+  private final CountDownLatch closing = new CountDownLatch(1);
+  private final CountDownLatch running = new CountDownLatch(2);
+  private final Delivery delivery;
+  private final List<EventDispatcher> dispatchers;
+
+  /** Creates a relay that is not started. */
+  public OutboxRelay(Outbox outbox, Delivery delivery) {
+    this.delivery = delivery;
+    int retries = Math.max(1, delivery.threads() / 4);
+    dispatchers =
+        List.of(
+            new EventDispatcher(
+                outbox, outbox::claimUndelayed, delivery.threads() - retries, delivery, executor),
+            new EventDispatcher(outbox, outbox::claimDelayed, retries, delivery, executor));
+  }
+
+  private final class RelayThread extends Thread {
+    RelayThread(Runnable work) {
+      super(null, work, "ordering-engine-events", 0, false);
+      setDaemon(true);
+      setContextClassLoader(loader);
+    }
+
+    boolean belongsTo(OutboxRelay relay) {
+      return relay == OutboxRelay.this;
+    }
+  }
+
+  /**
+   * Delivers the waiting events, up to about {@link #MAX_EVENTS_PER_CALL}, and returns their
+   * number.
+   */
+  public int deliverOnce() {
+    int sum = 0;
+    try {
+      do {
+        for (EventDispatcher dispatcher : dispatchers) {
+          sum += sum < MAX_EVENTS_PER_CALL ? dispatcher.runRound() : dispatcher.finish();
+        }
+      } while (dispatchers.stream().anyMatch(EventDispatcher::isBusy));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      executor.shutdownNow();
+    }
+    return sum;
+  }
+
+  /** Starts delivering events in the background until the relay is closed. */
+  public OutboxRelay start() {
+    dispatchers.forEach(dispatcher -> executor.execute(() -> run(dispatcher)));
+    return this;
+  }
+
+  private void run(EventDispatcher dispatcher) {
+    try {
+      Duration pause = Duration.ZERO;
+      while (!closing.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
+        pause = round(dispatcher);
+      }
+      while (dispatcher.isBusy()) {
+        dispatcher.finish();
+      }
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+    } catch (Throwable failure) {
+      warn(failure);
+    } finally {
+      running.countDown();
+      if (isClosed()) {
+        executor.shutdown(); // close() skips the shutdown if a handler calls it
+      }
+    }
+  }
+
+  /** Returns whether both dispatchers have ended, so that closing the engine need not wait. */
+  public boolean isClosed() {
+    return running.getCount() == 0;
+  }
+
+  /** Closes the relay, and waits for running handlers until their timeout. */
+  public void close() {
+    close(delivery.timeout().plus(CLOSE_GRACE_PERIOD));
+  }
+
+  /**
+   * Closes the relay, and waits for running handlers up to the given timeout. Does not wait if
+   * called from a handler.
+   */
+  public void close(Duration timeout) {
+    closing.countDown();
+    if (Thread.currentThread() instanceof RelayThread own && own.belongsTo(this)) {
+      return;
+    }
+    long begin = System.nanoTime();
+    boolean interrupted = false;
+    boolean keepWaiting = true;
+    while (keepWaiting) {
+      try {
+        boolean isDelivering = dispatchers.stream().anyMatch(EventDispatcher::isDelivering);
+        Duration longest = isDelivering ? timeout : IDLE_CLOSE_TIMEOUT;
+        keepWaiting =
+            !running.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
+                && System.nanoTime() - begin < longest.toNanos();
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    executor.shutdownNow();
+    try {
+      var unused = executor.awaitTermination(TERMINATION_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      interrupted = true;
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Runs one round, and returns the pause before the next round. Catches every failure except an
+   * interrupt, including {@link OutOfMemoryError}.
+   */
+  private Duration round(EventDispatcher dispatcher) throws InterruptedException {
+    try {
+      return dispatcher.runRound() > 0 ? BUSY_PAUSE : IDLE_PAUSE;
+    } catch (InterruptedException ended) {
+      throw ended;
+    } catch (Throwable failure) {
+      if (closing.getCount() > 0) {
+        warn(failure);
+      }
+      return FAILURE_PAUSE;
+    }
+  }
+
+  private static void warn(Throwable failure) {
+    try {
+      LOGGER.log(Level.WARNING, "events could not be delivered and will be retried", failure);
+    } catch (Throwable ignored) {
+      // Delivery continues even if logging fails.
+    }
+  }
+}

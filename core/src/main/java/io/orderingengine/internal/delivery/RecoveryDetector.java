@@ -1,0 +1,77 @@
+package io.orderingengine.internal.delivery;
+
+import static io.orderingengine.spi.EventDelayRow.cause;
+
+import io.orderingengine.internal.delivery.EventBatch.Progress;
+import io.orderingengine.spi.EventDelayRow;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects that a cause of delivery failures is resolved, so that all events delayed by that cause
+ * can be retried immediately. Thread-safe.
+ *
+ * <p>A cause counts as resolved when an event that it delayed is delivered, or when a new event is
+ * delivered after several consecutive new events failed with that cause. Another failure with the
+ * same cause marks it as unresolved again.
+ */
+final class RecoveryDetector {
+  /**
+   * The number of consecutive failures that indicates an outage. A single failure may be specific
+   * to its event.
+   */
+  private static final int OUTAGE_THRESHOLD = 2;
+
+  private static final int MAX_CAUSES = 100;
+
+  private final Set<String> resolvedCauses = new HashSet<>();
+  private @Nullable String lastCause;
+  private int consecutiveFailures;
+
+  /**
+   * Records the result of a batch.
+   *
+   * @param delay the batch's delay row, or null if the batch contained new events
+   */
+  synchronized void recordResult(@Nullable EventDelayRow delay, Progress progress) {
+    if (!progress.delivered().isEmpty()) {
+      markResolved(delay);
+    }
+    if (progress.failure() != null) {
+      String cause = cause(progress.failure());
+      resolvedCauses.remove(cause);
+      if (delay == null) {
+        consecutiveFailures = cause.equals(lastCause) ? consecutiveFailures + 1 : 1;
+        lastCause = cause;
+      }
+    }
+  }
+
+  private void markResolved(@Nullable EventDelayRow delay) {
+    String last = delay == null ? null : delay.reason();
+    String cause =
+        delay == null && consecutiveFailures >= OUTAGE_THRESHOLD
+            ? lastCause
+            : last == null ? null : cause(last);
+    if (cause != null && resolvedCauses.size() < MAX_CAUSES) {
+      resolvedCauses.add(cause);
+    }
+    if (delay == null) {
+      consecutiveFailures = 0;
+      lastCause = null;
+    }
+  }
+
+  synchronized boolean isEmpty() {
+    return resolvedCauses.isEmpty();
+  }
+
+  synchronized boolean isResolved(@Nullable String reason) {
+    return reason != null && resolvedCauses.contains(cause(reason));
+  }
+
+  synchronized void clear() {
+    resolvedCauses.clear();
+  }
+}

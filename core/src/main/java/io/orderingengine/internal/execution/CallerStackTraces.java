@@ -1,0 +1,75 @@
+package io.orderingengine.internal.execution;
+
+import java.lang.reflect.Constructor;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the waiting caller's stack frames to an exception that was thrown on a commit thread. The
+ * caller's frames follow the commit thread's frames. They are captured on the caller's thread, and
+ * only after a failure.
+ */
+final class CallerStackTraces {
+  /** The limit on suppressed exceptions, because a store may throw the same instance repeatedly. */
+  private static final int MAX_SUPPRESSED = 16;
+
+  private CallerStackTraces() {}
+
+  /** Appends the caller's frames to an exception that is thrown to only one caller. */
+  static RuntimeException forSingleCaller(RuntimeException failure) {
+    return appendCallerFrames(failure, failure.getStackTrace());
+  }
+
+  /**
+   * Returns a copy, with the caller's frames appended, of an exception that failed a whole group.
+   * If the exception cannot be copied, returns the original with the caller's frames in a
+   * suppressed exception.
+   */
+  static RuntimeException forGroupMember(RuntimeException failure) {
+    RuntimeException copy = copy(failure);
+    if (copy == null) {
+      if (failure.getSuppressed().length < MAX_SUPPRESSED) {
+        failure.addSuppressed(new Exception("a caller of the failed group commit"));
+      }
+      return failure;
+    }
+    Arrays.stream(failure.getSuppressed()).forEach(copy::addSuppressed);
+    return appendCallerFrames(copy, failure.getStackTrace());
+  }
+
+  private static RuntimeException appendCallerFrames(
+      RuntimeException failure, StackTraceElement[] commitThreadFrames) {
+    StackTraceElement[] caller = new Exception().getStackTrace();
+    failure.setStackTrace(
+        Stream.concat(Arrays.stream(commitThreadFrames), Arrays.stream(caller))
+            .toArray(StackTraceElement[]::new));
+    return failure;
+  }
+
+  /**
+   * Returns a copy of an exception, or null if its class is unsupported. Only the engine's
+   * exceptions and those in {@code java.lang} are copied, because their state is just a message and
+   * a cause. Uses reflection because stores define subclasses.
+   */
+  private static @Nullable RuntimeException copy(RuntimeException failure) {
+    Class<? extends RuntimeException> type = failure.getClass();
+    if (!type.getName().startsWith("io.orderingengine.")
+        && !type.getPackageName().equals("java.lang")) {
+      return null;
+    }
+    for (Constructor<?> constructor : type.getConstructors()) {
+      Class<?>[] parameters = constructor.getParameterTypes();
+      if (parameters.length == 2
+          && parameters[0] == String.class
+          && Throwable.class.isAssignableFrom(parameters[1])) {
+        try {
+          return type.cast(constructor.newInstance(failure.getMessage(), failure.getCause()));
+        } catch (ReflectiveOperationException | IllegalArgumentException notCopyable) {
+          return null;
+        }
+      }
+    }
+    return null;
+  }
+}

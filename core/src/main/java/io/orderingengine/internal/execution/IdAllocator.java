@@ -1,0 +1,58 @@
+package io.orderingengine.internal.execution;
+
+import io.orderingengine.spi.OrderingStore;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Allocates ids from blocks that are reserved in the store, so that most commands need no round
+ * trip for their ids. When a block is used up, several threads may each reserve a new block, so
+ * that no thread waits for another thread's connection. Thread-safe.
+ */
+public final class IdAllocator {
+  /**
+   * The random half of each {@link #key}, so that keys differ between shops and after a backup is
+   * restored.
+   */
+  private final long keyPrefix = UUID.randomUUID().getMostSignificantBits();
+
+  private final AtomicReference<Block> current = new AtomicReference<>(new Block(0, 0));
+
+  /** The unused ids from {@code next} (inclusive) to {@code end} (exclusive). */
+  private static final class Block {
+    final AtomicLong next;
+    final long end;
+
+    Block(long first, int size) {
+      next = new AtomicLong(first);
+      end = first + size;
+    }
+  }
+
+  /** Returns a globally unique key for a row, formatted as a UUID, for use in other systems. */
+  String key(long id) {
+    return new UUID(keyPrefix, id).toString();
+  }
+
+  /**
+   * Allocates {@code count} consecutive ids, and returns the first. The ids that one thread
+   * receives are ascending, provided that the store reserves ascending blocks.
+   *
+   * @param store reserves a new block if too few ids are left
+   */
+  public long allocate(int count, OrderingStore store) {
+    for (; ; ) {
+      Block block = Objects.requireNonNull(current.get());
+      long first = block.next.getAndAdd(count);
+      if (first + count <= block.end) {
+        return first;
+      }
+      if (current.get() == block) {
+        var fresh = new Block(store.reserveIds(OrderingStore.MAX_IDS), OrderingStore.MAX_IDS);
+        current.compareAndSet(block, fresh);
+      }
+    }
+  }
+}

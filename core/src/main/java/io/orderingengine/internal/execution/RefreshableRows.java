@@ -1,0 +1,171 @@
+package io.orderingengine.internal.execution;
+
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.CouponRow;
+import io.orderingengine.spi.IssuedCouponRow;
+import io.orderingengine.spi.LockingReads;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command's rows, first read from a transaction's snapshot and then replaced by locking reads as
+ * needed. Each refresh method skips rows that are already locked, and returns whether any row has
+ * changed. Not thread-safe.
+ *
+ * <p>Commands only read users, settings and the parent coupon of an issued coupon. These rows are
+ * locked only if the snapshot is known to be wrong about them, because locking them after a product
+ * option would reverse the lock order of other transactions.
+ */
+final class RefreshableRows implements Rows {
+  private static final Set<Table<?>> READ_ONLY_TABLES = Set.of(Table.USERS, Table.SETTINGS);
+
+  private final TransactionSnapshot snapshot;
+  private final RowKeys keys;
+  private final Rows snapshotRows;
+
+  /** The results that replace the snapshot's rows, keyed by {@link Id} or {@link UniqueKey}. */
+  private final Map<Object, Rows> refreshed = new HashMap<>(0);
+
+  private record Id(Table<?> table, long id) {}
+
+  RefreshableRows(TransactionSnapshot snapshot, RowKeys keys) {
+    this.snapshot = snapshot;
+    this.keys = keys;
+    snapshotRows = snapshot.read(keys);
+  }
+
+  @Override
+  public <R extends Row> @Nullable R find(Table<R> table, long id) {
+    return refreshed.getOrDefault(new Id(table, id), snapshotRows).find(table, id);
+  }
+
+  @Override
+  public <R> @Nullable R find(UniqueKey<R> key) {
+    return refreshed.getOrDefault(key, snapshotRows).find(key);
+  }
+
+  private boolean isLatest(UniqueKey<?> key) {
+    return refreshed.containsKey(key);
+  }
+
+  /** Returns whether any row was read with a lock. */
+  boolean hasLockedRows() {
+    return !refreshed.isEmpty();
+  }
+
+  /**
+   * Refreshes the rows that are requested by id, and the rows that are requested by unique key and
+   * exist in the snapshot.
+   */
+  boolean refreshKnown() {
+    RowKeys.Builder wanted = RowKeys.builder();
+    keys.uniqueKeys().stream().filter(key -> find(key) != null).forEach(key -> add(key, wanted));
+    for (Table<? extends Row> table : keys.tables()) {
+      for (long id : keys.ids(table).toArray()) {
+        if (!READ_ONLY_TABLES.contains(table) || find(table, id) == null) {
+          add(table, id, wanted);
+        }
+      }
+    }
+    return refresh(wanted.build());
+  }
+
+  /**
+   * Refreshes all rows that are requested by unique key. Reading a missing key takes a gap lock.
+   */
+  boolean refreshUniqueKeys() {
+    RowKeys.Builder wanted = RowKeys.builder();
+    keys.uniqueKeys().forEach(key -> add(key, wanted));
+    return refresh(wanted.build());
+  }
+
+  /** Refreshes the rows that {@code changes} updates. These rows exist, so no gap lock is taken. */
+  boolean refreshUpdated(Changes changes) {
+    RowKeys.Builder wanted = RowKeys.builder();
+    changes.updated().forEach(table -> addUpdated(table, changes, wanted));
+    return refresh(wanted.build());
+  }
+
+  private <R extends Row> void addUpdated(Table<R> table, Changes changes, RowKeys.Builder wanted) {
+    for (Changes.Update<R> update : changes.updates(table)) {
+      UniqueKey<R> key = table.keyOf(update.before());
+      if (keys.ids(table).indexOf(update.before().id()) >= 0) {
+        add(table, update.before().id(), wanted);
+      }
+      if (key != null && keys.uniqueKeys().contains(key)) {
+        add(key, wanted);
+      }
+    }
+  }
+
+  private void add(Table<? extends Row> table, long id, RowKeys.Builder wanted) {
+    if (!refreshed.containsKey(new Id(table, id))) {
+      wanted.row(table, id);
+    }
+  }
+
+  private void add(UniqueKey<?> key, RowKeys.Builder wanted) {
+    if (!isLatest(key)) {
+      wanted.row(key);
+    }
+  }
+
+  private boolean refresh(RowKeys wanted) {
+    LockingReads reads = wanted.size() == 0 ? null : snapshot.lockingReads();
+    if (reads == null) {
+      return false;
+    }
+    Rows latest = reads.read(wanted);
+    boolean hasChanged = false;
+    for (Table<? extends Row> table : wanted.tables()) {
+      for (long id : wanted.ids(table).toArray()) {
+        Row stale = find(table, id);
+        Row row = latest.find(table, id);
+        hasChanged |= compare(table, stale, row);
+        refreshed.put(new Id(table, id), latest);
+        if (row instanceof IssuedCouponRow issued && !issued.equals(stale)) {
+          readCoupon(issued, reads);
+        }
+      }
+    }
+    for (UniqueKey<?> key : wanted.uniqueKeys()) {
+      hasChanged |= compare(key.table(), find(key), latest.find(key));
+      refreshed.put(key, latest);
+    }
+    return hasChanged;
+  }
+
+  private boolean compare(Table<?> table, @Nullable Object stale, @Nullable Object latest) {
+    boolean hasChanged = !Objects.equals(stale, latest);
+    if (hasChanged) {
+      snapshot.markStale(table);
+    }
+    return hasChanged;
+  }
+
+  /**
+   * Reads the parent coupon of an issued coupon that has changed. Uses a locking read only if the
+   * snapshot's coupon is evidently stale: it is missing, or it ends before the issued coupon
+   * expires.
+   */
+  private void readCoupon(IssuedCouponRow issued, LockingReads reads) {
+    RowKeys key = RowKeys.builder().row(Table.COUPONS, issued.couponId()).build();
+    refreshed.computeIfAbsent(
+        new Id(Table.COUPONS, issued.couponId()),
+        unread -> {
+          Rows rows = snapshot.read(key);
+          CouponRow coupon = rows.find(Table.COUPONS, issued.couponId());
+          Instant end = coupon == null ? Instant.MIN : coupon.usableUntil();
+          return end != null && end.isBefore(issued.expiredAt()) ? reads.read(key) : rows;
+        });
+  }
+}

@@ -1,0 +1,61 @@
+package io.orderingengine.internal.execution;
+
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of a group commit, overlaid with the uncommitted changes of the commands decided so far.
+ * Inserted rows are visible only by unique key, because no other command can have their ids yet.
+ * Not thread-safe.
+ */
+final class UncommittedRowOverlay implements Rows {
+  private final Rows read;
+  private final Changes.Builder merged = Changes.builder();
+  private final Map<UniqueKey<?>, Object> inserted = new HashMap<>();
+
+  UncommittedRowOverlay(Rows read) {
+    this.read = read;
+  }
+
+  /** Returns all applied changes, merged. */
+  Changes changes() {
+    return merged.build();
+  }
+
+  void apply(Changes changes) {
+    merged.add(changes);
+    changes.inserted().forEach(table -> add(table, changes));
+  }
+
+  private <R> void add(Table<R> table, Changes changes) {
+    for (R row : changes.inserts(table)) {
+      UniqueKey<R> key = table.keyOf(row);
+      if (key != null) {
+        inserted.put(key, row);
+      }
+    }
+  }
+
+  @Override
+  public <R extends Row> @Nullable R find(Table<R> table, long id) {
+    R updated = merged.updated(table, id);
+    return updated == null ? read.find(table, id) : updated;
+  }
+
+  @Override
+  public <R> @Nullable R find(UniqueKey<R> key) {
+    Object fresh = inserted.get(key);
+    R row = fresh == null ? read.find(key) : key.table().rowType().cast(fresh);
+    R updated = row instanceof Row known ? merged.updated(key.table(), known.id()) : null;
+    if (updated == null) {
+      return row;
+    }
+    return key.equals(key.table().keyOf(updated)) ? updated : null; // null if the key was erased
+  }
+}

@@ -1,0 +1,119 @@
+package io.orderingengine.spi;
+
+import io.orderingengine.order.PaymentStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The default implementations of the report queries, which scan whole tables. */
+record TableScans(StoreQueries queries) {
+  private static final int CHUNK = 1_000;
+
+  <R extends Row> Stream<R> all(Table<R> table) {
+    return chunks(after -> queries.chunk(table, after, CHUNK), Row::id);
+  }
+
+  private Stream<OrderRows> orders() {
+    return chunks(after -> queries.orderChunk(after, CHUNK), rows -> rows.order().id());
+  }
+
+  private static <R> Stream<R> chunks(LongFunction<List<R>> after, ToLongFunction<R> id) {
+    return Stream.iterate(
+            after.apply(0),
+            chunk -> !chunk.isEmpty(),
+            chunk -> after.apply(id.applyAsLong(chunk.get(chunk.size() - 1))))
+        .flatMap(List::stream);
+  }
+
+  List<PaidSums> paidSums(List<Instant> bounds) {
+    Map<Integer, PaidSums> sums = new TreeMap<>();
+    orders()
+        .forEach(
+            rows -> {
+              Instant paidAt = rows.payment().paidAt();
+              if (paidAt != null
+                  && !paidAt.isBefore(bounds.get(0))
+                  && paidAt.isBefore(bounds.get(bounds.size() - 1))) {
+                int interval =
+                    (int) bounds.stream().filter(start -> !start.isAfter(paidAt)).count() - 1;
+                sums.merge(interval, sums(interval, rows), TableScans::plus);
+              }
+            });
+    return List.copyOf(sums.values());
+  }
+
+  private static PaidSums sums(int interval, OrderRows rows) {
+    OrderRow order = rows.order();
+    long paid = order.paymentAmount() - orZero(order.deductedAmount());
+    long chosen =
+        Objects.requireNonNullElse(order.chosenBalanceAmount(), orZero(order.balanceAmount()));
+    long fromBalance = rows.payment().reference() == null ? paid : chosen;
+    return new PaidSums(
+        interval, 1, paid, fromBalance, order.discountAmount(), orZero(order.feeAmount()));
+  }
+
+  private static long orZero(@Nullable Long amount) {
+    return amount == null ? 0 : amount;
+  }
+
+  private static PaidSums plus(PaidSums one, PaidSums other) {
+    return new PaidSums(
+        one.interval(),
+        one.orders() + other.orders(),
+        Math.addExact(one.paid(), other.paid()),
+        Math.addExact(one.fromBalance(), other.fromBalance()),
+        Math.addExact(one.discounts(), other.discounts()),
+        Math.addExact(one.fees(), other.fees()));
+  }
+
+  RowIds refundedOrders() {
+    Stream<Long> refunded =
+        all(Table.PAYMENTS)
+            .filter(
+                row ->
+                    row.status() == PaymentStatus.PARTLY_REFUNDED
+                        || row.status() == PaymentStatus.REFUNDED)
+            .map(PaymentRow::orderId);
+    Stream<Long> withEntries = all(Table.REPAYMENTS).map(RepaymentRow::orderId);
+    return RowIds.of(Stream.concat(refunded, withEntries).toList(), id -> id);
+  }
+
+  List<OrderRows> reversedOrders(Keyset keyset) {
+    List<RepaymentRow> reversals =
+        all(Table.REPAYMENTS).filter(TableScans::countsAsReversal).toList();
+    return keyset.page(
+        queries.orders(RowIds.of(reversals, RepaymentRow::orderId)).stream(), OrderRows::order);
+  }
+
+  private static boolean countsAsReversal(RepaymentRow row) {
+    return row.failedAt() == null
+        && (row.kind() == null ? row.movement() != null : row.kind().endsWith("REVERSAL"));
+  }
+
+  List<BalanceHistoryRow> wholeHistory(long userId) {
+    return queries.balanceHistory(userId, new Keyset(true, null, Integer.MAX_VALUE));
+  }
+
+  <R extends Row> List<R> ofOrders(Table<R> table, ToLongFunction<R> orderId, RowIds orderIds) {
+    return all(table).filter(row -> orderIds.indexOf(orderId.applyAsLong(row)) >= 0).toList();
+  }
+
+  StatementRows statement(long userId, Keyset keyset) {
+    List<BalanceHistoryRow> history = wholeHistory(userId);
+    List<BalanceHistoryRow> page = keyset.page(history.stream());
+    long start = 0;
+    for (int i = page.isEmpty() ? history.size() : history.indexOf(page.get(0));
+        i < history.size();
+        i++) {
+      start += history.get(i).amount();
+    }
+    return new StatementRows(
+        page, page.isEmpty() || keyset.newestFirst() ? start : start - page.get(0).amount());
+  }
+}
