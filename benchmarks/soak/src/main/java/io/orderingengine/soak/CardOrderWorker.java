@@ -132,7 +132,7 @@ final class CardOrderWorker {
     }
   }
 
-  /** Returns whether a killed server or a lost response explains the failure. */
+  /** Returns whether a failure is an expected result of a killed server or a dropped response. */
   private static boolean isExpected(Throwable failure) {
     return failure instanceof StoreException
         || failure instanceof OutcomeUnknownException

@@ -91,7 +91,7 @@ final class ThreadCountMonitor {
     return median(count, samples.size() - samples.size() / 4);
   }
 
-  /** Returns the median of the quarter of the samples that starts at {@code from}. */
+  /** Returns the median count over one quarter of the samples, starting at index {@code from}. */
   private long median(ToLongFunction<Map<String, Long>> count, int from) {
     long[] quarter =
         samples.subList(from, from + samples.size() / 4).stream().mapToLong(count).toArray();

@@ -30,7 +30,7 @@ record CartGenerator(Workload workload, SeedData rows) {
     return new Cart(rows.owner(number), List.of(lines), coupon, total, "cart-" + number);
   }
 
-  /** Returns the cart with this number, with the sold-out SKU in its last line. */
+  /** Returns the cart with this number, except that its last line orders the sold-out SKU. */
   Cart soldOut(int number) {
     Cart cart = get(number);
     List<Cart.Line> lines = new ArrayList<>(cart.lines());

@@ -342,7 +342,12 @@ public final class AdyenPayments implements RefundHandler {
       return id;
     }
     return history.stream()
-        .filter(event -> event.id().equals(id)) // the payment itself, or the same dispute
+        .filter(
+            event ->
+                event
+                    .id()
+                    .equals(
+                        id)) // matches the payment's own id, or an earlier event of this dispute
         .map(PaymentEvent::paymentId)
         .findFirst()
         .or(() -> payments.size() == 1 ? Optional.of(payments.get(0)) : Optional.empty())
