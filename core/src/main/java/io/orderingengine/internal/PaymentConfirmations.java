@@ -7,7 +7,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** The deprecated calls of {@link Orders} that record a provider payment. Thread-safe. */
+/** The deprecated methods of {@link Orders} that record a provider payment. Thread-safe. */
 public interface PaymentConfirmations {
   /**
    * Records a payment of exactly the amount due for a placed order, and rejects any other payment.

@@ -24,10 +24,13 @@ record StockCountRunner(CommandGateway gateway, @Nullable String reason) {
   private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
   /**
-   * Records a stock count. A concurrent cancellation may restock units just before the count stores
-   * a shortage, and no guard detects that race. If the result has both available units and a
-   * shortage, a second count is therefore run, backdated so that it only offsets those units
-   * against the shortage. Later cancellations are guarded by the stored shortage.
+   * Records a stock count.
+   *
+   * <p>A concurrent cancellation may restock units just before the count stores a shortage. No
+   * guard detects that race, which leaves the option with both available units and a shortage. In
+   * that case, this method runs a second, backdated count, whose only effect is to cover the
+   * shortage with those units. Later cancellations cannot race, because they guard the stored
+   * shortage.
    */
   Outcome<StockLevel> count(ProductOptionId id, long units, @Nullable Instant countedAt) {
     Require.present("id", id);

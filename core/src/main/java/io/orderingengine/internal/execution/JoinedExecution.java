@@ -126,7 +126,7 @@ public final class JoinedExecution extends DirectExecution {
     }
     try {
       context.commit(changes);
-      readsLatest |= !writesAnything(changes); // a guarded row stays stale in the snapshot
+      readsLatest |= !writesAnything(changes); // guards do not refresh the snapshot
       return true;
     } catch (StoreGuardException changed) {
       if (rows.refreshUpdated(changes) || rows.refreshUniqueKeys()) {

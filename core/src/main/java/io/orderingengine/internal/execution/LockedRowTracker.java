@@ -92,7 +92,7 @@ final class LockedRowTracker {
    * Defers a command. If the command times out, {@code reason} becomes the cause of its exception.
    */
   void defer(QueuedCommand<?> command, @Nullable StoreTimeoutException reason) {
-    command.deferralReason(reason);
+    command.setDeferralReason(reason);
     size.incrementAndGet();
     waiting.add(command);
   }

@@ -106,7 +106,7 @@ final class QueuedCommand<T> {
   /**
    * Records why the command was deferred. The reason becomes the cause if the command times out.
    */
-  void deferralReason(@Nullable StoreTimeoutException reason) {
+  void setDeferralReason(@Nullable StoreTimeoutException reason) {
     deferralReason = reason;
   }
 

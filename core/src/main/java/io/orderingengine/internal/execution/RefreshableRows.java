@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * needed. Each refresh method skips rows that are already locked, and returns whether any row has
  * changed. Not thread-safe.
  *
- * <p>Commands only read users, settings and the parent coupon of an issued coupon. These rows are
- * locked only if the snapshot is known to be wrong about them, because locking them after a product
- * option would reverse the lock order of other transactions.
+ * <p>Users, settings and the parent coupon of an issued coupon are usually only referenced, not
+ * updated. They are locked only if the snapshot is known to be wrong about them, because locking
+ * them after a product option would reverse the lock order of other transactions.
  */
 final class RefreshableRows implements Rows {
   private static final Set<Table<?>> READ_ONLY_TABLES = Set.of(Table.USERS, Table.SETTINGS);

@@ -76,8 +76,8 @@ public final class RetryPolicy {
   }
 
   /**
-   * Commits fixed changes with retries. A failed guard is not retried, because the same changes
-   * would fail again.
+   * Commits precomputed changes with retries. A failed guard is not retried, because the same
+   * changes would fail again.
    */
   public void commit(Runnable commit) {
     run(
@@ -95,7 +95,7 @@ public final class RetryPolicy {
         || failure instanceof StoreUnavailableException;
   }
 
-  /** Runs the work, and until the deadline retries the failures that match {@code isRetryable}. */
+  /** Runs the work. Failures that match {@code isRetryable} are retried until the deadline. */
   static <R extends @Nullable Object> R run(
       Deadline deadline, Predicate<StoreException> isRetryable, Supplier<R> work) {
     return run(deadline, isRetryable, true, work);

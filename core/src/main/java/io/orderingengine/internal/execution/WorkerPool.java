@@ -96,7 +96,7 @@ final class WorkerPool {
       if (workers[i].wake()) {
         return true;
       }
-      // A worker that has just become idle rechecks for work, so it counts too.
+      // Any worker with a thread will see the work, because workers recheck before they park.
       hasThread |= workers[i].state.get() != State.ABSENT;
     }
     return hasThread;

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
-class RetryTest {
+class RetryPolicyTest {
   private final AtomicInteger runs = new AtomicInteger();
 
   /**

@@ -15,7 +15,7 @@ import io.orderingengine.spi.UniqueKey;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-class WorkingRowsTest {
+class UncommittedRowOverlayTest {
   private static final Instant BEFORE = Instant.parse("2026-03-01T10:00:00Z");
   private static final Instant NOW = BEFORE.plusSeconds(1);
 

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-class RecentRowsTest {
+class BoundedRowMapTest {
   private static final int HALF = BoundedRowMap.GENERATION_SIZE;
 
   private final BoundedRowMap rows = new BoundedRowMap();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class WorkersTest {
+class WorkerPoolTest {
   private static final int CALLS = 100_000;
   private static final int TIMEOUT_SECONDS = 120;
 
@@ -115,7 +115,7 @@ class WorkersTest {
             1,
             () -> {
               if (!failures.isEmpty()) {
-                WorkersTest.<RuntimeException>sneakyThrow(failures.remove());
+                WorkerPoolTest.<RuntimeException>sneakyThrow(failures.remove());
               }
               survived.complete(true);
               return WorkerPool.NOTHING_TO_DO;
