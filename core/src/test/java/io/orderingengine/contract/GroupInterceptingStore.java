@@ -82,7 +82,7 @@ final class GroupInterceptingStore extends ForwardingStore {
 
   /** Passes the result of every read through the given function before commands see it. */
   void interceptRows(UnaryOperator<Rows> interceptor) {
-    interceptor = interceptor;
+    this.interceptor = interceptor;
   }
 
   /** Runs the action before each query. */
