@@ -32,7 +32,7 @@ class ArchitectureTest {
       "java\\..*\\.(now|dateNow|nanoTime|currentTimeMillis|random|randomUUID|shuffle)\\(.*";
 
   /** Returns a rule that lets a package depend only on the listed packages and the common ones. */
-  private static ArchRule knowsOnly(String name, String... known) {
+  private static ArchRule mayDependOn(String name, String... dependencies) {
     List<String> allowed =
         new ArrayList<>(
             List.of(
@@ -42,7 +42,7 @@ class ArchitectureTest {
                 ROOT + ".exception",
                 ROOT + ".check",
                 ROOT + "." + name + ".."));
-    for (String other : known) {
+    for (String other : dependencies) {
       allowed.add(ROOT + "." + other + "..");
     }
     return classes()
@@ -53,39 +53,40 @@ class ArchitectureTest {
         .resideInAnyPackage(allowed.toArray(String[]::new));
   }
 
-  @ArchTest static final ArchRule exception = knowsOnly("exception");
-  @ArchTest static final ArchRule check = knowsOnly("check");
-  @ArchTest static final ArchRule value = knowsOnly("value");
-  @ArchTest static final ArchRule user = knowsOnly("user", "value");
-  @ArchTest static final ArchRule catalog = knowsOnly("catalog", "value");
-  @ArchTest static final ArchRule coupon = knowsOnly("coupon", "value", "user", "catalog");
+  @ArchTest static final ArchRule exception = mayDependOn("exception");
+  @ArchTest static final ArchRule check = mayDependOn("check");
+  @ArchTest static final ArchRule value = mayDependOn("value");
+  @ArchTest static final ArchRule user = mayDependOn("user", "value");
+  @ArchTest static final ArchRule catalog = mayDependOn("catalog", "value");
+  @ArchTest static final ArchRule coupon = mayDependOn("coupon", "value", "user", "catalog");
 
   @ArchTest
   static final ArchRule balance =
-      knowsOnly("balance", "value", "user", "catalog", "coupon", "order");
+      mayDependOn("balance", "value", "user", "catalog", "coupon", "order");
 
-  @ArchTest static final ArchRule audit = knowsOnly("audit", "value");
-  @ArchTest static final ArchRule monitoring = knowsOnly("monitoring", "value", "user", "order");
+  @ArchTest static final ArchRule audit = mayDependOn("audit", "value");
+  @ArchTest static final ArchRule monitoring = mayDependOn("monitoring", "value", "user", "order");
 
-  @ArchTest static final ArchRule order = knowsOnly("order", "value", "user", "catalog", "coupon");
+  @ArchTest
+  static final ArchRule order = mayDependOn("order", "value", "user", "catalog", "coupon");
 
-  @ArchTest static final ArchRule payment = knowsOnly("payment", "value", "order");
+  @ArchTest static final ArchRule payment = mayDependOn("payment", "value", "order");
 
   @ArchTest
   static final ArchRule event =
-      knowsOnly("event", "value", "user", "catalog", "coupon", "balance", "order");
+      mayDependOn("event", "value", "user", "catalog", "coupon", "balance", "order");
 
   @ArchTest
   static final ArchRule report =
-      knowsOnly("report", "value", "catalog", "order", "payment", "event");
+      mayDependOn("report", "value", "catalog", "order", "payment", "event");
 
   @ArchTest
   static final ArchRule spi =
-      knowsOnly("spi", "value", "user", "catalog", "coupon", "balance", "order", "event");
+      mayDependOn("spi", "value", "user", "catalog", "coupon", "balance", "order", "event");
 
   @ArchTest
   static final ArchRule internal =
-      knowsOnly(
+      mayDependOn(
           "internal",
           "value",
           "user",
@@ -101,10 +102,11 @@ class ArchitectureTest {
           "monitoring");
 
   @ArchTest
-  static final ArchRule noCycle = slices().matching(ROOT + ".(**)").should().beFreeOfCycles();
+  static final ArchRule packagesHaveNoCycles =
+      slices().matching(ROOT + ".(**)").should().beFreeOfCycles();
 
   @ArchTest
-  static final ArchRule aCommandKnowsNoStore =
+  static final ArchRule commandsDoNotDependOnStore =
       noClasses()
           .that()
           .resideInAPackage(ROOT + ".internal.command..")
@@ -113,7 +115,7 @@ class ArchitectureTest {
           .haveFullyQualifiedName(ROOT + ".spi.OrderingStore");
 
   @ArchTest
-  static final ArchRule aCommandReadsNoClock =
+  static final ArchRule commandsUseNoClockOrRandomness =
       noClasses()
           .that()
           .resideInAPackage(ROOT + ".internal.command..")
@@ -128,7 +130,7 @@ class ArchitectureTest {
                   access -> access.getTarget().getFullName().matches(UNPREDICTABLE_METHODS)));
 
   @ArchTest
-  static final ArchRule onlyTheEngineKnowsTheDeprecatedAdapters =
+  static final ArchRule onlyEngineDependsOnLegacyAdapters =
       noClasses()
           .that(not(resideInAPackage(ROOT + ".internal.legacy..")))
           .and()
@@ -137,7 +139,7 @@ class ArchitectureTest {
           .dependOnClassesThat(resideInAPackage(ROOT + ".internal.legacy.."));
 
   @ArchTest
-  static final ArchRule whatIsNotForExtensionIsFinal =
+  static final ArchRule apiClassesAreFinal =
       classes()
           .that(
               not(
@@ -153,7 +155,7 @@ class ArchitectureTest {
           .haveModifier(JavaModifier.FINAL);
 
   @ArchTest
-  static final ArchRule theInsideIsReachedThroughOneDoor =
+  static final ArchRule onlyEngineDependsOnInternalPackages =
       noClasses()
           .that(not(resideInAPackage(ROOT + ".internal..")))
           .and()

@@ -51,38 +51,38 @@ class ArchitectureViolationsTest {
       report report ~.spi.OrderingStore.class
       spi spi ~.internal.second.Target.class
       internal internal.command ~.OrderingEngine.class
-      noCycle internal.first ~.internal.second.Target.class
-      aCommandKnowsNoStore internal.command.order ~.spi.OrderingStore.class
-      aCommandReadsNoClock internal.command.order java.time.Instant.now()
-      aCommandReadsNoClock internal.command java.time.LocalDate.now()
-      aCommandReadsNoClock internal.command java.time.ZonedDateTime.now(java.time.ZoneOffset.UTC)
-      aCommandReadsNoClock internal.command java.time.chrono.IsoChronology.INSTANCE.dateNow()
-      aCommandReadsNoClock internal.command (java.util.function.Supplier<?>) java.time.Instant::now
-      aCommandReadsNoClock internal.command (Runnable) () -> java.time.Year.now()
-      aCommandReadsNoClock internal.command java.time.Clock.systemUTC()
-      aCommandReadsNoClock internal.command java.time.InstantSource.system()
-      aCommandReadsNoClock internal.command System.nanoTime()
-      aCommandReadsNoClock internal.command System.currentTimeMillis()
-      aCommandReadsNoClock internal.command new java.util.Date()
-      aCommandReadsNoClock internal.command java.util.Calendar.getInstance()
-      aCommandReadsNoClock internal.command new java.util.GregorianCalendar()
-      aCommandReadsNoClock internal.command Math.random()
-      aCommandReadsNoClock internal.command StrictMath.random()
-      aCommandReadsNoClock internal.command java.util.UUID.randomUUID()
-      aCommandReadsNoClock internal.command new java.util.Random()
-      aCommandReadsNoClock internal.command new java.util.SplittableRandom()
-      aCommandReadsNoClock internal.command new java.security.SecureRandom()
-      aCommandReadsNoClock internal.command java.util.random.RandomGeneratorFactory.getDefault()
-      aCommandReadsNoClock internal.command java.util.concurrent.ThreadLocalRandom.current()
-      aCommandReadsNoClock internal.command (Runnable) () -> java.util.Collections.shuffle(null)
-      onlyTheEngineKnowsTheDeprecatedAdapters internal.command ~.internal.legacy.Target.class
-      onlyTheEngineKnowsTheDeprecatedAdapters internal ~.internal.legacy.nested.Target.class
-      whatIsNotForExtensionIsFinal order null
-      theInsideIsReachedThroughOneDoor order ~.internal.second.Target.class
-      theContractUsesNothingInternal contract ~.internal.second.Target.class
-      theContractUsesNothingInternal contract ~.check.Require.class
-      theContractUsesNothingInternal contract.model ~.internal.second.Target.class
-      deprecatedPaymentCallsStayInTheirSuite contract ((~.OrderingEngine) null).repayments()
+      packagesHaveNoCycles internal.first ~.internal.second.Target.class
+      commandsDoNotDependOnStore internal.command.order ~.spi.OrderingStore.class
+      commandsUseNoClockOrRandomness internal.command.order java.time.Instant.now()
+      commandsUseNoClockOrRandomness internal.command java.time.LocalDate.now()
+      commandsUseNoClockOrRandomness internal.command java.time.ZonedDateTime.now(java.time.ZoneOffset.UTC)
+      commandsUseNoClockOrRandomness internal.command java.time.chrono.IsoChronology.INSTANCE.dateNow()
+      commandsUseNoClockOrRandomness internal.command (java.util.function.Supplier<?>) java.time.Instant::now
+      commandsUseNoClockOrRandomness internal.command (Runnable) () -> java.time.Year.now()
+      commandsUseNoClockOrRandomness internal.command java.time.Clock.systemUTC()
+      commandsUseNoClockOrRandomness internal.command java.time.InstantSource.system()
+      commandsUseNoClockOrRandomness internal.command System.nanoTime()
+      commandsUseNoClockOrRandomness internal.command System.currentTimeMillis()
+      commandsUseNoClockOrRandomness internal.command new java.util.Date()
+      commandsUseNoClockOrRandomness internal.command java.util.Calendar.getInstance()
+      commandsUseNoClockOrRandomness internal.command new java.util.GregorianCalendar()
+      commandsUseNoClockOrRandomness internal.command Math.random()
+      commandsUseNoClockOrRandomness internal.command StrictMath.random()
+      commandsUseNoClockOrRandomness internal.command java.util.UUID.randomUUID()
+      commandsUseNoClockOrRandomness internal.command new java.util.Random()
+      commandsUseNoClockOrRandomness internal.command new java.util.SplittableRandom()
+      commandsUseNoClockOrRandomness internal.command new java.security.SecureRandom()
+      commandsUseNoClockOrRandomness internal.command java.util.random.RandomGeneratorFactory.getDefault()
+      commandsUseNoClockOrRandomness internal.command java.util.concurrent.ThreadLocalRandom.current()
+      commandsUseNoClockOrRandomness internal.command (Runnable) () -> java.util.Collections.shuffle(null)
+      onlyEngineDependsOnLegacyAdapters internal.command ~.internal.legacy.Target.class
+      onlyEngineDependsOnLegacyAdapters internal ~.internal.legacy.nested.Target.class
+      apiClassesAreFinal order null
+      onlyEngineDependsOnInternalPackages order ~.internal.second.Target.class
+      contractTestsUseNoInternalClasses contract ~.internal.second.Target.class
+      contractTestsUseNoInternalClasses contract ~.check.Require.class
+      contractTestsUseNoInternalClasses contract.model ~.internal.second.Target.class
+      onlyDeprecatedSuitesMakeDeprecatedCalls contract ((~.OrderingEngine) null).repayments()
       """;
 
   private static final String ROOT = "io.orderingengine";
@@ -93,7 +93,7 @@ class ArchitectureViolationsTest {
           .collect(toMap(Field::getName, ArchitectureViolationsTest::rule));
 
   @TempDir static Path folder;
-  private static JavaClasses planted;
+  private static JavaClasses violatingClasses;
 
   record Violation(String rule, String inPackage, String className, String expression) {}
 
@@ -120,7 +120,7 @@ class ArchitectureViolationsTest {
     arguments.add(write("internal.legacy.nested", "Target", "null"));
     ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
     assertThat(javac.run(System.out, System.err, arguments.toArray(String[]::new))).isZero();
-    planted = new ClassFileImporter().importPath(folder);
+    violatingClasses = new ClassFileImporter().importPath(folder);
   }
 
   private static String write(String inPackage, String name, String expression) throws IOException {
@@ -141,8 +141,9 @@ class ArchitectureViolationsTest {
 
   @ParameterizedTest
   @MethodSource("violations")
-  void ruleReportsItsViolation(Violation violation) {
-    assertThat(RULES.get(violation.rule()).evaluate(planted).getFailureReport().getDetails())
+  void ruleFailsOnViolatingClass(Violation violation) {
+    assertThat(
+            RULES.get(violation.rule()).evaluate(violatingClasses).getFailureReport().getDetails())
         .as("%s", violation)
         .anyMatch(detail -> detail.contains(violation.className()));
   }

@@ -17,7 +17,7 @@ import com.tngtech.archunit.lang.ArchRule;
     importOptions = ImportOption.OnlyIncludeTests.class)
 class ContractArchitectureTest {
   @ArchTest
-  static final ArchRule theContractUsesNothingInternal =
+  static final ArchRule contractTestsUseNoInternalClasses =
       noClasses()
           .that()
           .resideInAPackage("io.orderingengine.contract..")
@@ -30,7 +30,7 @@ class ContractArchitectureTest {
    * package is exempt, because its random sequences mix current and deprecated calls.
    */
   @ArchTest
-  static final ArchRule deprecatedPaymentCallsStayInTheirSuite =
+  static final ArchRule onlyDeprecatedSuitesMakeDeprecatedCalls =
       noClasses()
           .that()
           .resideInAPackage("io.orderingengine.contract")

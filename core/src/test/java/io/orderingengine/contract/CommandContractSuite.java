@@ -491,7 +491,7 @@ public abstract class CommandContractSuite {
     }
 
     @Override
-    protected int lives() {
+    protected int seeds() {
       return Math.max(2, Math.min(16, sequences() / 50));
     }
   }

@@ -15,7 +15,7 @@ final class UndeliveredEvents {
   private final SortedSet<EventRow> sorted = new TreeSet<>(UndeliveredEvents::inDeliveryOrder);
   private final List<EventRow> unsorted = new ArrayList<>();
 
-  /** Compares by bucket, subject, version and id. */
+  /** Orders events by bucket, subject id, version and event id. */
   private static int inDeliveryOrder(EventRow one, EventRow other) {
     int order = Long.compare(one.bucket(), other.bucket());
     order = order != 0 ? order : Long.compare(one.subjectId(), other.subjectId());

@@ -21,21 +21,21 @@ public abstract class BooksContract {
   protected abstract StoreFixture newFixture();
 
   /** Returns the default number of seeds. */
-  protected abstract int lives();
+  protected abstract int seeds();
 
   @Test
   void reportsMatchExpectedBooksExactly() {
-    run(ClockMode.TICKING, lives());
+    run(ClockMode.TICKING, seeds());
   }
 
   @Test
   void reportsStayConsistentWithFrozenClock() {
-    run(ClockMode.STANDING, lives() / 2);
+    run(ClockMode.STANDING, seeds() / 2);
   }
 
   @Test
   void reportsStayConsistentWithClockSkew() {
-    run(ClockMode.SKEWED, lives() / 2);
+    run(ClockMode.SKEWED, seeds() / 2);
   }
 
   private void run(ClockMode timing, int seeds) {

@@ -25,7 +25,7 @@ final class UnpaidOrderSequenceGenerator {
   }
 
   /**
-   * Returns a sequence.
+   * Generates a sequence.
    *
    * @param placed supplies calls that place an order
    * @param other supplies calls that pay, refund or cancel an order

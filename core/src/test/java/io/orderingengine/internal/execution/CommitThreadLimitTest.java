@@ -33,43 +33,43 @@ class CommitThreadLimitTest {
     var ends = new PriorityQueue<Double>();
     while (now < end) {
       while (ends.size() < limit.threads()) {
-        int lanes = limit.threads();
-        double slower = Math.max(1, (double) lanes / cores.applyAsInt(lanes));
+        int threads = limit.threads();
+        double slower = Math.max(1, (double) threads / cores.applyAsInt(threads));
         double noise = 0.8 + 0.4 * random.nextDouble();
-        ends.add(now + (GROUP_MICROS + COMMAND_MICROS * slower * CALLERS / lanes) * noise);
+        ends.add(now + (GROUP_MICROS + COMMAND_MICROS * slower * CALLERS / threads) * noise);
         limit.recordSaturation();
       }
-      int lanes = limit.threads();
+      int threads = limit.threads();
       now = ends.remove();
-      limit.recordGroup(CALLERS / lanes, (long) (now * 1e3));
+      limit.recordGroup(CALLERS / threads, (long) (now * 1e3));
     }
   }
 
   @Test
   void limitRisesQuicklyOnLargeServer() {
-    run(Duration.ofSeconds(10), lanes -> 32);
+    run(Duration.ofSeconds(10), threads -> 32);
     assertThat(limit.threads()).isGreaterThanOrEqualTo(16);
   }
 
   @Test
   void limitStaysLowOnSmallServer() {
-    run(Duration.ofMinutes(1), lanes -> 2);
+    run(Duration.ofMinutes(1), threads -> 2);
     assertThat(limit.threads()).isLessThanOrEqualTo(4);
   }
 
   /** Simulates commit threads that wait for each other's row locks. */
   @Test
   void limitStaysLowUnderLockContention() {
-    run(Duration.ofMinutes(1), lanes -> Math.max(1, 6 - lanes));
+    run(Duration.ofMinutes(1), threads -> Math.max(1, 6 - threads));
     assertThat(limit.threads()).isLessThanOrEqualTo(4);
   }
 
   @Test
   void limitAdaptsToChangingServerCapacity() {
-    run(Duration.ofSeconds(20), lanes -> 32);
-    run(Duration.ofMinutes(2), lanes -> 2);
+    run(Duration.ofSeconds(20), threads -> 32);
+    run(Duration.ofMinutes(2), threads -> 2);
     assertThat(limit.threads()).isLessThanOrEqualTo(4);
-    run(Duration.ofMinutes(1), lanes -> 32);
+    run(Duration.ofMinutes(1), threads -> 32);
     assertThat(limit.threads()).isGreaterThanOrEqualTo(12);
   }
 

@@ -195,7 +195,7 @@ class WorkerPoolTest {
   }
 
   @Test
-  void recognizesItsOwnThreads() throws InterruptedException {
+  void detectsWhetherCurrentThreadIsWorker() throws InterruptedException {
     var asked = new CountDownLatch(1);
     var calling = new AtomicBoolean();
     var workers = new WorkerPool[1];

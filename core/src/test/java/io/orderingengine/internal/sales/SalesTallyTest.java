@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-class TallyTest {
+class SalesTallyTest {
   private static SalesTally read(List<String> texts) {
     return SalesTally.of(texts.stream().map(text -> new SalesRow(1, text, Instant.EPOCH)).toList());
   }
