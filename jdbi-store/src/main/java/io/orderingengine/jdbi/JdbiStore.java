@@ -3,10 +3,10 @@ package io.orderingengine.jdbi;
 import io.orderingengine.check.Require;
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.database.StoreTables;
-import io.orderingengine.jdbi.rows.RowQueries;
-import io.orderingengine.jdbi.transaction.HostTransactions;
-import io.orderingengine.jdbi.transaction.IdTable;
-import io.orderingengine.jdbi.transaction.Transactions;
+import io.orderingengine.jdbi.rows.SqlStoreQueries;
+import io.orderingengine.jdbi.transaction.IdBlockAllocator;
+import io.orderingengine.jdbi.transaction.JoinedTransactions;
+import io.orderingengine.jdbi.transaction.TransactionStrategy;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.Grouping;
@@ -70,36 +70,40 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class JdbiStore implements OrderingStore {
-  private final Transactions transactions;
-  private final int connections;
+  private final TransactionStrategy transactions;
+  private final int poolSize;
   private final StoreTables tables;
-  private final IdTable ids;
+  private final IdBlockAllocator ids;
   private final StoreQueries queries;
-  private final @Nullable HostTransactions host;
-  private final @Nullable OrderingStore joined;
-  private final Runnable closing;
+  private final @Nullable JoinedTransactions joinedTransactions;
+  private final @Nullable OrderingStore joinedStore;
+  private final Runnable onClose;
 
   /**
    * Creates a store.
    *
-   * @param connections the pool's maximum size, or 0 if unknown
-   * @param host runs commands in the application's transactions; null if joining is not configured
-   * @param closing returns the reserved connections to the pool
+   * @param poolSize the pool's maximum size, or 0 if unknown
+   * @param joinedTransactions runs commands in the application's transactions; null if joining is
+   *     not configured
+   * @param onClose returns the reserved connections to the pool
    */
   JdbiStore(
-      Transactions transactions,
+      TransactionStrategy transactions,
       StoreTables tables,
-      int connections,
-      @Nullable HostTransactions host,
-      Runnable closing) {
-    this.host = host;
-    this.closing = closing;
-    this.connections = connections;
-    joined = host == null ? null : new JdbiStore(host, tables, connections, null, () -> {});
+      int poolSize,
+      @Nullable JoinedTransactions joinedTransactions,
+      Runnable onClose) {
+    this.joinedTransactions = joinedTransactions;
+    this.onClose = onClose;
+    this.poolSize = poolSize;
+    joinedStore =
+        joinedTransactions == null
+            ? null
+            : new JdbiStore(joinedTransactions, tables, poolSize, null, () -> {});
     this.transactions = transactions;
     this.tables = tables;
-    ids = new IdTable(transactions, tables);
-    queries = new RowQueries(transactions, tables);
+    ids = new IdBlockAllocator(transactions, tables);
+    queries = new SqlStoreQueries(transactions, tables);
   }
 
   /**
@@ -124,12 +128,12 @@ public final class JdbiStore implements OrderingStore {
 
   @Override
   public RowKeys held(RowKeys keys) {
-    return transactions.held(keys);
+    return transactions.lockedRows(keys);
   }
 
   @Override
   public @Nullable OrderingStore joined() {
-    return host != null && host.isOpen() ? joined : null;
+    return joinedTransactions != null && joinedTransactions.isOpen() ? joinedStore : null;
   }
 
   @Override
@@ -158,9 +162,9 @@ public final class JdbiStore implements OrderingStore {
    */
   @Override
   public Grouping grouping() {
-    Grouping best = tables.database().grouping();
-    int most = Math.max(best.leastLanes(), Math.min(best.lanes(), connections / 2));
-    return Grouping.between(best.leastLanes(), most, best.rows());
+    Grouping preferred = tables.database().grouping();
+    int maxThreads = Math.max(preferred.leastLanes(), Math.min(preferred.lanes(), poolSize / 2));
+    return Grouping.between(preferred.leastLanes(), maxThreads, preferred.rows());
   }
 
   @Override
@@ -170,7 +174,7 @@ public final class JdbiStore implements OrderingStore {
 
   @Override
   public <R> R atOneMoment(Function<StoreQueries, R> reads) {
-    return transactions.atOneMoment(runner -> reads.apply(new RowQueries(runner, tables)));
+    return transactions.inSnapshot(runner -> reads.apply(new SqlStoreQueries(runner, tables)));
   }
 
   @Override
@@ -190,6 +194,6 @@ public final class JdbiStore implements OrderingStore {
    */
   @Override
   public void close() {
-    closing.run();
+    onClose.run();
   }
 }

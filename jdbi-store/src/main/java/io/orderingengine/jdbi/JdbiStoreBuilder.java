@@ -2,18 +2,18 @@ package io.orderingengine.jdbi;
 
 import io.orderingengine.check.Require;
 import io.orderingengine.exception.HostTransactionLostException;
-import io.orderingengine.jdbi.database.Prefix;
 import io.orderingengine.jdbi.database.StoreTables;
+import io.orderingengine.jdbi.database.TablePrefix;
 import io.orderingengine.jdbi.database.Timeouts;
-import io.orderingengine.jdbi.pool.AutoCommit;
-import io.orderingengine.jdbi.pool.HostPool;
-import io.orderingengine.jdbi.pool.JtaDataSources;
-import io.orderingengine.jdbi.pool.SpringDataSources;
+import io.orderingengine.jdbi.pool.AutoCommitCheck;
+import io.orderingengine.jdbi.pool.JtaDataSourceCheck;
+import io.orderingengine.jdbi.pool.PoolInfo;
+import io.orderingengine.jdbi.pool.SpringDataSourceCheck;
 import io.orderingengine.jdbi.pool.StoreConnections;
-import io.orderingengine.jdbi.transaction.HostTransactions;
-import io.orderingengine.jdbi.transaction.JtaConnections;
-import io.orderingengine.jdbi.transaction.OpenHandles;
-import io.orderingengine.jdbi.transaction.OwnTransactions;
+import io.orderingengine.jdbi.transaction.JoinedTransactions;
+import io.orderingengine.jdbi.transaction.JtaConnectionSource;
+import io.orderingengine.jdbi.transaction.OpenHandleTracker;
+import io.orderingengine.jdbi.transaction.StoreManagedTransactions;
 import java.time.Duration;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -29,16 +29,16 @@ public final class JdbiStoreBuilder {
    * The default lock timeout in the engine's own transactions. When it elapses, the blocked command
    * is retried later, so that other commands can proceed.
    */
-  private static final Duration OWN_LOCK = Duration.ofMillis(250);
+  private static final Duration DEFAULT_LOCK_TIMEOUT = Duration.ofMillis(250);
 
-  private static final Duration LEAST = Duration.ofMillis(1);
-  private static final Duration MOST = Duration.ofDays(1);
+  private static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
   private final DataSource dataSource;
   private Supplier<@Nullable HostConnection> joining = () -> null;
   private SqlLogger logger = SqlLogger.NOP_SQL_LOGGER;
   private @Nullable Dialect dialect;
-  private Prefix prefix = Prefix.DEFAULT;
+  private TablePrefix prefix = TablePrefix.DEFAULT;
   private boolean reserveConnections = true;
   private @Nullable Duration lockTimeout;
   private Duration answerTimeout = Duration.ofSeconds(30);
@@ -84,10 +84,10 @@ public final class JdbiStoreBuilder {
    */
   public JdbiStoreBuilder joining(Jdbi jdbi) {
     logger = Require.present("jdbi", jdbi).getConfig(SqlStatements.class).getSqlLogger();
-    OpenHandles handles = OpenHandles.of(jdbi);
+    OpenHandleTracker handles = OpenHandleTracker.of(jdbi);
     joining =
         () -> {
-          AutoCommit.warnJdbiHost(dataSource);
+          AutoCommitCheck.warnIfOff(dataSource);
           return handles;
         };
     return this;
@@ -112,7 +112,7 @@ public final class JdbiStoreBuilder {
    */
   public JdbiStoreBuilder joiningJta(IntSupplier status) {
     Require.present("status", status);
-    joining = () -> new JtaConnections(dataSource, status, null);
+    joining = () -> new JtaConnectionSource(dataSource, status, null);
     return this;
   }
 
@@ -127,7 +127,7 @@ public final class JdbiStoreBuilder {
   public JdbiStoreBuilder joiningJta(IntSupplier status, Runnable setRollbackOnly) {
     Require.present("status", status);
     Require.present("setRollbackOnly", setRollbackOnly);
-    joining = () -> new JtaConnections(dataSource, status, setRollbackOnly);
+    joining = () -> new JtaConnectionSource(dataSource, status, setRollbackOnly);
     return this;
   }
 
@@ -142,7 +142,7 @@ public final class JdbiStoreBuilder {
    * schema need different prefixes.
    */
   public JdbiStoreBuilder tablePrefix(String tablePrefix) {
-    prefix = new Prefix(tablePrefix);
+    prefix = new TablePrefix(tablePrefix);
     return this;
   }
 
@@ -200,7 +200,7 @@ public final class JdbiStoreBuilder {
   }
 
   private static Duration within(String name, Duration timeout) {
-    return Require.within(LEAST, MOST, name, timeout);
+    return Require.within(MIN_TIMEOUT, MAX_TIMEOUT, name, timeout);
   }
 
   /**
@@ -212,27 +212,30 @@ public final class JdbiStoreBuilder {
    */
   public JdbiStore build() {
     StoreTables tables = Schema.in(dataSource, dialect).tablePrefix(prefix.value()).check();
-    SpringDataSources.refuseTenants(dataSource);
+    SpringDataSourceCheck.rejectRouting(dataSource);
     HostConnection host = joining.get();
     if (host == null) {
-      JtaDataSources.warn(dataSource);
+      JtaDataSourceCheck.warnIfManaged(dataSource);
     }
     var timeouts =
-        new Timeouts(lockTimeout == null ? OWN_LOCK : lockTimeout, answerTimeout, outcomeTimeout);
-    HostPool pool = HostPool.of(dataSource);
+        new Timeouts(
+            lockTimeout == null ? DEFAULT_LOCK_TIMEOUT : lockTimeout,
+            answerTimeout,
+            outcomeTimeout);
+    PoolInfo pool = PoolInfo.of(dataSource);
     var connections = new StoreConnections(dataSource, pool, reserveConnections);
-    var own = new OwnTransactions(connections, logger, tables, timeouts);
-    HostTransactions joined = host == null ? null : joined(host, own, tables, timeouts);
+    var own = new StoreManagedTransactions(connections, logger, tables, timeouts);
+    JoinedTransactions joined = host == null ? null : joined(host, own, tables, timeouts);
     return new JdbiStore(own, tables, pool.size(), joined, connections::close);
   }
 
-  private HostTransactions joined(
-      HostConnection host, OwnTransactions own, StoreTables tables, Timeouts timeouts) {
+  private JoinedTransactions joined(
+      HostConnection host, StoreManagedTransactions own, StoreTables tables, Timeouts timeouts) {
     own.query(
         handle -> {
-          tables.database().warnHost(handle);
+          tables.database().warnAboutJoining(handle);
           return handle;
         });
-    return new HostTransactions(host, logger, tables, timeouts, lockTimeout);
+    return new JoinedTransactions(host, logger, tables, timeouts, lockTimeout);
   }
 }

@@ -3,13 +3,13 @@ package io.orderingengine.jdbi;
 import io.orderingengine.check.Require;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.jdbi.database.Database;
-import io.orderingengine.jdbi.database.Prefix;
 import io.orderingengine.jdbi.database.StoreTables;
+import io.orderingengine.jdbi.database.TablePrefix;
 import io.orderingengine.jdbi.database.Timeouts;
-import io.orderingengine.jdbi.pool.DruidWall;
-import io.orderingengine.jdbi.pool.MicronautDataSources;
-import io.orderingengine.jdbi.pool.SpringDataSources;
-import io.orderingengine.jdbi.transaction.Sessions;
+import io.orderingengine.jdbi.pool.DruidWallFilterCheck;
+import io.orderingengine.jdbi.pool.MicronautDataSourceCheck;
+import io.orderingengine.jdbi.pool.SpringDataSourceCheck;
+import io.orderingengine.jdbi.transaction.StoreSessionFactory;
 import io.orderingengine.spi.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -36,19 +36,19 @@ public final class Schema {
   /**
    * The lock timeout for schema operations. Altering a table that is in use has a shorter timeout.
    */
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration LOCK_TIMEOUT = Duration.ofSeconds(60);
 
   private final DataSource dataSource;
   private final @Nullable Dialect dialect;
-  private final Prefix prefix;
-  private final Function<Database, List<Script>> scripts;
+  private final TablePrefix prefix;
+  private final Function<Database, List<MigrationScript>> scripts;
   private final boolean foreignKeys;
 
   private Schema(
       DataSource dataSource,
       @Nullable Dialect dialect,
-      Prefix prefix,
-      Function<Database, List<Script>> scripts,
+      TablePrefix prefix,
+      Function<Database, List<MigrationScript>> scripts,
       boolean foreignKeys) {
     this.dataSource = dataSource;
     this.dialect = dialect;
@@ -68,14 +68,14 @@ public final class Schema {
    */
   public static Schema in(DataSource dataSource, @Nullable Dialect dialect) {
     Require.present("dataSource", dataSource);
-    SpringDataSources.refuseTransactions(dataSource);
-    MicronautDataSources.refuseContextual(dataSource);
-    return new Schema(dataSource, dialect, Prefix.DEFAULT, Script::of, true);
+    SpringDataSourceCheck.rejectTransactionAware(dataSource);
+    MicronautDataSourceCheck.rejectContextual(dataSource);
+    return new Schema(dataSource, dialect, TablePrefix.DEFAULT, MigrationScript::of, true);
   }
 
   /** Returns a copy that uses the given table prefix. */
   public Schema tablePrefix(String tablePrefix) {
-    return new Schema(dataSource, dialect, new Prefix(tablePrefix), scripts, foreignKeys);
+    return new Schema(dataSource, dialect, new TablePrefix(tablePrefix), scripts, foreignKeys);
   }
 
   /**
@@ -88,7 +88,7 @@ public final class Schema {
   }
 
   /** Returns a copy that uses the given migration scripts. */
-  Schema scripts(Function<Database, List<Script>> scripts) {
+  Schema scripts(Function<Database, List<MigrationScript>> scripts) {
     return new Schema(dataSource, dialect, prefix, scripts, foreignKeys);
   }
 
@@ -106,7 +106,8 @@ public final class Schema {
   public void migrate() {
     StoreTables tables = tables();
     Database database = tables.database();
-    new Installation(tables, scripts.apply(database), foreignKeys, wait -> sessions(database, wait))
+    new SchemaMigrator(
+            tables, scripts.apply(database), foreignKeys, wait -> sessions(database, wait))
         .run();
   }
 
@@ -131,7 +132,7 @@ public final class Schema {
     StoreTables tables = tables();
     Database database = tables.database();
     TableCatalog actual =
-        sessions(database, PATIENCE).with(handle -> TableCatalog.read(handle, tables));
+        sessions(database, LOCK_TIMEOUT).inAutoCommit(handle -> TableCatalog.read(handle, tables));
     List<String> differences = TableCatalog.expected(database, foreignKeys).differences(actual);
     if (!differences.isEmpty()) {
       throw new SchemaException(
@@ -148,7 +149,7 @@ public final class Schema {
   public void deleteAllRows() {
     List<Table<?>> childrenFirst = new ArrayList<>(Table.ALL);
     Collections.reverse(childrenFirst);
-    sessions(tables().database(), PATIENCE)
+    sessions(tables().database(), LOCK_TIMEOUT)
         .inTransaction(
             handle -> {
               for (Table<?> table : childrenFirst) {
@@ -162,53 +163,54 @@ public final class Schema {
   StoreTables check() {
     StoreTables found = tables();
     Database checked =
-        sessions(found.database(), PATIENCE)
-            .with(
+        sessions(found.database(), LOCK_TIMEOUT)
+            .inAutoCommit(
                 handle -> {
                   Database database = found.database().check(handle);
-                  database.warn(handle);
+                  database.warnAboutSettings(handle);
                   requireCurrent(handle, found);
                   return database;
                 });
     var tables = new StoreTables(checked, prefix);
     if (checked.mayCountOnlyChangedRows()) {
-      sessions(checked, PATIENCE).requireFoundRows(tables);
+      sessions(checked, LOCK_TIMEOUT).requireFoundRows(tables);
     }
     return tables;
   }
 
   private void requireCurrent(Handle handle, StoreTables tables) throws SQLException {
     Database database = tables.database();
-    var versions = new Versions(tables, scripts.apply(database));
+    var versions = new SchemaVersionTable(tables, scripts.apply(database));
     int version = versions.hasTable(handle) ? versions.readOrRestore(handle) : 0;
     int newest = versions.newest();
     if (version == 0) {
       throw new SchemaException(
           "there are no tables with the prefix %s: call Schema.in(dataSource).migrate(), or run the scripts under META-INF/ordering-engine/%s"
-              .formatted(prefix, database.folder()));
+              .formatted(prefix, database.scriptFolder()));
     }
     if (version < newest) {
       throw new SchemaException(
           "the tables with the prefix %s have version %d, but this library needs version %d: call Schema.in(dataSource).migrate(), or run the newer scripts under META-INF/ordering-engine/%s"
-              .formatted(prefix, version, newest, database.folder()));
+              .formatted(prefix, version, newest, database.scriptFolder()));
     }
   }
 
   private StoreTables tables() {
-    if (dialect != null && !DruidWall.isActive(dataSource)) {
+    if (dialect != null && !DruidWallFilterCheck.isActive(dataSource)) {
       return new StoreTables(dialect.database(), prefix);
     }
     try (Connection connection = dataSource.getConnection()) {
       Database database = (dialect == null ? Dialect.of(connection) : dialect).database();
-      DruidWall.check(dataSource, database);
+      DruidWallFilterCheck.check(dataSource, database);
       return new StoreTables(database, prefix);
     } catch (SQLException e) {
       throw new StoreUnavailableException("cannot connect to the database: " + e.getMessage(), e);
     }
   }
 
-  private Sessions sessions(Database database, Duration wait) {
+  private StoreSessionFactory sessions(Database database, Duration wait) {
     var timeouts = new Timeouts(wait, Duration.ofMinutes(10), Duration.ofSeconds(30));
-    return new Sessions(dataSource::getConnection, SqlLogger.NOP_SQL_LOGGER, database, timeouts);
+    return new StoreSessionFactory(
+        dataSource::getConnection, SqlLogger.NOP_SQL_LOGGER, database, timeouts);
   }
 }

@@ -3,8 +3,8 @@ package io.orderingengine.jdbi;
 import static java.util.stream.Collectors.toSet;
 
 import io.orderingengine.jdbi.database.Database;
-import io.orderingengine.jdbi.database.Prefix;
 import io.orderingengine.jdbi.database.StoreTables;
+import io.orderingengine.jdbi.database.TablePrefix;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,10 +25,10 @@ import org.jdbi.v3.core.Handle;
  * table prefix.
  */
 record TableCatalog(SortedMap<String, String> entries) {
-  private static final String IN = ": ";
-  private static final String IS = " = ";
-  private static final String COLUMN = IN + "column ";
-  private static final String FOREIGN_KEY = IN + "foreign key ";
+  private static final String TABLE_SEPARATOR = ": ";
+  private static final String VALUE_SEPARATOR = " = ";
+  private static final String COLUMN = TABLE_SEPARATOR + "column ";
+  private static final String FOREIGN_KEY = TABLE_SEPARATOR + "foreign key ";
   private static final String DATETIME = "2026-03-01 12:00:00.";
 
   /**
@@ -37,9 +37,9 @@ record TableCatalog(SortedMap<String, String> entries) {
    */
   static TableCatalog expected(Database database, boolean foreignKeys) {
     SortedMap<String, String> entries = new TreeMap<>();
-    Script.resource(database.folder() + "/catalog.txt")
+    MigrationScript.resource(database.scriptFolder() + "/catalog.txt")
         .lines()
-        .map(line -> line.split(IS, 2))
+        .map(line -> line.split(VALUE_SEPARATOR, 2))
         .forEach(parts -> entries.put(parts[0], parts[1]));
     if (!foreignKeys) {
       removeForeignKeys(entries);
@@ -52,31 +52,33 @@ record TableCatalog(SortedMap<String, String> entries) {
     for (String name : List.copyOf(entries.keySet())) {
       if (name.contains(FOREIGN_KEY)) {
         entries.remove(name);
-        entries.remove(name.replace(FOREIGN_KEY, IN + "index (") + ")", "not unique");
+        entries.remove(name.replace(FOREIGN_KEY, TABLE_SEPARATOR + "index (") + ")", "not unique");
       }
     }
   }
 
   static TableCatalog read(Handle handle, StoreTables tables) throws SQLException {
-    return new Reading(handle, tables).read();
+    return new MetadataReader(handle, tables).read();
   }
 
   /** Returns whether the connection's schema has a table with this name. */
   static boolean hasTable(Handle handle, StoreTables tables, String name) throws SQLException {
-    return new Reading(handle, tables)
-        .tables(tables.name(name)).stream().map(Reading::lower).anyMatch(tables.name(name)::equals);
+    return new MetadataReader(handle, tables)
+        .tables(tables.name(name)).stream()
+            .map(MetadataReader::lower)
+            .anyMatch(tables.name(name)::equals);
   }
 
   /** Returns the existing columns of the named tables in the connection's schema. */
-  static Set<TableColumn> columns(Handle handle, StoreTables tables, Set<String> names)
+  static Set<QualifiedColumn> columns(Handle handle, StoreTables tables, Set<String> names)
       throws SQLException {
-    var reading = new Reading(handle, tables);
+    var reading = new MetadataReader(handle, tables);
     reading.tables("%").stream()
         .filter(table -> names.contains(reading.name(table)))
         .forEach(reading::columns);
     return reading.entries.keySet().stream()
         .map(entry -> entry.split(COLUMN, 2))
-        .map(parts -> new TableColumn(parts[0], parts[1]))
+        .map(parts -> new QualifiedColumn(parts[0], parts[1]))
         .collect(toSet());
   }
 
@@ -91,7 +93,7 @@ record TableCatalog(SortedMap<String, String> entries) {
         (name, expected) -> {
           String found = actual.entries.get(name);
           if (!tables.contains(table(name))) {
-            differences.add(table(name) + IN + "the table is missing");
+            differences.add(table(name) + TABLE_SEPARATOR + "the table is missing");
           } else if (found == null) {
             differences.add(name + " is missing; it should be " + expected);
           } else if (!found.equals(expected)) {
@@ -102,21 +104,22 @@ record TableCatalog(SortedMap<String, String> entries) {
   }
 
   private static String table(String name) {
-    return name.substring(0, name.indexOf(IN));
+    return name.substring(0, name.indexOf(TABLE_SEPARATOR));
   }
 
   @Override
   public String toString() {
     var text = new StringBuilder();
-    entries.forEach((name, what) -> text.append(name).append(IS).append(what).append('\n'));
+    entries.forEach(
+        (name, what) -> text.append(name).append(VALUE_SEPARATOR).append(what).append('\n'));
     return text.toString();
   }
 
   /** Reads the catalog from the metadata of a connection. */
-  private static final class Reading {
+  private static final class MetadataReader {
     private final Handle handle;
     private final Database database;
-    private final Prefix prefix;
+    private final TablePrefix prefix;
 
     /**
      * The JDBC catalog name. Like {@code schema}, it is never null, because JDBC treats null as a
@@ -127,7 +130,7 @@ record TableCatalog(SortedMap<String, String> entries) {
     private final String schema;
     private final SortedMap<String, String> entries = new TreeMap<>();
 
-    Reading(Handle handle, StoreTables tables) throws SQLException {
+    MetadataReader(Handle handle, StoreTables tables) throws SQLException {
       this.handle = handle;
       database = tables.database();
       prefix = tables.prefix();
@@ -233,7 +236,7 @@ record TableCatalog(SortedMap<String, String> entries) {
           .map((row, context) -> columns.put(row.getInt("KEY_SEQ"), row.getString("COLUMN_NAME")))
           .list();
       if (!columns.isEmpty()) {
-        entries.put(name(table) + IN + "primary key", list(columns));
+        entries.put(name(table) + TABLE_SEPARATOR + "primary key", list(columns));
       }
     }
 
@@ -259,7 +262,7 @@ record TableCatalog(SortedMap<String, String> entries) {
       columns.forEach(
           (index, names) ->
               entries.merge(
-                  name(table) + IN + "index " + list(names),
+                  name(table) + TABLE_SEPARATOR + "index " + list(names),
                   unique.contains(index) ? "unique" : "not unique",
                   (one, other) -> one.equals("unique") ? one : other));
     }
@@ -280,14 +283,14 @@ record TableCatalog(SortedMap<String, String> entries) {
 
     private void checks() {
       handle
-          .createQuery(database.checks())
+          .createQuery(database.checkConstraintsQuery())
           .bind(0, schema)
           .map((row, context) -> List.of(row.getString(1), row.getString(2), row.getString(3)))
           .filter(check -> isOurs(check.get(0)))
           .forEach(
               check ->
                   entries.put(
-                      name(check.get(0)) + IN + "check " + name(check.get(1)),
+                      name(check.get(0)) + TABLE_SEPARATOR + "check " + name(check.get(1)),
                       plain(check.get(2))));
     }
 

@@ -1,7 +1,7 @@
 package io.orderingengine.jdbi;
 
 import io.orderingengine.exception.StoreException;
-import io.orderingengine.jdbi.database.Prefix;
+import io.orderingengine.jdbi.database.TablePrefix;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 final class UpgradeLog {
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
 
-  private final Prefix prefix;
+  private final TablePrefix prefix;
 
   /**
    * Matches a statement's verb and table name, even inside the strings that MySQL's scripts pass to
@@ -27,7 +27,7 @@ final class UpgradeLog {
   private Level level = Level.DEBUG;
   private String position = "version 1";
 
-  UpgradeLog(Prefix prefix) {
+  UpgradeLog(TablePrefix prefix) {
     this.prefix = prefix;
     action = Pattern.compile("(ALTER|CREATE|DELETE|INSERT|UPDATE) [A-Za-z ]*?" + prefix + "\\w+");
   }

@@ -174,9 +174,10 @@ class CopyingTriggersTest {
   }
 
   private static Schema nextVersion(DataSource database) {
-    var next = new Script(NEWEST + 1, "next.sql", ADD_COLUMN);
+    var next = new MigrationScript(NEWEST + 1, "next.sql", ADD_COLUMN);
     return Schema.in(database)
-        .scripts(each -> Stream.concat(Script.of(each).stream(), Stream.of(next)).toList());
+        .scripts(
+            each -> Stream.concat(MigrationScript.of(each).stream(), Stream.of(next)).toList());
   }
 
   private static List<String> names(String message) {

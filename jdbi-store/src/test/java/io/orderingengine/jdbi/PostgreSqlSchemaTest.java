@@ -81,7 +81,7 @@ class PostgreSqlSchemaTest extends SchemaSuite {
         schema.scripts(
             database ->
                 List.of(
-                    new Script(
+                    new MigrationScript(
                         NEWEST + 1, "broken.sql", "CREATE TABLE ${prefix}half (id BIGINT);\nNO;")));
     assertThatThrownBy(broken::migrate).isInstanceOf(DatabaseException.class);
     assertThat(catalog(dataSource)).isEqualTo(before);

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.jdbi.database.Prefix;
+import io.orderingengine.jdbi.database.TablePrefix;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import java.time.Duration;
@@ -116,7 +116,7 @@ abstract class SchemaSuite {
 
   /** Returns the first half of the statements of the first migration script. */
   static List<String> firstHalfOfScript(Dialect dialect) {
-    String sql = Script.of(dialect.database()).get(0).sql(Prefix.DEFAULT, true);
+    String sql = MigrationScript.of(dialect.database()).get(0).sql(TablePrefix.DEFAULT, true);
     List<String> statements = Arrays.asList(sql.split(";\\s*\n"));
     return statements.subList(0, statements.size() / 2);
   }
@@ -126,8 +126,8 @@ abstract class SchemaSuite {
   private Schema withNextScript(String sql) {
     return schema.scripts(
         database -> {
-          List<Script> scripts = new ArrayList<>(Script.of(database));
-          scripts.add(new Script(NEWEST + 1, "next.sql", sql));
+          List<MigrationScript> scripts = new ArrayList<>(MigrationScript.of(database));
+          scripts.add(new MigrationScript(NEWEST + 1, "next.sql", sql));
           return scripts;
         });
   }

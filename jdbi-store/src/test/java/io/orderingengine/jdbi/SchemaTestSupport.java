@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.jdbi.database.Database;
-import io.orderingengine.jdbi.database.Prefix;
 import io.orderingengine.jdbi.database.StoreTables;
+import io.orderingengine.jdbi.database.TablePrefix;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import java.sql.SQLException;
@@ -18,7 +18,7 @@ import org.jdbi.v3.core.Jdbi;
 
 /** Helpers that inspect the tables created by {@link Schema}, and check that they are usable. */
 public final class SchemaTestSupport {
-  public static final int NEWEST = Script.of(Dialect.H2.database()).size();
+  public static final int NEWEST = MigrationScript.of(Dialect.H2.database()).size();
 
   private SchemaTestSupport() {}
 
@@ -49,7 +49,7 @@ public final class SchemaTestSupport {
   static TableCatalog catalog(DataSource dataSource) {
     try (Handle handle = Jdbi.open(dataSource)) {
       Database database = Dialect.of(handle.getConnection()).database();
-      return TableCatalog.read(handle, new StoreTables(database, Prefix.DEFAULT));
+      return TableCatalog.read(handle, new StoreTables(database, TablePrefix.DEFAULT));
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }

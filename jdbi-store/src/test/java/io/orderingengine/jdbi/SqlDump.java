@@ -1,7 +1,7 @@
 package io.orderingengine.jdbi;
 
 import io.orderingengine.jdbi.database.Database;
-import io.orderingengine.jdbi.database.Prefix;
+import io.orderingengine.jdbi.database.TablePrefix;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.spi.Table;
 import java.sql.Connection;
@@ -17,7 +17,7 @@ import javax.sql.DataSource;
 /** Writes a store's tables and rows as an SQL script, and loads such scripts. */
 public final class SqlDump {
   private static final String END = ";\n";
-  private static final String IDS = Prefix.DEFAULT.table("id_block");
+  private static final String IDS = TablePrefix.DEFAULT.table("id_block");
 
   private SqlDump() {}
 
@@ -25,13 +25,14 @@ public final class SqlDump {
     try (Connection connection = dataSource.getConnection();
         Statement statement = connection.createStatement()) {
       Database database = Dialect.of(connection).database();
-      boolean isInnoDb = Set.of("mariadb", "mysql").contains(database.folder());
+      boolean isInnoDb = Set.of("mariadb", "mysql").contains(database.scriptFolder());
       List<String> script = new ArrayList<>();
-      Script.of(database).forEach(each -> script.add(each.sql(Prefix.DEFAULT, true).strip()));
+      MigrationScript.of(database)
+          .forEach(each -> script.add(each.sql(TablePrefix.DEFAULT, true).strip()));
       List<String> tables =
           Stream.concat(
-                  Table.ALL.stream().map(table -> Prefix.DEFAULT.table(table.name())),
-                  Stream.of(Prefix.DEFAULT.table("commit_marker"), IDS))
+                  Table.ALL.stream().map(table -> TablePrefix.DEFAULT.table(table.name())),
+                  Stream.of(TablePrefix.DEFAULT.table("commit_marker"), IDS))
               .toList();
       for (String table : tables) {
         script.addAll(inserts(statement, table, isInnoDb));

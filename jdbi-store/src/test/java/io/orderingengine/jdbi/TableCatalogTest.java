@@ -32,7 +32,7 @@ class TableCatalogTest {
     try (Connection connection = dataSource.getConnection()) {
       Database database = Dialect.of(connection).database();
       String catalog = SchemaTestSupport.catalog(dataSource).toString();
-      Path file = FOLDER.resolve(database.folder()).resolve("catalog.txt");
+      Path file = FOLDER.resolve(database.scriptFolder()).resolve("catalog.txt");
       if (System.getProperty("catalog.accept") != null) {
         Files.writeString(file, catalog);
       }

@@ -119,10 +119,11 @@ class TruncatedTablesTest {
     }
   }
 
-  private static List<Script> withNextScript(Database database) {
+  private static List<MigrationScript> withNextScript(Database database) {
     var next =
-        new Script(NEWEST + 1, "next.sql", "ALTER TABLE ${prefix}user ADD COLUMN nickname INT;");
-    return Stream.concat(Script.of(database).stream(), Stream.of(next)).toList();
+        new MigrationScript(
+            NEWEST + 1, "next.sql", "ALTER TABLE ${prefix}user ADD COLUMN nickname INT;");
+    return Stream.concat(MigrationScript.of(database).stream(), Stream.of(next)).toList();
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})

@@ -4,7 +4,7 @@ import io.orderingengine.jdbi.sql.ArrayEncoding;
 import io.orderingengine.jdbi.sql.IdRange;
 import io.orderingengine.jdbi.sql.SqlColumn;
 import io.orderingengine.jdbi.sql.SqlStatement;
-import io.orderingengine.jdbi.sql.SqlStatement.EachRow;
+import io.orderingengine.jdbi.sql.SqlStatement.RowHandler;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import io.orderingengine.jdbi.sql.SqlType;
@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The behavior that differs between the supported databases: startup checks, schema metadata,
  * sessions, transactions and locking. {@code SqlSyntax} generates the SQL text, {@code
- * SqlErrorClassifier} interprets errors, and {@link Migrations} supports schema upgrades.
+ * SqlErrorClassifier} interprets errors, and {@link MigrationSupport} supports schema upgrades.
  * Implementations are thread-safe.
  */
 public interface Database {
   /** Returns the name of the resource folder that contains this database's migration scripts. */
-  String folder();
+  String scriptFolder();
 
   /**
    * Checks the server's version and settings.
@@ -43,13 +43,13 @@ public interface Database {
    * Logs a warning if the server may lose acknowledged commits, or may not see commits made on
    * other cluster nodes.
    */
-  default void warn(Handle handle) {}
+  default void warnAboutSettings(Handle handle) {}
 
   /**
    * Logs a warning about settings that are unsafe only when commands join the application's
    * transactions.
    */
-  default void warnHost(Handle handle) {}
+  default void warnAboutJoining(Handle handle) {}
 
   /** Returns the connection's schema, or null if it has none. */
   default @Nullable String schema(Handle handle) throws SQLException {
@@ -60,7 +60,7 @@ public interface Database {
    * Returns a query for the table, name and condition of every check constraint in a schema,
    * regardless of the table's owner.
    */
-  String checks();
+  String checkConstraintsQuery();
 
   /** Returns a table's foreign keys, as {@link java.sql.DatabaseMetaData#getImportedKeys} does. */
   default ResultSet foreignKeys(Connection connection, String catalog, String schema, String table)
@@ -74,22 +74,22 @@ public interface Database {
    *
    * @return an action that restores the session
    */
-  default Settings waitBriefly(Handle handle) throws SQLException {
+  default SavedSettings limitDdlLockWait(Handle handle) throws SQLException {
     return () -> {};
   }
 
   /** Converts a timestamp to a JDBC parameter value. */
-  default Object argument(Instant time) {
+  default Object toParameter(Instant time) {
     return time.atOffset(ZoneOffset.UTC);
   }
 
-  /** Converts a string to the JDBC parameter value that {@link #text()} expects. */
-  default String argument(String text) {
+  /** Converts a string to the JDBC parameter value that {@link #stringPlaceholder()} expects. */
+  default String toParameter(String text) {
     return text;
   }
 
   /** Returns the SQL expression for a string parameter. */
-  default String text() {
+  default String stringPlaceholder() {
     return "?";
   }
 
@@ -97,25 +97,25 @@ public interface Database {
    * Returns a condition that matches {@code column} against a regular expression, which is passed
    * as a JDBC parameter.
    */
-  default String matches(String column) {
-    return column + " REGEXP " + text();
+  default String regexCondition(String column) {
+    return column + " REGEXP " + stringPlaceholder();
   }
 
   /**
-   * Returns the select-list expression for a column, in the form that {@link #text(ResultSet, int)}
-   * and {@link #time} expect.
+   * Returns the select-list expression for a column, in the form that {@link #readString(ResultSet,
+   * int)} and {@link #readInstant} expect.
    */
-  default String selected(SqlType type, String column) {
+  default String selectExpression(SqlType type, String column) {
     return column;
   }
 
   /** Reads a string column of the current row. */
-  default @Nullable String text(ResultSet results, int column) throws SQLException {
+  default @Nullable String readString(ResultSet results, int column) throws SQLException {
     return results.getString(column);
   }
 
   /** Reads a timestamp column of the current row. */
-  default @Nullable Instant time(ResultSet results, int column) throws SQLException {
+  default @Nullable Instant readInstant(ResultSet results, int column) throws SQLException {
     OffsetDateTime time = results.getObject(column, OffsetDateTime.class);
     return time == null ? null : time.toInstant();
   }
@@ -137,12 +137,12 @@ public interface Database {
   }
 
   /** Returns the clause that limits a SELECT's row count. The limit is a JDBC parameter. */
-  default String first() {
+  default String limitClause() {
     return " FETCH FIRST ? ROWS ONLY";
   }
 
   /** Returns the clause that makes a SELECT take the same row locks as an UPDATE. */
-  default String lock() {
+  default String lockClause() {
     return " FOR UPDATE";
   }
 
@@ -150,7 +150,7 @@ public interface Database {
    * Returns the statements that insert a row with a generated {@code id}, and pass that id to
    * {@code number}.
    */
-  default List<SqlStatement> next(String table, EachRow number) {
+  default List<SqlStatement> nextIdentity(String table, RowHandler number) {
     String sql = "INSERT INTO " + table + " (id) VALUES (DEFAULT) RETURNING id";
     return List.of(Select.of(sql, number));
   }
@@ -159,13 +159,13 @@ public interface Database {
    * Returns the statements that advance the identity column {@code id} past {@code number}. The
    * counter never moves backwards.
    */
-  List<SqlStatement> skip(String table, long number);
+  List<SqlStatement> advanceIdentity(String table, long number);
 
   /**
    * Returns the statements that make {@code number} the next value of the identity column {@code
    * id}.
    */
-  default List<SqlStatement> restart(String table, long number) {
+  default List<SqlStatement> restartIdentity(String table, long number) {
     return List.of(new Simple("ALTER TABLE " + table + " ALTER COLUMN id RESTART WITH " + number));
   }
 
@@ -175,7 +175,7 @@ public interface Database {
    *
    * @param expression a format string with {@code %1$s} and {@code %2$s} for the first and last id
    */
-  Select<?> select(String expression, IdRange range, EachRow value);
+  Select<?> selectOverRange(String expression, IdRange range, RowHandler value);
 
   /** Returns an INSERT that adds one row per batch item. */
   String insert(String table, List<? extends SqlColumn<?>> columns);
@@ -192,7 +192,7 @@ public interface Database {
 
   /** Returns a DELETE for the rows that match the batch items. */
   default String delete(String table, List<? extends SqlColumn<?>> columns) {
-    return "DELETE" + from(table, "", columns);
+    return "DELETE" + fromClause(table, "", columns);
   }
 
   /**
@@ -201,7 +201,7 @@ public interface Database {
    *
    * @param join joins to other tables, or ""
    */
-  default String from(String table, String join, List<? extends SqlColumn<?>> columns) {
+  default String fromClause(String table, String join, List<? extends SqlColumn<?>> columns) {
     return ArrayEncoding.from(table, join, columns);
   }
 
@@ -212,17 +212,17 @@ public interface Database {
    * @param column the joined table's column that must equal {@code key}
    * @param key a column of an earlier table, qualified with its alias
    */
-  default String join(String table, String alias, String column, String key) {
+  default String joinClause(String table, String alias, String column, String key) {
     return " JOIN %s AS %s ON %2$s.%s = %s".formatted(table, alias, column, key);
   }
 
   /** Returns the SQL expression for a column of the current batch item. */
-  default String item(SqlColumn<?> column) {
+  default String itemColumn(SqlColumn<?> column) {
     return "d." + column.name();
   }
 
   /** Returns a null-safe equality condition. */
-  default String equal(String one, String other) {
+  default String nullSafeEquals(String one, String other) {
     return one + " IS NOT DISTINCT FROM " + other;
   }
 
@@ -230,12 +230,12 @@ public interface Database {
    * Returns a condition that bypasses the database's query result cache, or "" if none is needed.
    * Every SELECT appends the condition, so that results are never stale.
    */
-  default String fresh() {
+  default String noCacheCondition() {
     return "";
   }
 
   /** Returns {@code select}, modified if necessary to see the commits of other cluster nodes. */
-  default String latest(String select) {
+  default String withClusterSync(String select) {
     return select;
   }
 
@@ -259,7 +259,7 @@ public interface Database {
    * Returns the statements that begin a write transaction. The transaction has a lock timeout but
    * no statement timeout, because a statement timeout could fire after the server has committed.
    */
-  List<Simple> beginCommit(Timeouts timeouts);
+  List<Simple> beginWrite(Timeouts timeouts);
 
   /** Executes the statements, in one round trip if the database supports that. */
   void send(Connection connection, Timeouts timeouts, List<? extends SqlStatement> statements)
@@ -270,13 +270,13 @@ public interface Database {
    *
    * @param isLockingQuery whether the step is a query that locks its rows
    */
-  JoinSettings join(Handle handle, boolean isLockingQuery) throws SQLException;
+  JoinedStepSettings joinedSettings(Handle handle, boolean isLockingQuery) throws SQLException;
 
   /**
    * Returns a statement that queues a joined transaction behind the other writers of a hot row, or
    * null if waiting for the row lock is just as cheap.
    */
-  default @Nullable Select<?> queueFor(String table, long id) {
+  default @Nullable Select<?> hotRowQueue(String table, long id) {
     return null;
   }
 
@@ -288,7 +288,7 @@ public interface Database {
 
   /**
    * Returns whether locking reads can see past a transaction's snapshot; see {@link
-   * JoinSettings.Reads#SNAPSHOT_UNLESS_LOCKING}.
+   * JoinedStepSettings.ReadVisibility#SNAPSHOT_UNLESS_LOCKING}.
    */
   default boolean hasLockingReads() {
     return false;
@@ -298,7 +298,7 @@ public interface Database {
    * Returns a locking {@code select}, modified if necessary to lock rows that have changed since
    * the transaction's snapshot.
    */
-  default String locking(String select) {
+  default String withLatestRowLocks(String select) {
     return select;
   }
 
@@ -311,7 +311,7 @@ public interface Database {
   }
 
   /** Returns whether a JDBC query timeout can be set without changing the session's settings. */
-  default boolean cancelsQueries() {
+  default boolean supportsQueryTimeout() {
     return true;
   }
 
@@ -326,26 +326,29 @@ public interface Database {
    * Configures a connection for the store, and returns the original settings. The caller restores
    * autoCommit.
    */
-  Settings settings(Connection connection, Timeouts timeouts) throws SQLException;
+  SavedSettings configure(Connection connection, Timeouts timeouts) throws SQLException;
 
   /** Returns the exception message for an error, including the likely cause if known. */
   default String message(SQLException e) {
     return e.getMessage() + " (SQL state " + e.getSQLState() + ")";
   }
 
-  /** Classifies an error. Callers handle {@linkplain SqlErrorKind#isGuard failed guards} first. */
-  SqlErrorKind errorKind(SQLException e);
+  /**
+   * Classifies an error. Callers handle {@linkplain SqlErrorKind#isGuardFailure failed guards}
+   * first.
+   */
+  SqlErrorKind classify(SQLException e);
 
   /**
    * Returns whether the error proves that nothing was committed, even though COMMIT was sent in the
    * same round trip. This holds for constraint violations, out-of-range values, deadlocks and lock
    * timeouts.
    */
-  boolean isRefusal(SQLException e);
+  boolean provesNotCommitted(SQLException e);
 
   /** A connection's original settings, saved so that they can be restored. */
   @FunctionalInterface
-  interface Settings {
+  interface SavedSettings {
     void restore() throws SQLException;
   }
 }

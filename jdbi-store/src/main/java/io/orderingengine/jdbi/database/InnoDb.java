@@ -1,6 +1,6 @@
 package io.orderingengine.jdbi.database;
 
-import io.orderingengine.jdbi.database.JoinSettings.Reads;
+import io.orderingengine.jdbi.database.JoinedStepSettings.ReadVisibility;
 import io.orderingengine.jdbi.sql.ByteEncoding;
 import io.orderingengine.jdbi.sql.IdRange;
 import io.orderingengine.jdbi.sql.JsonEncoding;
@@ -8,8 +8,8 @@ import io.orderingengine.jdbi.sql.LiteralEncoding;
 import io.orderingengine.jdbi.sql.SqlColumn;
 import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.jdbi.sql.SqlStatement.Batch;
-import io.orderingengine.jdbi.sql.SqlStatement.EachRow;
 import io.orderingengine.jdbi.sql.SqlStatement.Insert;
+import io.orderingengine.jdbi.sql.SqlStatement.RowHandler;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import io.orderingengine.jdbi.sql.SqlStatement.Update;
@@ -44,37 +44,37 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   @Override
-  public final SqlErrorKind errorKind(SQLException e) {
+  public final SqlErrorKind classify(SQLException e) {
     return SqlErrorKind.of(e, e.getErrorCode(), errorKinds);
   }
 
   @Override
-  public final boolean isRefusal(SQLException e) {
+  public final boolean provesNotCommitted(SQLException e) {
     return refusals.contains(e.getErrorCode());
   }
 
   @Override
-  public void warn(Handle handle) {
-    new ServerSettings(handle)
-        .warn(
+  public void warnAboutSettings(Handle handle) {
+    new ServerSettingsCheck(handle)
+        .warnIf(
             "SELECT @@innodb_flush_log_at_trx_commit WHERE @@innodb_flush_log_at_trx_commit <> 1",
             "a server crash may lose acknowledged orders: set"
                 + " innodb_flush_log_at_trx_commit to 1");
   }
 
   /** Checks the settings that MariaDB and MySQL have in common. */
-  static void checkCommon(ServerSettings settings) {
-    settings.refuse(
+  static void checkCommon(ServerSettingsCheck settings) {
+    settings.rejectIf(
         "SELECT @@sql_select_limit FROM DUAL WHERE @@sql_select_limit < 18446744073709551615",
         "reads would miss rows: remove sql_select_limit from the session's settings");
   }
 
   /** Sets the table lock timeout to one second, the smallest usable value. */
   @Override
-  public Settings waitBriefly(Handle handle) {
-    long found = handle.createQuery("SELECT @@lock_wait_timeout").mapTo(long.class).one();
+  public SavedSettings limitDdlLockWait(Handle handle) {
+    long original = handle.createQuery("SELECT @@lock_wait_timeout").mapTo(long.class).one();
     handle.execute("SET lock_wait_timeout = 1");
-    return () -> handle.execute("SET lock_wait_timeout = " + found);
+    return () -> handle.execute("SET lock_wait_timeout = " + original);
   }
 
   /**
@@ -87,38 +87,38 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   @Override
-  public final String argument(Instant time) {
-    return JsonEncoding.word(SqlType.TIME, time);
+  public final String toParameter(Instant time) {
+    return JsonEncoding.escapeFree(SqlType.TIME, time);
   }
 
   @Override
-  public final String argument(String text) {
-    return JsonEncoding.word(SqlType.TEXT, text);
+  public final String toParameter(String text) {
+    return JsonEncoding.escapeFree(SqlType.TEXT, text);
   }
 
   @Override
-  public final String text() {
+  public final String stringPlaceholder() {
     return json.decoded("?");
   }
 
   @Override
-  public final String selected(SqlType type, String column) {
+  public final String selectExpression(SqlType type, String column) {
     return ByteEncoding.selected(type, column);
   }
 
   @Override
-  public final @Nullable String text(ResultSet results, int column) throws SQLException {
+  public final @Nullable String readString(ResultSet results, int column) throws SQLException {
     return ByteEncoding.text(results, column);
   }
 
   @Override
-  public final @Nullable Instant time(ResultSet results, int column) throws SQLException {
+  public final @Nullable Instant readInstant(ResultSet results, int column) throws SQLException {
     return ByteEncoding.time(results, column);
   }
 
   /** Preserves the session's {@code LAST_INSERT_ID()}, which the application may still need. */
   @Override
-  public List<SqlStatement> next(String table, EachRow number) {
+  public List<SqlStatement> nextIdentity(String table, RowHandler number) {
     return List.of(
         new Simple("SET @ordering_id = LAST_INSERT_ID()"),
         new Simple("INSERT INTO " + table + " (id) VALUES (DEFAULT)"),
@@ -128,12 +128,12 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
 
   /** Inlines the range as literals, because only constants guarantee an index lookup. */
   @Override
-  public Select<?> select(String expression, IdRange range, EachRow value) {
+  public Select<?> selectOverRange(String expression, IdRange range, RowHandler value) {
     return Select.of("SELECT " + expression.formatted(range.first(), range.last()), value);
   }
 
   @Override
-  public List<SqlStatement> skip(String table, long number) {
+  public List<SqlStatement> advanceIdentity(String table, long number) {
     return List.of(new Simple("INSERT IGNORE INTO " + table + " (id) VALUES (" + number + ")"));
   }
 
@@ -142,12 +142,12 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
    * implicitly.
    */
   @Override
-  public List<SqlStatement> restart(String table, long number) {
-    return skip(table, number - 1);
+  public List<SqlStatement> restartIdentity(String table, long number) {
+    return advanceIdentity(table, number - 1);
   }
 
   @Override
-  public String item(SqlColumn<?> column) {
+  public String itemColumn(SqlColumn<?> column) {
     return json.decoded(column);
   }
 
@@ -165,20 +165,20 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
 
   @Override
   public String delete(String table, List<? extends SqlColumn<?>> columns) {
-    return "DELETE t FROM " + join(table, columns, columns, true);
+    return "DELETE t FROM " + joinItems(table, columns, columns, true);
   }
 
   @Override
-  public String from(String table, String join, List<? extends SqlColumn<?>> columns) {
+  public String fromClause(String table, String join, List<? extends SqlColumn<?>> columns) {
     boolean byId = SqlColumn.names(columns).equals("id");
-    return " FROM " + join(table, columns, columns, byId) + join;
+    return " FROM " + joinItems(table, columns, columns, byId) + join;
   }
 
   /**
    * Joins the batch items {@code d} to their rows {@code t}. The join order is forced, because the
    * planner might otherwise scan a small table and lock unrelated rows.
    */
-  private String join(
+  private String joinItems(
       String table,
       List<? extends SqlColumn<?>> columns,
       List<? extends SqlColumn<?>> keys,
@@ -188,7 +188,7 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
         + table
         + (byPrimaryKey ? " AS t FORCE INDEX (PRIMARY) ON " : " AS t ON ")
         + keys.stream()
-            .map(key -> "t." + key.name() + " = " + item(key))
+            .map(key -> "t." + key.name() + " = " + itemColumn(key))
             .collect(Collectors.joining(" AND "));
   }
 
@@ -203,7 +203,7 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   @Override
-  public String equal(String one, String other) {
+  public String nullSafeEquals(String one, String other) {
     return one + " <=> " + other;
   }
 
@@ -213,7 +213,7 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   @Override
-  public List<Simple> beginCommit(Timeouts timeouts) {
+  public List<Simple> beginWrite(Timeouts timeouts) {
     return begin("READ COMMITTED", "START TRANSACTION READ WRITE");
   }
 
@@ -238,13 +238,13 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   /** Returns the statement's SQL with its batch items inlined as literals. */
-  static String text(SqlStatement statement) {
+  static String inlinedSql(SqlStatement statement) {
     if (statement instanceof Insert<?> insert) {
       return insert.sql().replace("?", LiteralEncoding.rows(insert));
     }
     if (statement instanceof Update<?> update && update.items().size() == 1) {
       String alone = update.sql().substring(update.sql().indexOf(JOIN) + JOIN.length());
-      return "UPDATE " + LiteralEncoding.one(alone, update);
+      return "UPDATE " + LiteralEncoding.inlineSingleItem(alone, update);
     }
     return statement instanceof Batch<?> batch
         ? statement.sql().replace("?", JsonEncoding.literal(batch))
@@ -265,8 +265,8 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   @Override
-  public Settings settings(Connection connection, Timeouts timeouts) throws SQLException {
-    return timeouts.limitNetwork(connection);
+  public SavedSettings configure(Connection connection, Timeouts timeouts) throws SQLException {
+    return timeouts.applyNetworkTimeout(connection);
   }
 
   @Override
@@ -282,20 +282,21 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
    * savepoint releases no locks, and the step would lose its place in the lock queue.
    */
   @Override
-  public JoinSettings join(Handle handle, boolean isLockingQuery) throws SQLException {
+  public JoinedStepSettings joinedSettings(Handle handle, boolean isLockingQuery)
+      throws SQLException {
     int isolation = handle.getConnection().getTransactionIsolation();
-    Reads reads =
+    ReadVisibility reads =
         switch (isolation) {
-          case Connection.TRANSACTION_REPEATABLE_READ -> Reads.SNAPSHOT_UNLESS_LOCKING;
-          case Connection.TRANSACTION_SERIALIZABLE -> Reads.LATEST;
-          default -> Reads.at(isolation);
+          case Connection.TRANSACTION_REPEATABLE_READ -> ReadVisibility.SNAPSHOT_UNLESS_LOCKING;
+          case Connection.TRANSACTION_SERIALIZABLE -> ReadVisibility.LATEST;
+          default -> ReadVisibility.at(isolation);
         };
     if (!isLockingQuery && isolation != Connection.TRANSACTION_SERIALIZABLE) {
-      return new JoinSettings(() -> reads, timeouts -> List.of(), List.of(), List.of(), null);
+      return new JoinedStepSettings(() -> reads, timeouts -> List.of(), List.of(), List.of(), null);
     }
-    long found = handle.createQuery("SELECT @@SESSION." + LOCK_TIMEOUT).mapTo(long.class).one();
-    List<Simple> restore = lockTimeout(found);
-    return new JoinSettings(
+    long original = handle.createQuery("SELECT @@SESSION." + LOCK_TIMEOUT).mapTo(long.class).one();
+    List<Simple> restore = lockTimeout(original);
+    return new JoinedStepSettings(
         () -> reads, timeouts -> lockTimeout(seconds(timeouts.lock())), restore, restore, null);
   }
 

@@ -80,7 +80,7 @@ public final class MariaDb extends InnoDb {
   }
 
   @Override
-  public String folder() {
+  public String scriptFolder() {
     return "mariadb";
   }
 
@@ -93,20 +93,20 @@ public final class MariaDb extends InnoDb {
       throw new IllegalStateException(
           "MariaDB 10.11 or newer is required, but the version is " + major + "." + minor);
     }
-    var settings = new ServerSettings(handle);
+    var settings = new ServerSettingsCheck(handle);
     checkCommon(settings);
-    settings.refuse(
+    settings.rejectIf(
         "SELECT @@sql_mode WHERE @@sql_mode NOT LIKE '%STRICT_%_TABLES%'",
         "MariaDB would truncate values that are too long: add STRICT_TRANS_TABLES to sql_mode");
-    settings.refuse(
+    settings.rejectIf(
         "SELECT @@binlog_format WHERE @@log_bin AND @@binlog_format = 'STATEMENT'",
         "MariaDB rejects READ COMMITTED with a statement-based binary log: set binlog_format to MIXED or"
             + " ROW");
-    settings.refuse(
+    settings.rejectIf(
         "SELECT 'off' WHERE NOT (@@foreign_key_checks AND @@check_constraint_checks)",
         "foreign keys and checks would not be enforced: set foreign_key_checks and"
             + " check_constraint_checks to 1");
-    return new MariaDb(settings.has(CLUSTER), settings.has(SNAPSHOT_ISOLATION));
+    return new MariaDb(settings.returnsRow(CLUSTER), settings.returnsRow(SNAPSHOT_ISOLATION));
   }
 
   /**
@@ -114,10 +114,10 @@ public final class MariaDb extends InnoDb {
    * node synchronize inside a transaction that is already open.
    */
   @Override
-  public void warnHost(Handle handle) {
+  public void warnAboutJoining(Handle handle) {
     if (isCluster) {
-      new ServerSettings(handle)
-          .warn(
+      new ServerSettingsCheck(handle)
+          .warnIf(
               "SELECT @@wsrep_sync_wait FROM DUAL WHERE NOT @@wsrep_sync_wait & 1",
               "a command in one of your transactions may miss what another node has committed: add"
                   + " sessionVariables=wsrep_sync_wait=1 to the URL");
@@ -125,23 +125,23 @@ public final class MariaDb extends InnoDb {
   }
 
   @Override
-  public String latest(String select) {
+  public String withClusterSync(String select) {
     return isCluster ? "SET STATEMENT " + SYNC + " FOR " + select : select;
   }
 
   @Override
-  public String locking(String select) {
+  public String withLatestRowLocks(String select) {
     return hasSnapshotIsolation ? "SET STATEMENT " + LOCK_LATEST + " FOR " + select : select;
   }
 
   /** Matches on bytes, because MariaDB 10.11 treats all four-byte characters as question marks. */
   @Override
-  public String matches(String column) {
+  public String regexCondition(String column) {
     return "BINARY " + column + " REGEXP UNHEX(?)";
   }
 
   @Override
-  public String checks() {
+  public String checkConstraintsQuery() {
     return "SELECT TABLE_NAME, CONSTRAINT_NAME, CHECK_CLAUSE"
         + " FROM INFORMATION_SCHEMA.CHECK_CONSTRAINTS WHERE CONSTRAINT_SCHEMA = ?";
   }
@@ -170,9 +170,9 @@ public final class MariaDb extends InnoDb {
       Connection connection, Timeouts timeouts, List<? extends SqlStatement> statements)
       throws SQLException {
     String prefix =
-        areSimple(statements) ? "" : within(timeouts, statements.contains(Simple.COMMIT));
+        areSimple(statements) ? "" : settingsPrefix(timeouts, statements.contains(Simple.COMMIT));
     if (isCluster) {
-      GaleraResponses.send(statements, checked -> run(connection, prefix, checked));
+      GaleraResponseCheck.send(statements, checked -> run(connection, prefix, checked));
     } else {
       run(connection, prefix, statements);
     }
@@ -182,7 +182,7 @@ public final class MariaDb extends InnoDb {
       Connection connection, String prefix, List<? extends SqlStatement> statements)
       throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      statement.execute(text(prefix, statements));
+      statement.execute(compoundSql(prefix, statements));
       for (SqlStatement each : statements) {
         if (each instanceof Select<?> select) {
           read(statement, select);
@@ -192,13 +192,13 @@ public final class MariaDb extends InnoDb {
     }
   }
 
-  private static String text(String prefix, List<? extends SqlStatement> statements) {
+  private static String compoundSql(String prefix, List<? extends SqlStatement> statements) {
     if (statements.size() == 1 && statements.get(0) instanceof Simple alone) {
       return alone.sql();
     }
     var text = new StringBuilder(prefix).append("BEGIN NOT ATOMIC\n");
     for (SqlStatement each : statements) {
-      text.append(text(each)).append(guard(each)).append(";\n");
+      text.append(inlinedSql(each)).append(guard(each)).append(";\n");
     }
     return text.append("END").toString();
   }
@@ -207,7 +207,7 @@ public final class MariaDb extends InnoDb {
    * Returns a {@code SET STATEMENT} prefix that sets the timeouts for one statement, without
    * changing the session.
    */
-  private String within(Timeouts timeouts, boolean commits) {
+  private String settingsPrefix(Timeouts timeouts, boolean commits) {
     double seconds = commits ? 0 : timeouts.answer().toMillis() / 1_000.0;
     return "SET STATEMENT max_statement_time="
         + seconds

@@ -41,12 +41,12 @@ public final class MySql extends InnoDb {
       Set.of(1213, 1205, 3101, 1264, 1690, 1406, 1062, 3819, 1451, 1452, 1242, 1290, 1792, 1836);
 
   /** Saves the session's timeouts in user variables, and sets the store's timeouts. */
-  private static final String SET =
+  private static final String SET_TIMEOUTS =
       "SET @ordering_lock = @@innodb_lock_wait_timeout, @ordering_table = @@lock_wait_timeout,"
           + " @ordering_read = @@max_execution_time, innodb_lock_wait_timeout = %1$s,"
           + " lock_wait_timeout = %1$s, max_execution_time = %2$s";
 
-  private static final String SET_BACK =
+  private static final String RESTORE_TIMEOUTS =
       "SET innodb_lock_wait_timeout = @ordering_lock, lock_wait_timeout = @ordering_table,"
           + " max_execution_time = @ordering_read, @ordering_lock = NULL, @ordering_table = NULL,"
           + " @ordering_read = NULL";
@@ -58,22 +58,22 @@ public final class MySql extends InnoDb {
    * The fetch size and row limit that override the URL's settings and fetch all rows at once.
    * Errors in rows fetched later would go unnoticed.
    */
-  private static final int ALL = 0;
+  private static final int ALL_ROWS = 0;
 
-  private final boolean sendsSeveral;
+  private final boolean allowsMultiQueries;
 
   /** Creates an instance that has not inspected the server's settings yet. */
   public MySql() {
     this(false);
   }
 
-  private MySql(boolean sendsSeveral) {
+  private MySql(boolean allowsMultiQueries) {
     super("utf8mb4_0900_bin", ERROR_KINDS, REFUSALS);
-    this.sendsSeveral = sendsSeveral;
+    this.allowsMultiQueries = allowsMultiQueries;
   }
 
   @Override
-  public String folder() {
+  public String scriptFolder() {
     return "mysql";
   }
 
@@ -92,32 +92,32 @@ public final class MySql extends InnoDb {
       throw new IllegalStateException(
           "MySQL " + OLDEST + " or newer is required, but the version is " + version);
     }
-    var settings = new ServerSettings(handle);
+    var settings = new ServerSettingsCheck(handle);
     checkCommon(settings);
-    settings.refuse(
+    settings.rejectIf(
         "SELECT @@sql_mode FROM DUAL WHERE @@sql_mode NOT LIKE '%STRICT_%_TABLES%'",
         "MySQL would truncate values that are too long: add STRICT_TRANS_TABLES to sql_mode");
-    settings.refuse(
+    settings.rejectIf(
         "SELECT VARIABLE_VALUE FROM performance_schema.session_variables"
             + " WHERE VARIABLE_NAME = 'binlog_format' AND VARIABLE_VALUE = 'STATEMENT' AND @@log_bin",
         "MySQL rejects READ COMMITTED with a statement-based binary log: set binlog_format to ROW");
-    settings.refuse(
+    settings.rejectIf(
         "SELECT 'off' FROM DUAL WHERE NOT @@foreign_key_checks",
         "foreign keys would not be enforced: set foreign_key_checks to 1");
-    boolean several = takesSeveral(connection);
-    if (!several && connection.isReadOnly()) {
+    boolean multiQueries = supportsMultiQueries(connection);
+    if (!multiQueries && connection.isReadOnly()) {
       throw new IllegalStateException(
           "the pool's connections are read-only, so Connector/J sends no updates: add"
               + " allowMultiQueries=true to the URL, or make the connections writable");
     }
-    return new MySql(several);
+    return new MySql(multiQueries);
   }
 
   @Override
-  public void warn(Handle handle) {
-    super.warn(handle);
-    new ServerSettings(handle)
-        .warn(
+  public void warnAboutSettings(Handle handle) {
+    super.warnAboutSettings(handle);
+    new ServerSettingsCheck(handle)
+        .warnIf(
             "SELECT c.VARIABLE_VALUE FROM performance_schema.session_variables AS c"
                 + " JOIN performance_schema.session_variables AS m"
                 + " ON m.VARIABLE_NAME = 'group_replication_single_primary_mode'"
@@ -126,14 +126,14 @@ public final class MySql extends InnoDb {
                 + " AND m.VARIABLE_VALUE = 'OFF'",
             "a command may miss what another server of the group has committed: set"
                 + " group_replication_consistency to BEFORE");
-    if (!sendsSeveral) {
-      ServerSettings.log(
+    if (!allowsMultiQueries) {
+      ServerSettingsCheck.log(
           "every statement needs a separate round trip: set allowMultiQueries=true in the URL",
           "false");
     }
   }
 
-  private static boolean takesSeveral(Connection connection) throws SQLException {
+  private static boolean supportsMultiQueries(Connection connection) throws SQLException {
     try {
       execute(connection, "SELECT 1; SELECT 1");
       return true;
@@ -146,7 +146,7 @@ public final class MySql extends InnoDb {
   }
 
   @Override
-  public String checks() {
+  public String checkConstraintsQuery() {
     return "SELECT t.TABLE_NAME, c.CONSTRAINT_NAME, c.CHECK_CLAUSE"
         + " FROM INFORMATION_SCHEMA.CHECK_CONSTRAINTS AS c"
         + " JOIN INFORMATION_SCHEMA.TABLE_CONSTRAINTS AS t"
@@ -155,7 +155,7 @@ public final class MySql extends InnoDb {
   }
 
   @Override
-  public String first() {
+  public String limitClause() {
     return " LIMIT ?";
   }
 
@@ -164,7 +164,7 @@ public final class MySql extends InnoDb {
    * batch items.
    */
   @Override
-  public String lock() {
+  public String lockClause() {
     return " FOR UPDATE OF t";
   }
 
@@ -178,16 +178,16 @@ public final class MySql extends InnoDb {
     }
     long read = statements.contains(Simple.COMMIT) ? 0 : timeouts.answer().toMillis();
     List<SqlStatement> all = new ArrayList<>();
-    all.add(new Simple(SET.formatted(seconds(timeouts.lock()), read)));
+    all.add(new Simple(SET_TIMEOUTS.formatted(seconds(timeouts.lock()), read)));
     all.addAll(statements);
-    all.add(new Simple(SET_BACK));
+    all.add(new Simple(RESTORE_TIMEOUTS));
     try {
       run(connection, all);
     } catch (SQLException e) {
-      setBack(connection, e);
-      throw e.getErrorCode() == MORE_THAN_ONE_ROW ? SqlErrorKind.guard(e) : e;
+      restoreTimeouts(connection, e);
+      throw e.getErrorCode() == MORE_THAN_ONE_ROW ? SqlErrorKind.guardFailure(e) : e;
     } catch (RuntimeException | Error e) {
-      setBack(connection, e);
+      restoreTimeouts(connection, e);
       throw e;
     }
   }
@@ -199,8 +199,8 @@ public final class MySql extends InnoDb {
    */
   private void run(Connection connection, List<? extends SqlStatement> statements)
       throws SQLException {
-    List<String> texts = statements.stream().map(InnoDb::text).toList();
-    if (sendsSeveral) {
+    List<String> texts = statements.stream().map(InnoDb::inlinedSql).toList();
+    if (allowsMultiQueries) {
       try {
         sendTogether(connection, statements, texts);
         return;
@@ -213,9 +213,9 @@ public final class MySql extends InnoDb {
     sendOneByOne(connection, statements, texts);
   }
 
-  private static void setBack(Connection connection, Throwable failure) {
+  private static void restoreTimeouts(Connection connection, Throwable failure) {
     try {
-      execute(connection, SET_BACK);
+      execute(connection, RESTORE_TIMEOUTS);
     } catch (SQLException lost) {
       failure.addSuppressed(lost);
     }
@@ -229,8 +229,8 @@ public final class MySql extends InnoDb {
 
   private static Statement statement(Connection connection) throws SQLException {
     Statement statement = connection.createStatement();
-    statement.setFetchSize(ALL);
-    statement.setMaxRows(ALL);
+    statement.setFetchSize(ALL_ROWS);
+    statement.setMaxRows(ALL_ROWS);
     return statement;
   }
 
@@ -269,7 +269,7 @@ public final class MySql extends InnoDb {
         }
         if (statements.get(i) instanceof Update<?> update
             && statement.getUpdateCount() != update.items().size()) {
-          throw SqlErrorKind.guard(null);
+          throw SqlErrorKind.guardFailure(null);
         }
       }
     }

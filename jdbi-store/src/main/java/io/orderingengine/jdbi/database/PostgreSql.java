@@ -4,7 +4,7 @@ import io.orderingengine.jdbi.sql.ArrayEncoding;
 import io.orderingengine.jdbi.sql.IdRange;
 import io.orderingengine.jdbi.sql.SqlColumn;
 import io.orderingengine.jdbi.sql.SqlStatement;
-import io.orderingengine.jdbi.sql.SqlStatement.EachRow;
+import io.orderingengine.jdbi.sql.SqlStatement.RowHandler;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import java.sql.Connection;
@@ -37,7 +37,7 @@ public final class PostgreSql implements Database {
    * when a row is updated while its previous update is being rolled back and foreign keys lock the
    * row. The message is never localized.
    */
-  private static final String ROLLBACK_UNDER_WAY = "more than one updating member";
+  private static final String CONCURRENT_ROLLBACK_MESSAGE = "more than one updating member";
 
   private static final String PROTOCOL_VIOLATION = "08P01";
   private static final String DEADLOCK = "40P01";
@@ -60,10 +60,10 @@ public final class PostgreSql implements Database {
           SqlErrorKind.GUARD_FAILED, Set.of("23505", "22003"),
           SqlErrorKind.TIMEOUT, Set.of(LOCK_TIMEOUT, "57014"));
 
-  private static final int MAX_TEXTS = 1_000;
+  private static final int MAX_CACHED_SQL = 1_000;
 
   /** The cached SQL text of each round trip, keyed by its statements and row counts. */
-  private final Map<List<Object>, String> texts = new ConcurrentHashMap<>();
+  private final Map<List<Object>, String> sqlCache = new ConcurrentHashMap<>();
 
   private final Duration deadlockTimeout;
   private final boolean mayQueue;
@@ -79,7 +79,7 @@ public final class PostgreSql implements Database {
   }
 
   @Override
-  public String folder() {
+  public String scriptFolder() {
     return "postgresql";
   }
 
@@ -90,17 +90,17 @@ public final class PostgreSql implements Database {
       throw new IllegalStateException(
           "PostgreSQL " + OLDEST + " or newer is required, but the version is " + version);
     }
-    new ServerSettings(handle)
-        .refuse(
+    new ServerSettingsCheck(handle)
+        .rejectIf(
             "SELECT e FROM current_setting('server_encoding') AS e WHERE e <> 'UTF8'",
             "the database cannot store all characters: create one with ENCODING 'UTF8'");
-    requireSeveral(handle.getConnection());
+    requireMultiStatements(handle.getConnection());
     return new PostgreSql(
-        PostgreSqlSettings.deadlockTimeout(handle), PostgreSqlQueue.isPermitted(handle));
+        PostgreSqlSettings.deadlockTimeout(handle), PostgreSqlHotRowQueue.isPermitted(handle));
   }
 
   /** Checks that the driver can send statements with different result columns in one round trip. */
-  private static void requireSeveral(Connection connection) throws SQLException {
+  private static void requireMultiStatements(Connection connection) throws SQLException {
     try (PreparedStatement both = connection.prepareStatement("SELECT 1; SELECT 1, 2")) {
       both.execute();
     } catch (SQLException e) {
@@ -115,9 +115,9 @@ public final class PostgreSql implements Database {
   }
 
   @Override
-  public void warn(Handle handle) {
-    new ServerSettings(handle)
-        .warn(
+  public void warnAboutSettings(Handle handle) {
+    new ServerSettingsCheck(handle)
+        .warnIf(
             "SELECT s FROM current_setting('synchronous_commit') AS s WHERE s = 'off'",
             "a server crash may lose acknowledged orders: set" + " synchronous_commit to on");
   }
@@ -127,7 +127,7 @@ public final class PostgreSql implements Database {
    * that the role owns.
    */
   @Override
-  public String checks() {
+  public String checkConstraintsQuery() {
     return "SELECT t.relname, c.conname, pg_get_expr(c.conbin, c.conrelid)"
         + " FROM pg_constraint AS c JOIN pg_class AS t ON t.oid = c.conrelid"
         + " JOIN pg_namespace AS n ON n.oid = c.connamespace"
@@ -139,7 +139,7 @@ public final class PostgreSql implements Database {
    * another process and move it backwards.
    */
   @Override
-  public List<SqlStatement> skip(String table, long number) {
+  public List<SqlStatement> advanceIdentity(String table, long number) {
     return List.of(
         new Simple(
             "SELECT COUNT(nextval(s)) FROM (SELECT CAST(pg_get_serial_sequence('%s', 'id') AS regclass) AS s) AS q, generate_series(1, %s - COALESCE(pg_sequence_last_value(s), 0))"
@@ -147,15 +147,15 @@ public final class PostgreSql implements Database {
   }
 
   @Override
-  public String matches(String column) {
-    return column + " ~ " + text();
+  public String regexCondition(String column) {
+    return column + " ~ " + stringPlaceholder();
   }
 
   @Override
-  public Select<?> select(String expression, IdRange range, EachRow value) {
+  public Select<?> selectOverRange(String expression, IdRange range, RowHandler value) {
     String sql =
         "SELECT "
-            + expression.formatted(IdRange.COLUMNS.stream().map(this::item).toArray())
+            + expression.formatted(IdRange.COLUMNS.stream().map(this::itemColumn).toArray())
             + " FROM "
             + ArrayEncoding.table(IdRange.COLUMNS);
     return new Select<>(sql, IdRange.COLUMNS, List.of(range), value);
@@ -167,7 +167,10 @@ public final class PostgreSql implements Database {
         .formatted(table, SqlColumn.names(columns), ArrayEncoding.table(columns));
   }
 
-  /** Returns the UPDATE without the check of its row count, which {@link PostgreSqlStep} adds. */
+  /**
+   * Returns the UPDATE without the check of its row count, which {@link
+   * PostgreSqlCombinedStatement} adds.
+   */
   @Override
   public String update(
       String table, List<? extends SqlColumn<?>> columns, String set, String guard) {
@@ -180,7 +183,7 @@ public final class PostgreSql implements Database {
    * may scan the whole table for each row if the table was empty when it was last analyzed.
    */
   @Override
-  public String join(String table, String alias, String column, String key) {
+  public String joinClause(String table, String alias, String column, String key) {
     return lateral(table, alias, column + " = " + key);
   }
 
@@ -194,7 +197,7 @@ public final class PostgreSql implements Database {
    * forces index lookups.
    */
   @Override
-  public String from(String table, String join, List<? extends SqlColumn<?>> columns) {
+  public String fromClause(String table, String join, List<? extends SqlColumn<?>> columns) {
     return columns.size() == 1
         ? ArrayEncoding.from(table, join, columns)
         : " FROM "
@@ -203,7 +206,7 @@ public final class PostgreSql implements Database {
                 table,
                 "t",
                 columns.stream()
-                    .map(column -> column.name() + " = " + item(column))
+                    .map(column -> column.name() + " = " + itemColumn(column))
                     .collect(Collectors.joining(" AND ")))
             + join;
   }
@@ -211,19 +214,19 @@ public final class PostgreSql implements Database {
   @Override
   public String delete(String table, List<? extends SqlColumn<?>> columns) {
     if (columns.size() == 1) {
-      return "DELETE" + from(table, "", columns);
+      return "DELETE" + fromClause(table, "", columns);
     }
     return "DELETE FROM "
         + table
         + " AS t USING "
         + ArrayEncoding.table(columns)
         + columns.stream()
-            .map(column -> "t." + column.name() + " = " + item(column))
+            .map(column -> "t." + column.name() + " = " + itemColumn(column))
             .collect(Collectors.joining(" AND ", " WHERE ", ""));
   }
 
   @Override
-  public String lock() {
+  public String lockClause() {
     return " FOR NO KEY UPDATE";
   }
 
@@ -244,7 +247,7 @@ public final class PostgreSql implements Database {
   }
 
   @Override
-  public List<Simple> beginCommit(Timeouts timeouts) {
+  public List<Simple> beginWrite(Timeouts timeouts) {
     return begin("READ COMMITTED", Duration.ZERO, timeouts);
   }
 
@@ -259,14 +262,14 @@ public final class PostgreSql implements Database {
   }
 
   @Override
-  public JoinSettings join(Handle handle, boolean isLockingQuery) {
+  public JoinedStepSettings joinedSettings(Handle handle, boolean isLockingQuery) {
     return PostgreSqlSettings.join(handle, deadlockTimeout);
   }
 
   @Override
-  public @Nullable Select<?> queueFor(String table, long id) {
+  public @Nullable Select<?> hotRowQueue(String table, long id) {
 
-    return mayQueue ? PostgreSqlQueue.enter(table, id) : null;
+    return mayQueue ? PostgreSqlHotRowQueue.enter(table, id) : null;
   }
 
   /**
@@ -295,22 +298,22 @@ public final class PostgreSql implements Database {
   public void send(
       Connection connection, Timeouts timeouts, List<? extends SqlStatement> statements)
       throws SQLException {
-    List<PostgreSqlStep> steps = PostgreSqlStep.of(statements);
-    String sql = text(steps);
+    List<PostgreSqlCombinedStatement> steps = PostgreSqlCombinedStatement.of(statements);
+    String sql = cachedSql(steps);
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       int next = 1;
-      for (PostgreSqlStep step : steps) {
+      for (PostgreSqlCombinedStatement step : steps) {
         next = step.bind(statement, next);
       }
       statement.execute();
-      for (PostgreSqlStep step : steps) {
+      for (PostgreSqlCombinedStatement step : steps) {
         if (step.parts().get(0) instanceof Select<?> select) {
           read(statement, select);
         }
         statement.getMoreResults();
       }
     } catch (SQLException e) {
-      throw isGuard(e) ? SqlErrorKind.guard(e) : e;
+      throw isGuardFailure(e) ? SqlErrorKind.guardFailure(e) : e;
     }
   }
 
@@ -318,27 +321,28 @@ public final class PostgreSql implements Database {
    * Returns whether the error means that a row changed concurrently, so that the command should
    * read again and retry.
    */
-  private static boolean isGuard(SQLException e) {
+  private static boolean isGuardFailure(SQLException e) {
     return DIVISION_BY_ZERO.equals(e.getSQLState())
-        || String.valueOf(e.getMessage()).contains(ROLLBACK_UNDER_WAY);
+        || String.valueOf(e.getMessage()).contains(CONCURRENT_ROLLBACK_MESSAGE);
   }
 
   /**
    * Returns the combined SQL text of the statements. The text is cached, because building it is
    * slower than a lookup.
    */
-  private String text(List<PostgreSqlStep> steps) {
-    List<Object> shape = new ArrayList<>();
-    steps.forEach(step -> shape.addAll(step.shape()));
-    String known = texts.get(shape);
-    if (known != null) {
-      return known;
+  private String cachedSql(List<PostgreSqlCombinedStatement> steps) {
+    List<Object> cacheKey = new ArrayList<>();
+    steps.forEach(step -> cacheKey.addAll(step.cacheKey()));
+    String cached = sqlCache.get(cacheKey);
+    if (cached != null) {
+      return cached;
     }
-    String text = steps.stream().map(PostgreSqlStep::sql).collect(Collectors.joining(";\n"));
-    if (texts.size() >= MAX_TEXTS) {
-      texts.clear();
+    String text =
+        steps.stream().map(PostgreSqlCombinedStatement::sql).collect(Collectors.joining(";\n"));
+    if (sqlCache.size() >= MAX_CACHED_SQL) {
+      sqlCache.clear();
     }
-    texts.put(shape, text);
+    sqlCache.put(cacheKey, text);
     return text;
   }
 
@@ -355,13 +359,13 @@ public final class PostgreSql implements Database {
    * settings need no restoring, because they are local to each transaction.
    */
   @Override
-  public Settings settings(Connection connection, Timeouts timeouts) throws SQLException {
+  public SavedSettings configure(Connection connection, Timeouts timeouts) throws SQLException {
     connection.setAutoCommit(true);
-    return timeouts.limitNetwork(connection);
+    return timeouts.applyNetworkTimeout(connection);
   }
 
   @Override
-  public SqlErrorKind errorKind(SQLException e) {
+  public SqlErrorKind classify(SQLException e) {
     return SqlErrorKind.of(e, String.valueOf(e.getSQLState()), ERROR_KINDS);
   }
 
@@ -377,7 +381,7 @@ public final class PostgreSql implements Database {
 
   /** Checks the error class: 22 is a data error, and 23 a constraint violation. */
   @Override
-  public boolean isRefusal(SQLException e) {
+  public boolean provesNotCommitted(SQLException e) {
     String state = String.valueOf(e.getSQLState());
     return state.startsWith("22")
         || state.startsWith("23")

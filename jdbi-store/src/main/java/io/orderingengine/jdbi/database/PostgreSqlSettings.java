@@ -1,8 +1,8 @@
 package io.orderingengine.jdbi.database;
 
-import io.orderingengine.jdbi.database.JoinSettings.DeadlockCheck;
-import io.orderingengine.jdbi.database.JoinSettings.Reads;
-import io.orderingengine.jdbi.database.JoinSettings.WaitSlices;
+import io.orderingengine.jdbi.database.JoinedStepSettings.DeadlockCheck;
+import io.orderingengine.jdbi.database.JoinedStepSettings.LockWaitSlices;
+import io.orderingengine.jdbi.database.JoinedStepSettings.ReadVisibility;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import java.time.Duration;
 import java.util.List;
@@ -99,8 +99,8 @@ final class PostgreSqlSettings {
    * application's settings are restored explicitly. After a failure, the rollback to the savepoint
    * restores them.
    */
-  static JoinSettings join(Handle handle, Duration deadlockTimeout) {
-    return new JoinSettings(
+  static JoinedStepSettings join(Handle handle, Duration deadlockTimeout) {
+    return new JoinedStepSettings(
         () -> reads(handle),
         timeouts -> List.of(SAVE, set(timeouts.answer(), timeouts)),
         List.of(RESTORE),
@@ -112,13 +112,13 @@ final class PostgreSqlSettings {
    * Returns the visibility of the transaction's reads. PostgreSQL treats READ UNCOMMITTED as READ
    * COMMITTED.
    */
-  private static Reads reads(Handle handle) {
+  private static ReadVisibility reads(Handle handle) {
     String level =
         handle
             .createQuery("SELECT current_setting('transaction_isolation')")
             .mapTo(String.class)
             .one();
-    return level.startsWith("read") ? Reads.LATEST : Reads.SNAPSHOT;
+    return level.startsWith("read") ? ReadVisibility.LATEST : ReadVisibility.SNAPSHOT;
   }
 
   /**
@@ -126,8 +126,8 @@ final class PostgreSqlSettings {
    * only the waiting step has locked then resolves without aborting a transaction. A deadlock on
    * the transaction's earlier locks persists, and one longer slice lets the server detect it.
    */
-  private static WaitSlices slices(Duration deadlockTimeout) {
+  private static LockWaitSlices slices(Duration deadlockTimeout) {
     Duration half = deadlockTimeout.dividedBy(2);
-    return new WaitSlices(half, new DeadlockCheck(BLOCKS_OTHERS, deadlockTimeout.plus(half)));
+    return new LockWaitSlices(half, new DeadlockCheck(BLOCKS_OTHERS, deadlockTimeout.plus(half)));
   }
 }

@@ -63,32 +63,32 @@ public enum SqlErrorKind {
     return e instanceof SQLTimeoutException ? TIMEOUT : OTHER;
   }
 
-  static SQLException guard(@Nullable Throwable cause) {
+  static SQLException guardFailure(@Nullable Throwable cause) {
     return new SQLException("a row has changed since it was read", GUARD, cause);
   }
 
-  public static boolean isGuard(SQLException e) {
+  public static boolean isGuardFailure(SQLException e) {
     return GUARD.equals(e.getSQLState());
   }
 
   /** Returns whether a write failed because the server or the transaction is read-only. */
   public static boolean isReadOnly(Exception e) {
-    SQLException error = error(e);
+    SQLException error = findSqlException(e);
     return error != null && READ_ONLY.contains(String.valueOf(error.getSQLState()));
   }
 
   /** Converts an error to the exception that the store throws. */
   public static StoreException exception(Exception e, Database database) {
-    SQLException error = error(e);
+    SQLException error = findSqlException(e);
     if (error == null) {
       return new StoreException(String.valueOf(e.getMessage()), e);
     }
-    SqlErrorKind kind = isGuard(error) ? GUARD_FAILED : database.errorKind(error);
+    SqlErrorKind kind = isGuardFailure(error) ? GUARD_FAILED : database.classify(error);
     return kind.exception(database.message(error), error);
   }
 
   /** Returns the first {@link SQLException} in the cause chain, or null if there is none. */
-  private static @Nullable SQLException error(Exception e) {
+  private static @Nullable SQLException findSqlException(Exception e) {
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
       if (cause instanceof SQLException error) {
         return error;

@@ -27,22 +27,23 @@ final class StatementCache {
 
   /** A callback that uses a prepared statement. */
   @FunctionalInterface
-  interface Use {
+  interface StatementCallback {
     void with(PreparedStatement statement) throws SQLException;
   }
 
-  void use(Connection connection, String sql, Use use) throws SQLException {
-    Connection own = own(connection);
-    if (own == null) {
+  void use(Connection connection, String sql, StatementCallback use) throws SQLException {
+    Connection physical = physicalConnection(connection);
+    if (physical == null) {
       try (PreparedStatement statement = connection.prepareStatement(sql)) {
         use.with(statement);
       }
     } else {
-      use.with(kept(own, sql));
+      use.with(cached(physical, sql));
     }
   }
 
-  private static @Nullable Connection own(Connection connection) throws SQLException {
+  private static @Nullable Connection physicalConnection(Connection connection)
+      throws SQLException {
     String type = connection.getClass().getName();
     if (type.equals(HIKARI)) {
       return connection.unwrap(Connection.class);
@@ -50,11 +51,11 @@ final class StatementCache {
     return type.equals(H2) ? connection : null;
   }
 
-  private PreparedStatement kept(Connection connection, String sql) throws SQLException {
+  private PreparedStatement cached(Connection connection, String sql) throws SQLException {
     Map<String, PreparedStatement> statements = byConnection.get(connection);
     if (statements == null) {
       statements = new HashMap<>();
-      forgetClosed();
+      evictClosedConnections();
       byConnection.put(connection, statements);
     }
     PreparedStatement statement = statements.get(sql);
@@ -65,7 +66,7 @@ final class StatementCache {
     return statement;
   }
 
-  private void forgetClosed() throws SQLException {
+  private void evictClosedConnections() throws SQLException {
     for (Connection connection : List.copyOf(byConnection.keySet())) {
       if (connection.isClosed()) {
         byConnection.remove(connection);

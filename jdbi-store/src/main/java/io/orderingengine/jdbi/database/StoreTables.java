@@ -3,7 +3,7 @@ package io.orderingengine.jdbi.database;
 import java.util.List;
 
 /** The location of one store's tables: their database and their name prefix. */
-public record StoreTables(Database database, Prefix prefix) {
+public record StoreTables(Database database, TablePrefix prefix) {
   /** The file names of the migration scripts, one for each version, oldest first. */
   public static final List<String> SCRIPTS =
       List.of(

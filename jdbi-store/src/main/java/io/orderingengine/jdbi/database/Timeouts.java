@@ -12,14 +12,17 @@ import java.time.Duration;
  * @param outcome how long to keep checking whether a commit took effect after its response was lost
  */
 public record Timeouts(Duration lock, Duration answer, Duration outcome) {
-  private static final Duration GLANCE = Duration.ofMillis(500);
+  private static final Duration LOCK_PROBE_TIMEOUT = Duration.ofMillis(500);
 
   /**
    * Returns short timeouts for the query that detects locked rows, which must not itself block on
    * locks.
    */
-  public Timeouts forGlance() {
-    return new Timeouts(lock.compareTo(GLANCE) < 0 ? lock : GLANCE, GLANCE, outcome);
+  public Timeouts forLockProbe() {
+    return new Timeouts(
+        lock.compareTo(LOCK_PROBE_TIMEOUT) < 0 ? lock : LOCK_PROBE_TIMEOUT,
+        LOCK_PROBE_TIMEOUT,
+        outcome);
   }
 
   /** Returns a copy with the given lock timeout. */
@@ -32,14 +35,14 @@ public record Timeouts(Duration lock, Duration answer, Duration outcome) {
    * value is longer than the server-side timeouts. If the application has set a shorter network
    * timeout, it is kept.
    */
-  Database.Settings limitNetwork(Connection connection) throws SQLException {
-    int found = connection.getNetworkTimeout();
-    int most = Math.toIntExact(answer.plus(lock).toMillis());
-    if (found > 0 && found <= most) {
+  Database.SavedSettings applyNetworkTimeout(Connection connection) throws SQLException {
+    int original = connection.getNetworkTimeout();
+    int limit = Math.toIntExact(answer.plus(lock).toMillis());
+    if (original > 0 && original <= limit) {
       return () -> {};
     }
-    connection.setNetworkTimeout(Runnable::run, most);
-    return () -> connection.setNetworkTimeout(Runnable::run, found);
+    connection.setNetworkTimeout(Runnable::run, limit);
+    return () -> connection.setNetworkTimeout(Runnable::run, original);
   }
 
   /** Returns the answer timeout in whole seconds, rounded up. */

@@ -6,7 +6,7 @@ import java.sql.SQLException;
 /** A connection that the reserve has borrowed from the pool. Guarded by the reserve's lock. */
 final class BorrowedConnection {
   final Connection connection;
-  Purpose purpose = Purpose.COMMAND;
+  ConnectionPurpose purpose = ConnectionPurpose.COMMAND;
   boolean wasUsed;
   private final long begin = System.nanoTime();
 
@@ -25,7 +25,7 @@ final class BorrowedConnection {
   boolean isClosed() {
     try {
       return connection.isClosed() || physical().isClosed();
-    } catch (SQLException | RuntimeException notKnown) {
+    } catch (SQLException | RuntimeException e) {
       return false;
     }
   }

@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Callers may hold connections while they wait for the engine: on Spring Boot, each web request
  * keeps the connection of its first query. If callers held every connection, they would deadlock
  * with the engine. The reserve therefore never returns its last connections. A waiting call gets
- * the next free connection, either a reserved one or an extra one from the pool; {@link Loans}
- * decides which. Only {@link ReserveThreads} borrow from the pool, because borrowing may block.
+ * the next free connection, either a reserved one or an extra one from the pool; {@link
+ * ReserveAllocator} decides which. Only {@link ReserveThreads} borrow from the pool, because
+ * borrowing may block.
  *
  * <p>The reserve reads the pool's state on every operation, and a timer polls the state and the
  * size limits in between. If the pool is suspended or closed, or no store is open, all connections
@@ -60,15 +61,15 @@ final class ConnectionReserve {
    * The open stores. They are referenced weakly, because applications are not required to close
    * them.
    */
-  private final Set<Object> users = Collections.newSetFromMap(new WeakHashMap<>());
+  private final Set<Object> stores = Collections.newSetFromMap(new WeakHashMap<>());
 
-  private final Loans loans;
+  private final ReserveAllocator allocator;
   private @Nullable ReserveThreads threads;
 
   private ConnectionReserve(DataSource pool, PoolMonitor monitor) {
     this.pool = pool;
     this.monitor = monitor;
-    loans = new Loans(monitor.limits());
+    allocator = new ReserveAllocator(monitor.limits());
   }
 
   /**
@@ -76,7 +77,7 @@ final class ConnectionReserve {
    * Also returns null for a second data source on the same pool, because its connections may have
    * different settings.
    */
-  static @Nullable ConnectionReserve of(DataSource dataSource, HostPool pool, PoolMonitor monitor) {
+  static @Nullable ConnectionReserve of(DataSource dataSource, PoolInfo pool, PoolMonitor monitor) {
     if (pool.size() == 0) {
       return null;
     }
@@ -92,19 +93,19 @@ final class ConnectionReserve {
   }
 
   /** Registers an open store, and starts reserving connections. */
-  void enter(Object user) {
-    change(
+  void register(Object store) {
+    update(
         () -> {
-          loans.refillNow();
-          return users.add(user);
+          allocator.refillNow();
+          return stores.add(store);
         });
   }
 
   /**
    * Unregisters a store. If no other store is open, returns all connections and stops all threads.
    */
-  void leave(Object user) {
-    change(() -> users.remove(user));
+  void unregister(Object store) {
+    update(() -> stores.remove(store));
   }
 
   /**
@@ -114,16 +115,16 @@ final class ConnectionReserve {
    * @throws SQLException if the pool provides no connection, and no reserved connection becomes
    *     free in the meantime
    */
-  Connection take(Purpose purpose, Object user) throws SQLException {
-    var served = new CompletableFuture<Connection>();
+  Connection acquire(ConnectionPurpose purpose, Object store) throws SQLException {
+    var result = new CompletableFuture<Connection>();
     if (monitor.hasRefusedAsClosed()) {
       return monitor.borrow(pool); // the data source may wrap a new pool by now
     }
-    if (!change(() -> request(purpose, user, served))) {
+    if (!update(() -> request(purpose, store, result))) {
       return borrowDirectly();
     }
     try {
-      return served.join();
+      return result.join();
     } catch (CompletionException refused) {
       throw refused.getCause() instanceof SQLException e ? e : new SQLException(refused.getCause());
     }
@@ -131,23 +132,24 @@ final class ConnectionReserve {
 
   private Connection borrowDirectly() throws SQLException {
     if (!monitor.hasClosedGetter()) {
-      followPool(); // no timer runs for such a pool
+      refreshLimits(); // no timer runs for such a pool
     }
     monitor.requireOpen();
     return monitor.borrow(pool);
   }
 
-  private boolean request(Purpose purpose, Object user, CompletableFuture<Connection> served) {
-    users.add(user);
-    if (!loans.canReserve()) {
+  private boolean request(
+      ConnectionPurpose purpose, Object store, CompletableFuture<Connection> result) {
+    stores.add(store);
+    if (!allocator.canReserve()) {
       return false;
     }
-    loans.request(purpose, served);
+    allocator.request(purpose, result);
     return true;
   }
 
-  void giveBack(Connection connection) throws SQLException {
-    if (!change(() -> loans.release(connection))) {
+  void release(Connection connection) throws SQLException {
+    if (!update(() -> allocator.release(connection))) {
       connection.close();
     }
   }
@@ -156,24 +158,24 @@ final class ConnectionReserve {
    * Applies a change under the lock, then lends, returns and requests connections as needed.
    * Returns the change's result.
    */
-  private boolean change(BooleanSupplier change) {
-    List<BorrowedConnection> ended = new ArrayList<>(0);
+  private boolean update(BooleanSupplier change) {
+    List<BorrowedConnection> toReturn = new ArrayList<>(0);
     State state = monitor.state();
     ReserveThreads retired = null;
     lock.lock();
     try {
       boolean result = change.getAsBoolean();
-      if (users.isEmpty() || state == State.CLOSED || wouldMissClosing()) {
+      if (stores.isEmpty() || state == State.CLOSED || cannotDetectClosedPool()) {
         retired = threads;
         threads = null;
-        drain(state, ended);
+        drain(state, toReturn);
       } else {
-        serve(state, ended);
+        serve(state, toReturn);
       }
       return result;
     } finally {
       lock.unlock();
-      giveToPool(ended, state);
+      returnToPool(toReturn, state);
       if (retired != null) {
         retired.close();
       }
@@ -181,50 +183,50 @@ final class ConnectionReserve {
   }
 
   /** Returns whether the timer would be unable to detect that the pool has been closed. */
-  private boolean wouldMissClosing() {
-    return !monitor.hasClosedGetter() && !loans.canReserve() && loans.isEmpty();
+  private boolean cannotDetectClosedPool() {
+    return !monitor.hasClosedGetter() && !allocator.canReserve() && allocator.isEmpty();
   }
 
-  private void drain(State state, List<BorrowedConnection> ended) {
-    loans.drain(ended);
-    loans.fail(
-        loans.lastRequest(),
+  private void drain(State state, List<BorrowedConnection> toReturn) {
+    allocator.drain(toReturn);
+    allocator.fail(
+        allocator.lastRequest(),
         state == State.OPEN ? new SQLException("the store is closed") : state.refusal());
   }
 
-  private void serve(State state, List<BorrowedConnection> ended) {
+  private void serve(State state, List<BorrowedConnection> toReturn) {
     ReserveThreads running;
     try {
       running = threads();
     } catch (OutOfMemoryError noThread) {
-      loans.fail(loans.lastRequest(), noThread);
-      loans.drain(ended);
+      allocator.fail(allocator.lastRequest(), noThread);
+      allocator.drain(toReturn);
       logger.warnPerMessage("the connection reserve cannot start its timer", noThread);
       return;
     }
     if (state == State.SUSPENDED) {
-      drain(state, ended);
-      ask(running, loans.missing(false));
+      drain(state, toReturn);
+      borrowInBackground(running, allocator.planBorrows(false));
     } else {
-      ask(running, loans.balance(ended));
+      borrowInBackground(running, allocator.rebalance(toReturn));
     }
   }
 
   private ReserveThreads threads() {
     if (threads == null) {
       var started = new ReserveThreads(loader);
-      started.repeat(this::followPool);
+      started.repeat(this::refreshLimits);
       threads = started;
     }
     return threads;
   }
 
-  private void followPool() {
+  private void refreshLimits() {
     try {
-      HostPool limits = monitor.limits();
-      change(
+      PoolInfo limits = monitor.limits();
+      update(
           () -> {
-            loans.resize(limits);
+            allocator.resize(limits);
             return true;
           });
     } catch (RuntimeException | Error failure) {
@@ -233,13 +235,13 @@ final class ConnectionReserve {
     }
   }
 
-  private void ask(ReserveThreads running, int connections) {
-    long last = loans.lastRequest();
+  private void borrowInBackground(ReserveThreads running, int connections) {
+    long last = allocator.lastRequest();
     for (int i = 0; i < connections; i++) {
       try {
         running.execute(() -> borrow(last));
       } catch (OutOfMemoryError noThread) {
-        loans.refused(last, noThread);
+        allocator.borrowFailed(last, noThread);
       }
     }
   }
@@ -255,16 +257,16 @@ final class ConnectionReserve {
     try {
       connection = connection();
     } catch (SQLException | RuntimeException | Error refusal) {
-      boolean isExplained = change(() -> loans.refused(last, refusal) || threads == null);
-      if (!isExplained && monitor.state() == State.OPEN) {
+      boolean isReported = update(() -> allocator.borrowFailed(last, refusal) || threads == null);
+      if (!isReported && monitor.state() == State.OPEN) {
         logger.warnPerMessage(
             "the connection reserve got no connection from the pool and will try again", refusal);
       }
       return;
     }
-    change(
+    update(
         () -> {
-          loans.borrowed(connection);
+          allocator.borrowSucceeded(connection);
           return true;
         });
   }
@@ -283,12 +285,12 @@ final class ConnectionReserve {
     }
   }
 
-  private void giveToPool(List<BorrowedConnection> ended, State state) {
-    for (BorrowedConnection loan : ended) {
+  private void returnToPool(List<BorrowedConnection> toReturn, State state) {
+    for (BorrowedConnection borrowed : toReturn) {
       if (state == State.CLOSED) {
-        loan.closePhysical();
+        borrowed.closePhysical();
       }
-      close(loan);
+      close(borrowed);
     }
   }
 
@@ -296,10 +298,10 @@ final class ConnectionReserve {
    * Returns a connection to the pool. A failure is expected for a broken connection, because the
    * pool tries to reset it, and is not logged.
    */
-  private void close(BorrowedConnection loan) {
-    boolean isBroken = loan.isClosed();
+  private void close(BorrowedConnection borrowed) {
+    boolean isBroken = borrowed.isClosed();
     try {
-      loan.connection.close();
+      borrowed.connection.close();
     } catch (SQLException | RuntimeException failure) {
       if (!isBroken) {
         logger.warnPerMessage("a connection could not be returned to the pool", failure);

@@ -61,21 +61,21 @@ final class PoolMonitor {
   private final boolean hasClosedGetter;
   private volatile boolean hasRefusedAsClosed;
 
-  PoolMonitor(HostPool host) {
-    pool = host.identity();
-    size = HostPool.sizeGetter(pool);
-    minimumIdle = OptionalTypes.getter(pool, "getMinimumIdle");
-    isClosed = OptionalTypes.getter(pool, "isClosed");
-    isRunning = OptionalTypes.getter(pool, "isRunning");
-    isEnabled = OptionalTypes.getter(pool, "isEnable");
-    openConnections = OptionalTypes.getter(pool, "getPoolSize");
+  PoolMonitor(PoolInfo info) {
+    pool = info.identity();
+    size = PoolInfo.sizeGetter(pool);
+    minimumIdle = OptionalDependencies.getter(pool, "getMinimumIdle");
+    isClosed = OptionalDependencies.getter(pool, "isClosed");
+    isRunning = OptionalDependencies.getter(pool, "isRunning");
+    isEnabled = OptionalDependencies.getter(pool, "isEnable");
+    openConnections = OptionalDependencies.getter(pool, "getPoolSize");
     isInnerPoolClosed = openConnections.get() == null ? () -> null : innerPoolGetter(pool);
     hasClosedGetter = isClosed.get() != null || isInnerPoolClosed.get() != null;
   }
 
   private static Supplier<@Nullable Object> innerPoolGetter(Object pool) {
-    Object inner = OptionalTypes.get(pool, "getPool");
-    return inner == null ? () -> null : OptionalTypes.getter(inner, "isClosed");
+    Object inner = OptionalDependencies.get(pool, "getPool");
+    return inner == null ? () -> null : OptionalDependencies.getter(inner, "isClosed");
   }
 
   /**
@@ -134,7 +134,7 @@ final class PoolMonitor {
   }
 
   private boolean hasStarted() {
-    return OptionalTypes.get(pool, "getHikariPoolMXBean") != null;
+    return OptionalDependencies.get(pool, "getHikariPoolMXBean") != null;
   }
 
   /**
@@ -149,8 +149,8 @@ final class PoolMonitor {
   }
 
   /** Returns the pool's current limits. */
-  HostPool limits() {
-    return new HostPool(pool, size.get() instanceof Integer max ? max : 0, is(minimumIdle, 0));
+  PoolInfo limits() {
+    return new PoolInfo(pool, size.get() instanceof Integer max ? max : 0, is(minimumIdle, 0));
   }
 
   private static boolean is(Supplier<@Nullable Object> getter, Object value) {

@@ -19,18 +19,18 @@ public final class StoreConnections implements AutoCloseable {
    * Creates the connection source, and registers the store with the pool's reserve if {@code
    * reserved} is true.
    */
-  public StoreConnections(DataSource dataSource, HostPool pool, boolean reserved) {
+  public StoreConnections(DataSource dataSource, PoolInfo pool, boolean reserved) {
     this.dataSource = dataSource;
     monitor = new PoolMonitor(pool);
     reserve = reserved ? ConnectionReserve.of(dataSource, pool, monitor) : null;
     if (reserve != null) {
-      reserve.enter(this);
+      reserve.register(this);
     }
   }
 
   /** Returns a factory of connections for the given purpose. */
-  public ConnectionFactory to(Purpose purpose) {
-    return reserve == null ? this::borrow : new Reserved(reserve, purpose);
+  public ConnectionFactory factoryFor(ConnectionPurpose purpose) {
+    return reserve == null ? this::borrow : new ReserveConnectionFactory(reserve, purpose);
   }
 
   private Connection borrow() throws SQLException {
@@ -38,23 +38,23 @@ public final class StoreConnections implements AutoCloseable {
     return dataSource.getConnection();
   }
 
-  private final class Reserved implements ConnectionFactory {
+  private final class ReserveConnectionFactory implements ConnectionFactory {
     private final ConnectionReserve reserve;
-    private final Purpose purpose;
+    private final ConnectionPurpose purpose;
 
-    Reserved(ConnectionReserve reserve, Purpose purpose) {
+    ReserveConnectionFactory(ConnectionReserve reserve, ConnectionPurpose purpose) {
       this.reserve = reserve;
       this.purpose = purpose;
     }
 
     @Override
     public Connection openConnection() throws SQLException {
-      return reserve.take(purpose, StoreConnections.this);
+      return reserve.acquire(purpose, StoreConnections.this);
     }
 
     @Override
     public void closeConnection(Connection connection) throws SQLException {
-      reserve.giveBack(connection);
+      reserve.release(connection);
     }
   }
 
@@ -62,7 +62,7 @@ public final class StoreConnections implements AutoCloseable {
   @Override
   public void close() {
     if (reserve != null) {
-      reserve.leave(this);
+      reserve.unregister(this);
     }
   }
 }

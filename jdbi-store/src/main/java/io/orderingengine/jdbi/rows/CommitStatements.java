@@ -158,7 +158,7 @@ public final class CommitStatements {
     var rows = new TableMapping<>(table, tables);
     Map<List<SqlColumn<R>>, String> texts = new ConcurrentHashMap<>();
     return changes -> {
-      List<R> items = rows.inOrder(changes.inserts(table));
+      List<R> items = rows.sortedByKey(changes.inserts(table));
       List<SqlColumn<R>> used = new ArrayList<>(rows.columns.size());
       for (SqlColumn<R> column : rows.columns) {
         if (hasValue(column, items)) {
@@ -190,12 +190,12 @@ public final class CommitStatements {
       Table<R> table, StoreTables tables) {
     Database database = tables.database();
     var rows = new TableMapping<>(table, tables);
-    var whole = new UpdateText<>(rows, true, database);
-    var counting = new UpdateText<>(rows, false, database);
+    var whole = new UpdateSql<>(rows, true, database);
+    var counting = new UpdateSql<>(rows, false, database);
     return changes -> {
       List<Update<R>> updates = changes.updates(table);
       boolean counts = counting.isPossible() && updates.stream().allMatch(whole::keepsStates);
-      UpdateText<R> text = counts ? counting : whole;
+      UpdateSql<R> text = counts ? counting : whole;
       return new SqlStatement.Update<>(text.sql, text.columns, updates);
     };
   }
@@ -209,14 +209,15 @@ public final class CommitStatements {
     var rows = new TableMapping<>(table, tables);
     List<SqlColumn<R>> columns = rows.identity();
     String sql = database.delete(rows.name, columns);
-    return changes -> new SqlStatement.Delete<>(sql, columns, rows.inOrder(changes.deletes(table)));
+    return changes ->
+        new SqlStatement.Delete<>(sql, columns, rows.sortedByKey(changes.deletes(table)));
   }
 
   /**
    * Builds the SQL of an UPDATE from each column's {@link Column.Kind}. Most updates change only
    * counters, so there is a shorter variant that checks the state columns without writing them.
    */
-  private static final class UpdateText<R extends Row> {
+  private static final class UpdateSql<R extends Row> {
     final List<SqlColumn<Update<R>>> columns = new ArrayList<>();
     final String sql;
     private final List<SqlColumn<R>> states = new ArrayList<>();
@@ -225,7 +226,7 @@ public final class CommitStatements {
     private final List<String> guards = new ArrayList<>(List.of("TRUE"));
     private final Database database;
 
-    UpdateText(TableMapping<R> rows, boolean writesStates, Database database) {
+    UpdateSql(TableMapping<R> rows, boolean writesStates, Database database) {
       this.database = database;
       this.writesStates = writesStates;
       columns.add(new SqlColumn<>("id", SqlType.BIGINT, update -> update.after().id()));
@@ -269,7 +270,7 @@ public final class CommitStatements {
         }
         case STATE -> {
           guards.add(
-              database.equal(
+              database.nullSafeEquals(
                   seen,
                   item("seen_", column, column.type(), u -> column.value().apply(u.before()))));
           setState(column, () -> next(column));
@@ -290,7 +291,7 @@ public final class CommitStatements {
         Function<Update<R>, @Nullable Object> value) {
       var item = new SqlColumn<>(prefix + column.name(), type, value);
       columns.add(item);
-      return database.item(item);
+      return database.itemColumn(item);
     }
 
     private void set(SqlColumn<R> column, String value) {
@@ -334,7 +335,7 @@ public final class CommitStatements {
    */
   public List<SqlStatement> withHotOption(Changes changes, long optionId) {
     SqlStatement queue =
-        tables.database().queueFor(tables.name(Table.PRODUCT_OPTIONS.name()), optionId);
+        tables.database().hotRowQueue(tables.name(Table.PRODUCT_OPTIONS.name()), optionId);
     if (queue == null || !Collections.disjoint(changes.inserted(), REFERENCE_OPTIONS)) {
       return of(changes);
     }

@@ -39,8 +39,8 @@ public final class ReadStatements {
   private static final List<SqlColumn<Long>> ID =
       List.of(new SqlColumn<>("id", SqlType.BIGINT, id -> id));
 
-  private final Map<Table<?>, ById<?>> byId;
-  private final Map<Table<?>, ByKey<?>> byKey;
+  private final Map<Table<?>, SelectById<?>> byId;
+  private final Map<Table<?>, SelectByKey<?>> byKey;
   private final Map<Table<?>, String> lockable;
   private final String skipLocked;
 
@@ -53,7 +53,7 @@ public final class ReadStatements {
    * coupons to their coupons.
    */
   public static ReadStatements locking(StoreTables tables) {
-    return new ReadStatements(tables, tables.database().lock());
+    return new ReadStatements(tables, tables.database().lockClause());
   }
 
   private ReadStatements(StoreTables tables, String lock) {
@@ -69,13 +69,13 @@ public final class ReadStatements {
                     table -> table, table -> byKey(new TableMapping<>(table, tables), database)));
     lockable =
         Table.WITH_ID.stream()
-            .filter(ReadStatements::isChanged)
+            .filter(ReadStatements::isUpdatable)
             .collect(Collectors.toMap(table -> table, table -> ids(table, tables)));
-    skipLocked = database.lock() + " SKIP LOCKED";
+    skipLocked = database.lockClause() + " SKIP LOCKED";
   }
 
   private static String ids(Table<?> table, StoreTables tables) {
-    return "SELECT t.id" + tables.database().from(tables.name(table.name()), "", ID);
+    return "SELECT t.id" + tables.database().fromClause(tables.name(table.name()), "", ID);
   }
 
   private static List<Long> list(RowIds ids) {
@@ -83,7 +83,7 @@ public final class ReadStatements {
   }
 
   /** Reads a table's rows by id. Issued coupons are read together with their coupons. */
-  private record ById<R extends Row>(
+  private record SelectById<R extends Row>(
       TableMapping<R> rows, @Nullable TableMapping<CouponRow> coupons, String sql) {
     Select<?> of(RowKeys keys, FoundRows found) {
       return new Select<>(sql, ID, list(keys.ids(rows.table)), results -> take(results, found));
@@ -97,22 +97,24 @@ public final class ReadStatements {
     }
   }
 
-  private static <R extends Row> ById<R> byId(Table<R> table, StoreTables tables, String lock) {
+  private static <R extends Row> SelectById<R> byId(
+      Table<R> table, StoreTables tables, String lock) {
     Database database = tables.database();
     var rows = new TableMapping<>(table, tables);
     if (table != Table.ISSUED_COUPONS || !lock.isEmpty()) {
-      String from = database.from(rows.name, "", ID) + database.fresh() + lock;
-      return new ById<>(rows, null, "SELECT " + rows.select("t") + from);
+      String from = database.fromClause(rows.name, "", ID) + database.noCacheCondition() + lock;
+      return new SelectById<>(rows, null, "SELECT " + rows.select("t") + from);
     }
     var coupons = new TableMapping<>(Table.COUPONS, tables);
-    String join = database.join(coupons.name, "c", "id", "t.coupon_id");
-    String from = database.from(rows.name, join, ID) + database.fresh();
-    return new ById<>(
+    String join = database.joinClause(coupons.name, "c", "id", "t.coupon_id");
+    String from = database.fromClause(rows.name, join, ID) + database.noCacheCondition();
+    return new SelectById<>(
         rows, coupons, "SELECT " + rows.select("t") + ", " + coupons.select("c") + from);
   }
 
   /** Reads a table's rows by unique key. */
-  private record ByKey<R>(TableMapping<R> rows, String sql, List<SqlColumn<UniqueKey<?>>> columns) {
+  private record SelectByKey<R>(
+      TableMapping<R> rows, String sql, List<SqlColumn<UniqueKey<?>>> columns) {
     Select<?> of(List<UniqueKey<?>> keys, FoundRows found) {
       return new Select<>(sql, columns, keys, results -> add(rows.read(results, 1), found));
     }
@@ -122,12 +124,12 @@ public final class ReadStatements {
     }
   }
 
-  private static <R> ByKey<R> byKey(TableMapping<R> rows, Database database) {
+  private static <R> SelectByKey<R> byKey(TableMapping<R> rows, Database database) {
     List<TableColumn<R>> key = rows.table.keyColumns();
     List<SqlColumn<UniqueKey<?>>> columns =
         IntStream.range(0, key.size()).mapToObj(i -> column(key.get(i), i)).toList();
-    String from = database.from(rows.name, "", columns) + database.fresh();
-    return new ByKey<>(rows, "SELECT " + rows.select("t") + from, columns);
+    String from = database.fromClause(rows.name, "", columns) + database.noCacheCondition();
+    return new SelectByKey<>(rows, "SELECT " + rows.select("t") + from, columns);
   }
 
   private static SqlColumn<UniqueKey<?>> column(TableColumn<?> column, int index) {
@@ -139,16 +141,16 @@ public final class ReadStatements {
    * Returns the statements that detect rows locked by other transactions, by comparing a plain read
    * with a {@code SKIP LOCKED} read.
    *
-   * @param held receives the ids of the locked rows
+   * @param lockedIds receives the ids of the locked rows
    */
-  public List<Select<?>> held(RowKeys keys, Map<Table<? extends Row>, Set<Long>> held) {
+  public List<Select<?>> lockProbes(RowKeys keys, Map<Table<? extends Row>, Set<Long>> lockedIds) {
     List<Select<?>> selects = new ArrayList<>();
     for (Table<? extends Row> table : keys.tables()) {
       String sql = lockable.get(table);
       if (sql != null) {
         List<Long> named = list(keys.ids(table));
         Set<Long> ids = new HashSet<>();
-        held.put(table, ids);
+        lockedIds.put(table, ids);
         selects.add(new Select<>(sql, ID, named, row -> ids.add(row.getLong(1))));
         selects.add(new Select<>(sql + skipLocked, ID, named, row -> ids.remove(row.getLong(1))));
       }
@@ -156,7 +158,7 @@ public final class ReadStatements {
     return selects;
   }
 
-  private static boolean isChanged(Table<?> table) {
+  private static boolean isUpdatable(Table<?> table) {
     return table.columns().stream()
         .anyMatch(column -> column.guard() == Kind.COUNTER || column.guard() == Kind.STATE);
   }

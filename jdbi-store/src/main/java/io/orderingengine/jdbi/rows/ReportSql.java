@@ -36,7 +36,7 @@ record ReportSql(Database database, Function<Table<?>, String> names) {
         COALESCE(t.fee_amount, 0) AS fee FROM %s \
         WHERE p.paid_at >= ? AND p.paid_at < ?%s) AS s GROUP BY s.n\
         """
-            .formatted(interval, withOrder(Table.PAYMENTS, "p"), database.fresh());
+            .formatted(interval, withOrder(Table.PAYMENTS, "p"), database.noCacheCondition());
     return new Query(sql, arguments);
   }
 
@@ -48,7 +48,7 @@ record ReportSql(Database database, Function<Table<?>, String> names) {
     return names.apply(table)
         + " AS "
         + alias
-        + database.join(names.apply(Table.ORDERS), "t", "id", alias + ".order_id");
+        + database.joinClause(names.apply(Table.ORDERS), "t", "id", alias + ".order_id");
   }
 
   /**
@@ -82,7 +82,9 @@ record ReportSql(Database database, Function<Table<?>, String> names) {
         WHERE (r.movement IS NOT NULL OR r.kind IS NOT NULL) AND t.created_at < ? AND t.modified_at >= ?%s\
         """
             .formatted(
-                withOrder(Table.PAYMENTS, "p"), withOrder(Table.REPAYMENTS, "r"), database.fresh());
+                withOrder(Table.PAYMENTS, "p"),
+                withOrder(Table.REPAYMENTS, "r"),
+                database.noCacheCondition());
     return new Query(sql, List.of(before, from, from, from, before, from));
   }
 

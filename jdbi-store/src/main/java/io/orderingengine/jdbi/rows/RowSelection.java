@@ -26,7 +26,7 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
    * The row limit for unpaged queries. It exceeds the number of rows that one order or payment can
    * have.
    */
-  private static final int MOST = 10_000;
+  private static final int MAX_ROWS = 10_000;
 
   private static final Instant FIRST = Instant.EPOCH;
   private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999999Z");
@@ -46,7 +46,7 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
                           type, EventSubject.IDS, EventSubject.KINDS, EventSubject.kind(type)))
           .collect(Collectors.joining(" ", "CASE t.type ", " ELSE t.subject_id END"));
 
-  static RowSelection one(long id) {
+  static RowSelection byId(long id) {
     return new RowSelection("t.id = ?", List.of("id"), List.of(id, 1));
   }
 
@@ -93,7 +93,7 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
     return new RowSelection(
         "t.balance_id = ? AND t.order_id = ? AND t.created_at >= ? AND t.created_at <= ?",
         List.of("created_at", "id"),
-        List.of(userId, orderId, from, until, MOST));
+        List.of(userId, orderId, from, until, MAX_ROWS));
   }
 
   /**
@@ -124,9 +124,9 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
   }
 
   /** Selects the rows in which {@code column} equals {@code value}. */
-  static RowSelection with(String column, String parameter, Object value) {
+  static RowSelection whereEquals(String column, String parameter, Object value) {
     return new RowSelection(
-        "t.%s = %s".formatted(column, parameter), List.of("id"), List.of(value, MOST));
+        "t.%s = %s".formatted(column, parameter), List.of("id"), List.of(value, MAX_ROWS));
   }
 
   /**
@@ -176,7 +176,7 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
   /** Returns the clauses as SQL, to be appended to a SELECT from the table {@code t}. */
   String sql(Database database) {
     return " WHERE %s%s ORDER BY %s%s"
-        .formatted(where, database.fresh(), orderOf("t"), database.first());
+        .formatted(where, database.noCacheCondition(), orderOf("t"), database.limitClause());
   }
 
   String orderOf(String alias) {

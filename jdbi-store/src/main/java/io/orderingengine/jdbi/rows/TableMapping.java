@@ -43,7 +43,7 @@ final class TableMapping<R> {
     return new SqlColumn<>(
         column.name(),
         type,
-        type == SqlType.WORD ? row -> Objects.toString(column.get(row), null) : column::get);
+        type == SqlType.ENUM ? row -> Objects.toString(column.get(row), null) : column::get);
   }
 
   /**
@@ -65,7 +65,7 @@ final class TableMapping<R> {
   }
 
   /** Returns the rows sorted by unique key, if the table has one. */
-  List<R> inOrder(List<R> rows) {
+  List<R> sortedByKey(List<R> rows) {
     return rows.size() == 1 || table.keyColumns().isEmpty()
         ? rows
         : rows.stream()
@@ -88,7 +88,7 @@ final class TableMapping<R> {
   /** Returns the select list for all columns, in the form that {@link #read} expects. */
   String select(String alias) {
     return columns.stream()
-        .map(column -> database.selected(column.type(), alias + "." + column.name()))
+        .map(column -> database.selectExpression(column.type(), alias + "." + column.name()))
         .collect(Collectors.joining(", "));
   }
 
@@ -108,14 +108,14 @@ final class TableMapping<R> {
       return results.wasNull() ? null : (Object) number;
     }
     if (type == Instant.class) {
-      return database.time(results, column);
+      return database.readInstant(results, column);
     }
     if (type == boolean.class) {
       return results.getBoolean(column);
     }
     return type.isEnum()
         ? constant(type, results.getString(column))
-        : database.text(results, column);
+        : database.readString(results, column);
   }
 
   private static @Nullable Object constant(Class<?> type, @Nullable String name) {

@@ -56,7 +56,7 @@ public final class ArrayEncoding {
   private static @Nullable Object[] ofType(SqlType type, int length) {
     return switch (type) {
       case BIGINT, TIME -> new @Nullable Long[length];
-      case TEXT, WORD -> new @Nullable String[length];
+      case TEXT, ENUM -> new @Nullable String[length];
       case BOOLEAN -> new @Nullable Boolean[length];
     };
   }
@@ -65,7 +65,7 @@ public final class ArrayEncoding {
   private static String arrayName(SqlType type) {
     return switch (type) {
       case BIGINT, TIME -> "bigint";
-      case TEXT, WORD -> "varchar";
+      case TEXT, ENUM -> "varchar";
       case BOOLEAN -> "boolean";
     };
   }

@@ -55,12 +55,12 @@ public final class JsonEncoding {
     } else if (value instanceof Boolean flag) {
       json.append(flag ? 1 : 0);
     } else {
-      json.append('"').append(word(type, value)).append('"');
+      json.append('"').append(escapeFree(type, value)).append('"');
     }
   }
 
   /** Formats a value using only characters that need no escaping in SQL or JSON. */
-  public static String word(SqlType type, Object value) {
+  public static String escapeFree(SqlType type, Object value) {
     return switch (type) {
       case TEXT -> HexFormat.of().formatHex(((String) value).getBytes(StandardCharsets.UTF_8));
       case TIME -> LocalDateTime.ofInstant((Instant) value, ZoneOffset.UTC).toString();
@@ -91,7 +91,7 @@ public final class JsonEncoding {
         switch (column.type()) {
           case BIGINT -> "BIGINT";
           case TEXT -> HEX;
-          case WORD -> "VARCHAR(40) CHARACTER SET utf8mb4 COLLATE " + collation;
+          case ENUM -> "VARCHAR(40) CHARACTER SET utf8mb4 COLLATE " + collation;
           case TIME -> "DATETIME(6)";
           case BOOLEAN -> "BOOLEAN";
         };

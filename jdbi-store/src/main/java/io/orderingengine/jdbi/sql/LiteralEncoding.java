@@ -34,7 +34,7 @@ public final class LiteralEncoding {
    * Replaces each reference {@code d.column} in {@code text} with the value from the batch's only
    * item.
    */
-  public static <T> String one(String text, Batch<T> batch) {
+  public static <T> String inlineSingleItem(String text, Batch<T> batch) {
     var sql = new StringBuilder();
     Matcher names = ITEM.matcher(text);
     int from = 0;
@@ -65,7 +65,7 @@ public final class LiteralEncoding {
       sql.append(flag ? '1' : '0');
     } else {
       String quote = type == SqlType.TEXT ? text : type == SqlType.TIME ? "TIMESTAMP'" : "'";
-      sql.append(quote).append(JsonEncoding.word(type, value)).append('\'');
+      sql.append(quote).append(JsonEncoding.escapeFree(type, value)).append('\'');
     }
   }
 }

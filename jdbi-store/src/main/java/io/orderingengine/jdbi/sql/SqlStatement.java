@@ -28,10 +28,10 @@ public sealed interface SqlStatement {
   }
 
   /** A query for the rows that match the batch items. */
-  record Select<T>(String sql, List<SqlColumn<T>> columns, List<T> items, EachRow each)
+  record Select<T>(String sql, List<SqlColumn<T>> columns, List<T> items, RowHandler each)
       implements Batch<T> {
     /** Returns a query without parameters. */
-    public static Select<?> of(String sql, EachRow each) {
+    public static Select<?> of(String sql, RowHandler each) {
       return new Select<>(sql, List.of(), List.of(), each);
     }
   }
@@ -50,7 +50,7 @@ public sealed interface SqlStatement {
 
   /** A callback for each row of a result set. */
   @FunctionalInterface
-  interface EachRow {
+  interface RowHandler {
     void take(ResultSet results) throws SQLException;
   }
 }

@@ -9,7 +9,7 @@ public enum SqlType {
   /** A {@link String} with any characters. */
   TEXT,
   /** The name of an enum constant. */
-  WORD,
+  ENUM,
   /** An {@link Instant}. */
   TIME,
   /** A {@link Boolean}. */
@@ -21,7 +21,7 @@ public enum SqlType {
       return BIGINT;
     }
     if (component.isEnum()) {
-      return WORD;
+      return ENUM;
     }
     if (component == Instant.class) {
       return TIME;

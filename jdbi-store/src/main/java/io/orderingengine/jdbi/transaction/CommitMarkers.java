@@ -91,14 +91,14 @@ final class CommitMarkers {
      * Returns whether the marker row may have been deleted, because guards keep failing or because
      * the marker has been idle and old rows are purged.
      */
-    boolean isDoubtful() {
+    boolean mayBeDeleted() {
       return failedGuards >= MAX_FAILED_GUARDS || System.nanoTime() - lastUsed > IDLE;
     }
   }
 
-  private static final int AT_ONCE = 8;
-  private static final Duration FORGOTTEN = Duration.ofDays(7);
-  private static final long LONGEST_PAUSE = Duration.ofMillis(200).toNanos();
+  private static final int BATCH_SIZE = 8;
+  private static final Duration RETENTION = Duration.ofDays(7);
+  private static final long MAX_BACKOFF_NANOS = Duration.ofMillis(200).toNanos();
 
   private static final List<SqlColumn<CommitMarker>> ROW =
       List.of(
@@ -107,40 +107,41 @@ final class CommitMarkers {
           new SqlColumn<>("used_at", SqlType.TIME, marker -> Instant.now()),
           new SqlColumn<>("version", SqlType.BIGINT, marker -> (long) StoreTables.VERSION));
 
-  private static final List<SqlColumn<CommitMarker>> MOVE =
+  private static final List<SqlColumn<CommitMarker>> INCREMENT =
       List.of(
           new SqlColumn<>("id", SqlType.BIGINT, marker -> marker.id),
           new SqlColumn<>("number", SqlType.BIGINT, CommitMarker::next),
           new SqlColumn<>("at", SqlType.TIME, marker -> Instant.now()));
 
   private final Queue<CommitMarker> free = new ConcurrentLinkedQueue<>();
-  private final Sessions sessions;
-  private final IdTable ids;
+  private final StoreSessionFactory sessions;
+  private final IdBlockAllocator ids;
   private final Database database;
-  private final Duration patience;
+  private final Duration outcomeTimeout;
   private final String table;
   private final String insert;
-  private final String move;
+  private final String increment;
 
-  CommitMarkers(Sessions sessions, IdTable ids, StoreTables tables, Timeouts timeouts) {
+  CommitMarkers(
+      StoreSessionFactory sessions, IdBlockAllocator ids, StoreTables tables, Timeouts timeouts) {
     this.sessions = sessions;
     this.ids = ids;
     database = tables.database();
-    patience = timeouts.outcome();
+    outcomeTimeout = timeouts.outcome();
     table = tables.name("commit_marker");
     insert = database.insert(table, ROW);
-    move =
+    increment =
         database.update(
             table,
-            MOVE,
+            INCREMENT,
             "transaction_number = d.number, used_at = d.at",
             "t.transaction_number = d.number - 1");
   }
 
   /** Returns a marker that no other commit is using. */
-  CommitMarker take() {
+  CommitMarker acquire() {
     CommitMarker marker = free.poll();
-    while (marker != null && marker.isDoubtful()) {
+    while (marker != null && marker.mayBeDeleted()) {
       marker = free.poll();
     }
     return marker == null ? register() : marker;
@@ -149,21 +150,21 @@ final class CommitMarkers {
   private CommitMarker register() {
     long first = ids.nextBlock();
     List<CommitMarker> fresh =
-        LongStream.range(first, first + AT_ONCE).mapToObj(CommitMarker::new).toList();
-    List<SqlStatement> statements = new ArrayList<>(deletes(forgotten()));
+        LongStream.range(first, first + BATCH_SIZE).mapToObj(CommitMarker::new).toList();
+    List<SqlStatement> statements = new ArrayList<>(deletes(expiredMarkerIds()));
     statements.add(new SqlStatement.Insert<>(insert, ROW, fresh));
     sessions.commit(statements);
     free.addAll(fresh);
-    return take();
+    return acquire();
   }
 
   /**
    * Returns the ids of markers that have been unused for so long that their engines must have
    * stopped.
    */
-  private List<Long> forgotten() {
-    Object old = database.argument(Instant.now().minus(FORGOTTEN));
-    return sessions.with(
+  private List<Long> expiredMarkerIds() {
+    Object old = database.toParameter(Instant.now().minus(RETENTION));
+    return sessions.inAutoCommit(
         handle ->
             handle
                 .createQuery("SELECT id FROM " + table + " WHERE used_at < ? ORDER BY id")
@@ -182,13 +183,13 @@ final class CommitMarkers {
         .toList();
   }
 
-  void giveBack(CommitMarker marker) {
+  void release(CommitMarker marker) {
     free.add(marker);
   }
 
   /** Returns the statement that increments the marker. Every commit includes this statement. */
-  SqlStatement move(CommitMarker marker) {
-    return new SqlStatement.Update<>(move, MOVE, List.of(marker));
+  SqlStatement increment(CommitMarker marker) {
+    return new SqlStatement.Update<>(increment, INCREMENT, List.of(marker));
   }
 
   /**
@@ -198,25 +199,25 @@ final class CommitMarkers {
    * @throws OutcomeUnknownException if the outcome cannot be determined within the outcome timeout
    */
   boolean isCommittedAfter(CommitMarker marker, SQLException lost) {
-    long end = System.nanoTime() + patience.toNanos();
+    long end = System.nanoTime() + outcomeTimeout.toNanos();
     boolean interrupted = false;
     try {
       for (; ; ) {
         interrupted |= Thread.interrupted();
         try {
-          return settle(marker);
+          return resolveOutcome(marker);
         } catch (StoreException e) {
           if (System.nanoTime() - end >= 0) {
             lost.addSuppressed(e);
             throw new OutcomeUnknownException(
                 "the connection was lost during a commit, and for "
-                    + patience
+                    + outcomeTimeout
                     + " the database could not be asked whether it took effect: retry the command"
                     + " only with the same idempotency key",
                 lost);
           }
         }
-        LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(LONGEST_PAUSE));
+        LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MAX_BACKOFF_NANOS));
       }
     } finally {
       if (interrupted) {
@@ -225,7 +226,7 @@ final class CommitMarkers {
     }
   }
 
-  private boolean settle(CommitMarker marker) {
+  private boolean resolveOutcome(CommitMarker marker) {
     long committed = marker.next();
     var found = new AtomicLong(Long.MIN_VALUE);
     sessions.commit(

@@ -14,7 +14,7 @@ class MigrationsTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {Database.class},
                 (proxy, method, arguments) -> "unknown");
-    assertThatThrownBy(() -> Migrations.of(unknown))
+    assertThatThrownBy(() -> MigrationSupport.of(unknown))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("no migrations for");
   }

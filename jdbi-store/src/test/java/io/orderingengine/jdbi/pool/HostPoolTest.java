@@ -27,14 +27,14 @@ class HostPoolTest {
   }
 
   private static void assertIsFound(DataSource pool, DataSource wrapper) {
-    assertThat(HostPool.of(wrapper)).isEqualTo(new HostPool(pool, SIZE, false));
+    assertThat(PoolInfo.of(wrapper)).isEqualTo(new PoolInfo(pool, SIZE, false));
   }
 
   @Test
   void poolWithZeroMinimumIdleMayBeEmpty() {
     try (var pool = new HikariDataSource()) {
       pool.setMinimumIdle(0);
-      assertThat(HostPool.of(pool).mayBeEmpty()).isTrue();
+      assertThat(PoolInfo.of(pool).mayBeEmpty()).isTrue();
     }
   }
 
@@ -53,11 +53,11 @@ class HostPoolTest {
     pool.set(
         JdbcProxy.of(
             Agroal.class, null, (name, proceed) -> name.equals("maxSize") ? SIZE : pool.get()));
-    assertThat(HostPool.of(pool.get()).size()).isEqualTo(SIZE);
+    assertThat(PoolInfo.of(pool.get()).size()).isEqualTo(SIZE);
   }
 
   @Test
   void unpooledDataSourceHasSizeZero() {
-    assertThat(HostPool.of(new JdbcDataSource()).size()).isZero();
+    assertThat(PoolInfo.of(new JdbcDataSource()).size()).isZero();
   }
 }

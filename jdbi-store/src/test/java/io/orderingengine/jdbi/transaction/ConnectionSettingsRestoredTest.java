@@ -10,7 +10,7 @@ import io.orderingengine.exception.StoreTimeoutException;
 import io.orderingengine.jdbi.DatabaseException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.database.Prefix;
+import io.orderingengine.jdbi.database.TablePrefix;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
@@ -153,7 +153,10 @@ class ConnectionSettingsRestoredTest {
       connection.setTransactionIsolation(isolation);
       connection.setAutoCommit(autoCommit);
       assertAllOperationsRestoreSettings(
-          database, connection, Prefix.DEFAULT.value(), () -> settingsOnH2(connection, database));
+          database,
+          connection,
+          TablePrefix.DEFAULT.value(),
+          () -> settingsOnH2(connection, database));
       try (OrderingStore verificationStore = JdbiStore.of(database).build()) {
         assertThat(MugShopFixture.orders(verificationStore)).as("stored orders").hasSize(2);
       }

@@ -1,0 +1,232 @@
+package io.orderingengine.jdbi;
+
+import io.orderingengine.exception.StoreException;
+import io.orderingengine.exception.StoreTimeoutException;
+import io.orderingengine.jdbi.database.MigrationSupport;
+import io.orderingengine.jdbi.database.MigrationSupport.UndoStack;
+import io.orderingengine.jdbi.database.StoreTables;
+import io.orderingengine.jdbi.transaction.StoreSessionFactory;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Creates the store's tables, or upgrades them while the application is running. Each instance is
+ * used once, by one thread.
+ */
+final class SchemaMigrator {
+  /**
+   * The lock timeout for altering a table during an online upgrade. It is short because all later
+   * statements on the table queue behind the waiting ALTER.
+   */
+  private static final Duration ONLINE_LOCK_TIMEOUT = Duration.ofMillis(300);
+
+  /**
+   * The lock timeout for the second attempt, and for offline upgrades. It exceeds 1 s, after which
+   * PostgreSQL cancels an autovacuum that blocks a statement.
+   */
+  private static final Duration VACUUM_LOCK_TIMEOUT = Duration.ofMillis(1_200);
+
+  /**
+   * The network timeout during a migration. It is long because a single statement may convert every
+   * order.
+   */
+  private static final Duration NETWORK_TIMEOUT = Duration.ofDays(1);
+
+  private static final int MAX_ATTEMPTS = 20;
+  private static final int MAX_DATABASE_ERRORS = 4;
+  private static final long PAUSE_NANOS = Duration.ofMillis(200).toNanos();
+
+  /**
+   * The oldest schema version that can be upgraded online. For older versions, the application is
+   * stopped first.
+   */
+  private static final int FIRST_ONLINE_VERSION = 5;
+
+  private final StoreTables tables;
+  private final List<MigrationScript> scripts;
+  private final boolean foreignKeys;
+  private final Function<Duration, StoreSessionFactory> sessions;
+  private final SchemaVersionTable versions;
+  private final MigrationSupport migrations;
+  private final UpgradeLog log;
+
+  /**
+   * Creates a migrator.
+   *
+   * @param scripts all scripts, oldest first
+   * @param sessions returns a session factory for a given lock timeout
+   */
+  SchemaMigrator(
+      StoreTables tables,
+      List<MigrationScript> scripts,
+      boolean foreignKeys,
+      Function<Duration, StoreSessionFactory> sessions) {
+    this.tables = tables;
+    this.scripts = scripts;
+    this.foreignKeys = foreignKeys;
+    this.sessions = sessions;
+    versions = new SchemaVersionTable(tables, scripts);
+    migrations = MigrationSupport.of(tables.database());
+    log = new UpgradeLog(tables.prefix());
+  }
+
+  /** Runs the pending migration scripts. */
+  void run() {
+    if (withRetries(attempt -> recordedVersion()) >= versions.newest()) {
+      return;
+    }
+    int found =
+        withRetries(attempt -> withMigrationLock(Schema.LOCK_TIMEOUT, this::createOrInspect));
+    if (found > 0 && found < versions.newest()) {
+      log.started(found, versions.newest());
+    }
+    for (MigrationScript script : scripts) {
+      if (script.version() > Math.max(found, 1)) {
+        upgrade(script, found >= FIRST_ONLINE_VERSION);
+      }
+    }
+    log.finished();
+  }
+
+  private int recordedVersion() {
+    return sessions
+        .apply(Schema.LOCK_TIMEOUT)
+        .inAutoCommit(
+            handle -> {
+              tables.database().check(handle);
+              return versions.read(handle);
+            });
+  }
+
+  /**
+   * Creates the version 1 tables if no tables exist, or else checks that the existing tables can be
+   * upgraded. Returns the version found, which is 0 if there were no tables. If the database has no
+   * migration lock, all processes run the same idempotent statements and retry after conflicts.
+   */
+  private int createOrInspect(Handle handle, UndoStack undo) throws SQLException {
+    int version = versions.readOrRestore(handle);
+    if (version == 0) {
+      execute(handle, scripts.get(0).sql(tables.prefix(), foreignKeys));
+    } else if (version < versions.newest()) {
+      DependentObjectCheck.requireNoneAffected(handle, tables, scripts, version);
+    }
+    return version;
+  }
+
+  /**
+   * Runs a script one table at a time, so that no transaction is blocked for longer than one
+   * table's change.
+   */
+  private void upgrade(MigrationScript script, boolean isOnline) {
+    List<String> parts = script.parts(tables.prefix(), foreignKeys);
+    for (int i = 0; i < parts.size(); i++) {
+      String part = parts.get(i);
+      log.part(script.version(), i + 1, parts.size());
+      withRetries(
+          attempt ->
+              withMigrationLock(
+                  isOnline && attempt != 2 ? ONLINE_LOCK_TIMEOUT : VACUUM_LOCK_TIMEOUT,
+                  (handle, undo) -> runPart(handle, undo, script.version(), part)));
+      LockSupport.parkNanos(isOnline ? PAUSE_NANOS : 0); // lets blocked transactions proceed
+    }
+  }
+
+  /** Runs one part of a script, unless another process has already upgraded to {@code version}. */
+  private int runPart(Handle handle, UndoStack undo, int version, String part) throws SQLException {
+    undo.add(tables.database().limitDdlLockWait(handle));
+    if (versions.read(handle) >= version) {
+      return 0;
+    }
+    migrations.prepare(handle, tables.prefix(), part, undo);
+    return execute(handle, part);
+  }
+
+  /**
+   * Runs a script's statements one by one, and stops at the first failure. A JDBC batch is unsafe
+   * here: drivers continue after a failure and some databases commit each DDL statement, so the
+   * last statement could record a version whose tables do not exist.
+   */
+  private int execute(Handle handle, String script) throws SQLException {
+    List<String> statements = handle.createScript(script).getStatements();
+    try (Statement statement = handle.getConnection().createStatement()) {
+      if (tables.database().supportsQueryTimeout()) {
+        statement.setQueryTimeout(0); // overrides the pool's default
+      }
+      for (int i = 0; i < statements.size(); i++) {
+        log.statement(i + 1, statements.size(), statements.get(i));
+        statement.execute(statements.get(i));
+      }
+    }
+    return statements.size();
+  }
+
+  /** A migration step. It registers any changes to session settings with {@code undo}. */
+  @FunctionalInterface
+  private interface Step {
+    int run(Handle handle, UndoStack undo) throws SQLException;
+  }
+
+  /**
+   * Runs a step in a transaction that holds the migration lock. The application's network and
+   * statement timeouts are disabled, because they are meant for short statements.
+   *
+   * @param lockTimeout the timeout for table locks
+   */
+  private int withMigrationLock(Duration lockTimeout, Step step) {
+    return sessions
+        .apply(lockTimeout)
+        .inTransaction(
+            handle -> {
+              try (var undo = new UndoStack()) {
+                extendNetworkTimeout(handle.getConnection(), undo);
+                migrations.disableTimeouts(handle, undo);
+                migrations.lock(handle, tables.prefix(), undo);
+                return step.run(handle, undo);
+              }
+            });
+  }
+
+  private static void extendNetworkTimeout(Connection connection, UndoStack undo)
+      throws SQLException {
+    int found = connection.getNetworkTimeout();
+    connection.setNetworkTimeout(Runnable::run, Math.toIntExact(NETWORK_TIMEOUT.toMillis()));
+    undo.add(() -> connection.setNetworkTimeout(Runnable::run, found));
+  }
+
+  /**
+   * Runs {@code work}, and retries with backoff after conflicts and timeouts. Other database errors
+   * are retried only a few times: they may mean that another process has just made the same change,
+   * in which case a retry finds nothing to do. If such errors persist, the first is thrown, because
+   * later errors may be its consequences.
+   *
+   * @param work receives the attempt number, starting at 1
+   */
+  private int withRetries(IntUnaryOperator work) {
+    DatabaseException firstError = null;
+    int databaseErrors = 0;
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return work.applyAsInt(attempt);
+      } catch (StoreException failure) {
+        if (firstError == null && failure instanceof DatabaseException first) {
+          firstError = first;
+        }
+        boolean isTransient = firstError == null || failure instanceof StoreTimeoutException;
+        databaseErrors += isTransient ? 0 : 1;
+        if (databaseErrors == MAX_DATABASE_ERRORS || attempt == MAX_ATTEMPTS) {
+          throw firstError == null ? failure : firstError;
+        }
+        log.retrying(failure);
+      }
+      LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(PAUSE_NANOS * attempt));
+    }
+  }
+}

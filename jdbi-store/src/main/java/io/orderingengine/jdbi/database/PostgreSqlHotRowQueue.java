@@ -1,0 +1,55 @@
+package io.orderingengine.jdbi.database;
+
+import io.orderingengine.jdbi.sql.ArrayEncoding;
+import io.orderingengine.jdbi.sql.SqlColumn;
+import io.orderingengine.jdbi.sql.SqlStatement.Select;
+import io.orderingengine.jdbi.sql.SqlType;
+import java.util.List;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Queues the writers of a hot row on an advisory lock. A statement that waits for the row lock
+ * itself is rechecked after each commit ahead of it, which costs more than the update. The row lock
+ * and the guards still ensure correctness.
+ *
+ * <p>A transaction joins the queue only if it held no row locks before its current step. Otherwise
+ * it might already hold the hot row, and would deadlock with the head of the queue. The rule also
+ * excludes a step that is retried after a lock timeout, so the queue cannot prolong a deadlock.
+ *
+ * <p>The advisory lock has two keys. The first is the table's OID, which differs between schemas
+ * and table prefixes. The second is a negative hash of the row's id, so that it cannot collide with
+ * an application's lock on the OID and the id.
+ */
+final class PostgreSqlHotRowQueue {
+  private static final List<SqlColumn<Long>> KEY =
+      List.of(
+          new SqlColumn<>(
+              "lock_key", SqlType.BIGINT, id -> (long) (Long.hashCode(id) | Integer.MIN_VALUE)));
+
+  private PostgreSqlHotRowQueue() {}
+
+  /** Returns whether the role may take advisory locks. */
+  static boolean isPermitted(Handle handle) {
+    return handle
+        .createQuery(
+            "SELECT has_function_privilege('pg_advisory_xact_lock(integer, integer)', 'EXECUTE')")
+        .mapTo(boolean.class)
+        .one();
+  }
+
+  /**
+   * Returns the statement that waits for the row's advisory lock. The lock is held as long as a row
+   * lock would be.
+   */
+  static Select<Long> enter(String table, long id) {
+    String sql =
+        "SELECT pg_advisory_xact_lock(CAST(CAST('"
+            + table
+            + "' AS regclass) AS INTEGER), CAST(d.lock_key AS INTEGER)) FROM "
+            + ArrayEncoding.table(KEY)
+            + " WHERE current_setting('"
+            + PostgreSqlSettings.HELD_NO_ROWS
+            + "') = 'true'";
+    return new Select<>(sql, KEY, List.of(id), row -> {});
+  }
+}

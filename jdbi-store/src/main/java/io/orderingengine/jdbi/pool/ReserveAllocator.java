@@ -1,0 +1,240 @@
+package io.orderingengine.jdbi.pool;
+
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The allocation logic of a {@link ConnectionReserve}. It decides which waiting call gets which
+ * connection, which connections to return to the pool, and how many to borrow. Guarded by the
+ * reserve's lock.
+ *
+ * <p>No connection is held for long, so that the pool can retire connections and does not report a
+ * leak. A reserved connection is returned after one second, as soon as its replacement has arrived.
+ * Extra connections are returned after 100 ms, so that the application is not starved.
+ */
+final class ReserveAllocator {
+  private static final int MAX_RESERVED = 2;
+  private static final long EXTRA_HOLD_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long RENEWAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** A call that waits for a connection. */
+  private record Request(
+      ConnectionPurpose purpose, long number, CompletableFuture<Connection> served) {}
+
+  private final Queue<Request> requests =
+      new PriorityQueue<>(
+          Comparator.comparing(Request::purpose).thenComparingLong(Request::number));
+  private final Deque<BorrowedConnection> idle = new ArrayDeque<>();
+  private final IdentityHashMap<Connection, BorrowedConnection> inUse = new IdentityHashMap<>();
+  private PoolInfo limits;
+  private long lastRequest;
+
+  /** The number of borrow requests to the pool that have not completed yet. */
+  private int pendingBorrows;
+
+  /**
+   * The {@code nanoTime} until which refilling is paused. During the pause, connections are
+   * borrowed only for waiting calls.
+   */
+  private long nextRefill = System.nanoTime();
+
+  /** The number of connections in use for queries. */
+  private int queryConnections;
+
+  /**
+   * The number of connections in use for reports. They are not counted as available, because a
+   * report may run for minutes.
+   */
+  private int reportConnections;
+
+  ReserveAllocator(PoolInfo limits) {
+    this.limits = limits;
+  }
+
+  void resize(PoolInfo limits) {
+    this.limits = limits;
+  }
+
+  /** Returns whether the pool's limits leave room for a reserve. */
+  boolean canReserve() {
+    return reserveSizeWithReports(0) > 0;
+  }
+
+  /** Returns whether no call waits, and no connection is held or requested. */
+  boolean isEmpty() {
+    return requests.isEmpty() && idle.isEmpty() && inUse.isEmpty() && pendingBorrows == 0;
+  }
+
+  /** Ends the refill pause that follows a failed borrow. */
+  void refillNow() {
+    nextRefill = System.nanoTime();
+  }
+
+  void request(ConnectionPurpose purpose, CompletableFuture<Connection> served) {
+    refillNow();
+    requests.add(new Request(purpose, ++lastRequest, served));
+  }
+
+  long lastRequest() {
+    return lastRequest;
+  }
+
+  /**
+   * Marks a connection as idle again. Returns false if the connection does not belong to the
+   * reserve.
+   */
+  boolean release(Connection connection) {
+    BorrowedConnection borrowed = inUse.remove(connection);
+    if (borrowed == null) {
+      return false;
+    }
+    count(borrowed, -1);
+    idle.push(borrowed);
+    return true;
+  }
+
+  /** Adds a connection that was just borrowed from the pool. */
+  void borrowSucceeded(Connection connection) {
+    pendingBorrows--;
+    refillNow();
+    idle.push(new BorrowedConnection(connection));
+  }
+
+  /**
+   * Records a failed borrow, and fails the calls that were already waiting when the borrow began.
+   *
+   * @param last the number of the newest request when the borrow began
+   * @return whether any call was failed
+   */
+  boolean borrowFailed(long last, Throwable refusal) {
+    pendingBorrows--;
+    nextRefill = System.nanoTime() + RENEWAL_NANOS;
+    return fail(last, refusal);
+  }
+
+  /** Fails the waiting requests numbered up to {@code last}, and returns whether there were any. */
+  boolean fail(long last, Throwable failure) {
+    return requests.removeIf(
+        request -> request.number() <= last && request.served().completeExceptionally(failure));
+  }
+
+  /** Moves all idle connections to {@code toReturn}. */
+  void drain(List<BorrowedConnection> toReturn) {
+    toReturn.addAll(idle);
+    idle.clear();
+  }
+
+  /**
+   * Moves surplus connections to {@code toReturn}, and lends idle connections to waiting calls.
+   *
+   * @return the number of connections to borrow; see {@link #planBorrows}
+   */
+  int rebalance(List<BorrowedConnection> toReturn) {
+    removeSurplus(toReturn);
+    boolean isRenewalDue = idle.stream().anyMatch(borrowed -> borrowed.isOlderThan(RENEWAL_NANOS));
+    lend();
+    return planBorrows(isRenewalDue);
+  }
+
+  /**
+   * Returns the number of connections to borrow, and counts them as pending. The caller must report
+   * each result with {@link #borrowSucceeded} or {@link #borrowFailed}.
+   *
+   * @param isRenewalDue whether a reserved connection is due for replacement
+   */
+  int planBorrows(boolean isRenewalDue) {
+    int refill =
+        System.nanoTime() - nextRefill < 0
+            ? 0
+            : Math.max(reserveSize() - held(), isRenewalDue ? 1 : 0);
+    int wanted =
+        Math.min(Math.max(requests.size(), refill), limits.size() - held() - reportConnections);
+    int missing = Math.max(0, wanted - pendingBorrows);
+    pendingBorrows += missing;
+    return missing;
+  }
+
+  private void removeSurplus(List<BorrowedConnection> toReturn) {
+    for (Iterator<BorrowedConnection> oldest = idle.descendingIterator(); oldest.hasNext(); ) {
+      BorrowedConnection borrowed = oldest.next();
+      boolean isReturnable =
+          borrowed.isOlderThan(EXTRA_HOLD_NANOS) || (!borrowed.wasUsed && requests.isEmpty());
+      if ((isReturnable && held() - queryConnections > minimumHeld()) || borrowed.isClosed()) {
+        oldest.remove();
+        toReturn.add(borrowed);
+      }
+    }
+  }
+
+  private void lend() {
+    for (Request next = requests.peek(); next != null; next = requests.peek()) {
+      if (idle.isEmpty() || held() - queryConnections <= withheldFrom(next.purpose())) {
+        return;
+      }
+      BorrowedConnection borrowed = idle.pop();
+      borrowed.purpose = next.purpose();
+      borrowed.wasUsed = true;
+      count(borrowed, 1);
+      inUse.put(borrowed.connection, borrowed);
+      requests.remove();
+      next.served().complete(borrowed.connection);
+    }
+  }
+
+  private void count(BorrowedConnection borrowed, int change) {
+    switch (borrowed.purpose) {
+      case COMMAND -> {}
+      case QUERY -> queryConnections += change;
+      case REPORT -> reportConnections += change;
+    }
+  }
+
+  /**
+   * Returns the number of connections held, idle or in use, excluding connections in use for
+   * reports.
+   */
+  private int held() {
+    return idle.size() + inUse.size() - reportConnections;
+  }
+
+  /** Returns the number of connections that the reserve should keep. */
+  private int reserveSize() {
+    return reserveSizeWithReports(reportConnections);
+  }
+
+  private int reserveSizeWithReports(int reports) {
+    return limits.mayBeEmpty()
+        ? 0
+        : Math.max(0, Math.min(MAX_RESERVED, (limits.size() - reports) / 2));
+  }
+
+  /**
+   * Returns the minimum number of connections to hold, excluding connections in use for queries.
+   * Only connections above this number are returned to the pool.
+   */
+  private int minimumHeld() {
+    Request next = requests.peek();
+    return next == null ? reserveSize() : Math.max(reserveSize(), withheldFrom(next.purpose()) + 1);
+  }
+
+  /**
+   * Returns the number of connections that must remain for purposes with a higher priority than
+   * {@code purpose}.
+   */
+  private int withheldFrom(ConnectionPurpose purpose) {
+    return switch (purpose) {
+      case COMMAND -> 0;
+      case QUERY -> Math.max(0, reserveSize() - 1);
+      case REPORT -> reserveSizeWithReports(reportConnections + 1);
+    };
+  }
+}

@@ -1,0 +1,108 @@
+package io.orderingengine.jdbi.rows;
+
+import io.orderingengine.spi.Keyset;
+import io.orderingengine.spi.OrderFilter;
+import io.orderingengine.spi.OrderFilter.Condition;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates an {@link OrderFilter} to SQL. The status is inlined as a literal, because PostgreSQL
+ * uses a partial index only if the statement's text implies the index's condition.
+ *
+ * @param names returns a table's prefixed name
+ */
+record OrderFilterSql(Function<Table<?>, String> names) {
+  /**
+   * Returns the selections whose merged results form one page of matching orders. A coupon filter
+   * needs two selections, because orders from before schema version 6 reference only the issued
+   * coupon.
+   *
+   * @param extraCondition an additional condition, or ""
+   */
+  List<RowSelection> of(OrderFilter filter, String extraCondition, Keyset keyset) {
+    if (filter.couponId() == null) {
+      return List.of(of(filter, "", extraCondition, keyset));
+    }
+    String issued =
+        "t.coupon_id IS NULL AND t.issued_coupon_id IN (SELECT c.id FROM %s AS c WHERE c.coupon_id = ?)"
+            .formatted(names.apply(Table.ISSUED_COUPONS));
+    return List.of(
+        of(filter, "t.issued_coupon_id IS NOT NULL AND t.coupon_id = ?", extraCondition, keyset),
+        of(filter, "t.issued_coupon_id IS NOT NULL AND " + issued, extraCondition, keyset));
+  }
+
+  /**
+   * Returns the condition for {@link StoreQueries#reversedOrders}: the order has a reversal and an
+   * amount due. Nothing is due if the provider payments cover their share of a paid order, or are
+   * not negative for a cancelled order. The condition has no plain test on the status, so that the
+   * planner starts from the few reversals instead of an index on the orders.
+   */
+  String reversed() {
+    return """
+    t.id IN (SELECT r.order_id FROM %s AS r WHERE r.failed_at IS NULL \
+    AND (r.kind IN ('REVERSAL', 'NET_REVERSAL') OR (r.kind IS NULL AND r.movement IS NOT NULL))) \
+    AND t.outside_amount + COALESCE(t.settled_amount, 0) < CASE WHEN t.status = 'PAID' \
+    THEN t.payment_amount - COALESCE(t.chosen_balance_amount, t.balance_amount, 0) ELSE 0 END\
+    """
+        .formatted(names.apply(Table.REPAYMENTS));
+  }
+
+  private RowSelection of(OrderFilter filter, String coupon, String extraCondition, Keyset keyset) {
+    var where = new WhereBuilder();
+    if (!extraCondition.isEmpty()) {
+      where.add(extraCondition);
+    }
+    where.add(coupon, filter.couponId());
+    where.add("t.user_id = ?", filter.userId());
+    where.add("t.created_at >= ?", filter.since());
+    where.add("t.created_at < ?", filter.before());
+    where.add(
+        "t.id IN (SELECT x.order_id FROM %s AS x WHERE x.product_detail_id = ?)"
+            .formatted(names.apply(Table.ORDER_ITEMS)),
+        filter.optionId());
+    if (filter.status() != null) {
+      where.add("t.status = '" + filter.status() + "'");
+    }
+    filter.conditions().stream().sorted().map(this::sql).forEach(where::add);
+    return RowSelection.page(where.text.toString(), where.arguments, keyset);
+  }
+
+  private String sql(Condition condition) {
+    String payment =
+        "(SELECT y.status FROM %s AS y WHERE y.order_id = t.id)"
+            .formatted(names.apply(Table.PAYMENTS));
+    return switch (condition) {
+      case SHIPPED -> "t.shipped_at IS NOT NULL";
+      case NOT_SHIPPED -> "t.shipped_at IS NULL";
+      case NEVER_EXPIRES -> "(t.accepted_at IS NOT NULL OR t.expires_at IS NULL)";
+      case EXPIRED -> "t.is_expired = TRUE";
+      case NOT_EXPIRED -> "t.is_expired = FALSE";
+      case HAS_OUTSIDE_AMOUNT -> "t.outside_amount IS NOT NULL";
+      case HAS_REFUNDS -> payment + " IN ('PARTLY_REFUNDED', 'REFUNDED')";
+      case NOT_REFUNDED -> payment + " <> 'REFUNDED'";
+    };
+  }
+
+  /** Builds a WHERE clause and its arguments. Each condition is followed by AND. */
+  private static final class WhereBuilder {
+    final StringBuilder text = new StringBuilder();
+    final List<Object> arguments = new ArrayList<>();
+
+    void add(String condition) {
+      text.append(condition).append(" AND ");
+    }
+
+    /** Adds a condition with a parameter, unless its argument is null. */
+    void add(String condition, @Nullable Object argument) {
+      if (argument != null) {
+        add(condition);
+        arguments.add(argument);
+      }
+    }
+  }
+}

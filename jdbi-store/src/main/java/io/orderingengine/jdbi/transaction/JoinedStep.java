@@ -1,0 +1,262 @@
+package io.orderingengine.jdbi.transaction;
+
+import io.orderingengine.exception.HostTransactionLostException;
+import io.orderingengine.exception.StoreConflictException;
+import io.orderingengine.exception.StoreException;
+import io.orderingengine.exception.StoreTimeoutException;
+import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.JoinedStepSettings;
+import io.orderingengine.jdbi.database.JoinedStepSettings.DeadlockCheck;
+import io.orderingengine.jdbi.database.JoinedStepSettings.LockWaitSlices;
+import io.orderingengine.jdbi.database.JoinedStepSettings.ReadVisibility;
+import io.orderingengine.jdbi.database.SqlErrorKind;
+import io.orderingengine.jdbi.database.Timeouts;
+import io.orderingengine.jdbi.sql.SqlStatement;
+import io.orderingengine.jdbi.sql.SqlStatement.Simple;
+import io.orderingengine.spi.StoreGuardException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.HandleCallback;
+import org.jdbi.v3.core.JdbiException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs one step of a command, such as a read or a write, in the application's transaction. A
+ * savepoint makes the step atomic, and the transaction's settings are restored afterwards. Not
+ * thread-safe.
+ */
+final class JoinedStep {
+  private static final String SAVEPOINT = "SAVEPOINT ordering_engine";
+  private static final Simple RELEASE = new Simple("RELEASE " + SAVEPOINT);
+  private static final Simple UNDO = new Simple("ROLLBACK TO " + SAVEPOINT);
+
+  private final Handle handle;
+  private final StatementPipeline pipeline;
+  private final Database database;
+  private final Timeouts timeouts;
+  private final JoinedStepSettings settings;
+  private final LockWaitDeadlines.LockWaitDeadline deadline;
+
+  JoinedStep(
+      Handle handle,
+      Database database,
+      Timeouts timeouts,
+      LockWaitDeadlines.LockWaitDeadline deadline,
+      boolean isLockingQuery) {
+    this.handle = handle;
+    this.database = database;
+    this.timeouts = timeouts;
+    this.deadline = deadline;
+    pipeline = new StatementPipeline(handle, database, timeouts);
+    try {
+      settings = database.joinedSettings(handle, isLockingQuery);
+    } catch (SQLException | JdbiException e) {
+      throw failure(e, database);
+    }
+  }
+
+  Connection connection() {
+    return handle.getConnection();
+  }
+
+  ReadVisibility reads() {
+    try {
+      return settings.reads().get();
+    } catch (JdbiException e) {
+      throw failure(e, database);
+    }
+  }
+
+  /** Sends the statements in one round trip, and keeps their changes and locks. */
+  void send(List<? extends SqlStatement> statements) {
+    send(statements, List.of(RELEASE));
+  }
+
+  /**
+   * Sends the statements, and then rolls back their changes. Throws {@link
+   * HostTransactionLostException} if a guard fails.
+   */
+  void sendAndRollBack(List<? extends SqlStatement> statements) {
+    try {
+      send(statements, List.of(UNDO, RELEASE));
+    } catch (StoreGuardException changed) {
+      throw new HostTransactionLostException(changed);
+    }
+  }
+
+  /**
+   * Sends guarded writes. If a guard fails and the transaction's snapshot prevents a retry from
+   * seeing newer rows, throws {@link HostTransactionLostException}.
+   */
+  void write(List<? extends SqlStatement> statements) {
+    try {
+      send(statements);
+    } catch (StoreGuardException changed) {
+      throw reads() == ReadVisibility.SNAPSHOT
+          ? new HostTransactionLostException(changed)
+          : changed;
+    }
+  }
+
+  private void send(List<? extends SqlStatement> statements, List<Simple> end) {
+    retryUntilDeadline(
+        slice -> {
+          List<SqlStatement> all = new ArrayList<>(begin(slice));
+          all.addAll(statements);
+          all.addAll(settings.after());
+          all.addAll(end);
+          new StatementPipeline(handle, database, slice).send(all);
+          return all;
+        });
+  }
+
+  /**
+   * Runs a query, which sees committed rows and the uncommitted writes of the application's
+   * transaction.
+   */
+  <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query) {
+    return retryUntilDeadline(querying(query));
+  }
+
+  private <R extends @Nullable Object> Work<R> querying(HandleCallback<R, SQLException> query) {
+    return slice -> {
+      pipeline.send(begin(slice));
+      R result = query.withHandle(handle);
+      List<Simple> end = new ArrayList<>(settings.after());
+      end.add(RELEASE);
+      pipeline.send(end);
+      return result;
+    };
+  }
+
+  private List<Simple> begin(Timeouts slice) {
+    List<Simple> begin = new ArrayList<>(List.of(new Simple(SAVEPOINT)));
+    begin.addAll(settings.before().apply(slice));
+    return begin;
+  }
+
+  /** One attempt at a step, run with the timeouts of the current wait slice. */
+  @FunctionalInterface
+  private interface Work<R extends @Nullable Object> {
+    R run(Timeouts slice) throws SQLException;
+  }
+
+  /**
+   * Runs {@code work}, and retries after each lock timeout until the call's deadline has passed.
+   */
+  private <R extends @Nullable Object> R retryUntilDeadline(Work<R> work) {
+    LockWaitSlices slices = settings.slices();
+    Duration slice = slices == null ? deadline.left() : slices.length();
+    while (true) {
+      try {
+        return run(work, slice);
+      } catch (StoreTimeoutException locked) {
+        if (deadline.isOver() || Thread.currentThread().isInterrupted()) {
+          throw locked;
+        }
+        slice = slices == null ? slice : next(slices);
+      }
+    }
+  }
+
+  private Duration next(LockWaitSlices slices) {
+    DeadlockCheck check = slices.deadlockCheck();
+    boolean mayBeDeadlocked =
+        check != null
+            && run(
+                querying(each -> each.createQuery(check.blocksOthers()).mapTo(boolean.class).one()),
+                slices.length());
+    return check != null && mayBeDeadlocked ? check.slice() : slices.length();
+  }
+
+  /**
+   * Runs one attempt. The lock wait is capped at half the answer timeout, because reaching the
+   * answer timeout may close the connection.
+   */
+  private <R extends @Nullable Object> R run(Work<R> work, Duration slice) {
+    Duration wait =
+        Collections.min(List.of(slice, deadline.left(), timeouts.answer().dividedBy(2)));
+    try {
+      return work.run(timeouts.withLock(Collections.max(List.of(wait, LockWaitDeadlines.STEP))));
+    } catch (SQLException | JdbiException e) {
+      RuntimeException failure = isReadOnly(e) ? readOnly(e) : failure(e, database);
+      if (failure instanceof HostTransactionLostException lost) {
+        abort(lost);
+      } else {
+        rollBackAfter(failure);
+      }
+      throw failure;
+    } catch (RuntimeException | Error e) {
+      rollBackAfter(e);
+      throw e;
+    }
+  }
+
+  /**
+   * Returns whether the error was caused by a read-only transaction of the application. A read-only
+   * server reports the same error, so the connection's flag is checked too.
+   */
+  private boolean isReadOnly(Exception e) {
+    try {
+      return SqlErrorKind.isReadOnly(e) && handle.getConnection().isReadOnly();
+    } catch (SQLException lost) {
+      return false;
+    }
+  }
+
+  private static IllegalStateException readOnly(Exception cause) {
+    return new IllegalStateException(
+        "the open transaction is read-only, so the engine cannot write in it: annotate the"
+            + " method that begins it with @Transactional, or begin it without readOnly",
+        cause);
+  }
+
+  private static StoreException failure(Exception e, Database database) {
+    StoreException failure = SqlErrorKind.exception(e, database);
+    boolean lost =
+        failure instanceof StoreUnavailableException
+            || (failure instanceof StoreConflictException
+                && !(failure instanceof StoreGuardException));
+    return lost ? new HostTransactionLostException(failure) : failure;
+  }
+
+  /**
+   * Aborts a lost transaction, because some databases would otherwise let the application commit
+   * it.
+   */
+  private void abort(HostTransactionLostException lost) {
+    try (Statement statement = connection().createStatement()) {
+      database.abort(statement);
+      if (!settings.afterRollback().isEmpty()) {
+        pipeline.send(settings.afterRollback());
+      }
+    } catch (SQLException e) {
+      lost.addSuppressed(e);
+    }
+  }
+
+  /**
+   * Rolls back to the savepoint; if that fails, the transaction is lost. The rollback is sent twice
+   * because of H2, which wakes waiting transactions before it releases the rows. Those transactions
+   * go back to sleep, and the second rollback wakes them again.
+   */
+  private void rollBackAfter(Throwable failure) {
+    try {
+      List<Simple> undo = new ArrayList<>(List.of(UNDO, UNDO, RELEASE));
+      undo.addAll(settings.afterRollback());
+      pipeline.send(undo);
+    } catch (SQLException e) {
+      var lost = new HostTransactionLostException(e);
+      lost.addSuppressed(failure);
+      abort(lost);
+      throw lost;
+    }
+  }
+}

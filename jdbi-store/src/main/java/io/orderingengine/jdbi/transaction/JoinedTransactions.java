@@ -1,0 +1,342 @@
+package io.orderingengine.jdbi.transaction;
+
+import io.orderingengine.exception.HostTransactionLostException;
+import io.orderingengine.jdbi.HostConnection;
+import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.JoinedStepSettings.ReadVisibility;
+import io.orderingengine.jdbi.database.SqlErrorKind;
+import io.orderingengine.jdbi.database.StoreTables;
+import io.orderingengine.jdbi.database.Timeouts;
+import io.orderingengine.jdbi.database.WriteLock;
+import io.orderingengine.jdbi.rows.CommitStatements;
+import io.orderingengine.jdbi.rows.QueryRunner;
+import io.orderingengine.jdbi.rows.ReadStatements;
+import io.orderingengine.jdbi.rows.SqlStoreQueries;
+import io.orderingengine.jdbi.sql.SqlStatement;
+import io.orderingengine.jdbi.sql.SqlStatement.Select;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.CommandKeyRow;
+import io.orderingengine.spi.FoundRows;
+import io.orderingengine.spi.LockingReads;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jdbi.v3.core.ConnectionFactory;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.HandleCallback;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.JdbiException;
+import org.jdbi.v3.core.statement.SqlLogger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs commands in the application's open transaction on the calling thread, with a savepoint for
+ * each step. Thread-safe.
+ */
+public final class JoinedTransactions implements TransactionStrategy {
+  private final HostConnection connectionSource;
+  private final Jdbi jdbi;
+  private final Database database;
+  private final Timeouts timeouts;
+  private final ReadStatements reads;
+  private final CommitStatements writes;
+  private final LockWaitDeadlines waits;
+  private final HotRowDetector hotRows;
+  private final LockingReads lockingReads;
+
+  /**
+   * The connections on which commands have written. Entries do not carry over to later borrowers,
+   * because pools create a new wrapper for each borrow.
+   */
+  private final Set<Connection> written =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  /**
+   * Creates an instance for one store.
+   *
+   * @param lockTimeout how long a call may wait for locks, or null to use the engine's command
+   *     timeout
+   */
+  public JoinedTransactions(
+      HostConnection connectionSource,
+      SqlLogger logger,
+      StoreTables tables,
+      Timeouts timeouts,
+      @Nullable Duration lockTimeout) {
+    this.connectionSource = connectionSource;
+    database = tables.database();
+    jdbi = StoreSessionFactory.jdbi(new JoinedConnectionFactory(), logger, database, timeouts);
+    this.timeouts = timeouts;
+    reads = new ReadStatements(tables);
+    writes = new CommitStatements(tables);
+    waits = new LockWaitDeadlines(lockTimeout);
+    hotRows = new HotRowDetector(tables);
+    lockingReads = new ForUpdateReads(tables);
+  }
+
+  /** Locking reads, which use {@code FOR UPDATE} to see past the transaction's snapshot. */
+  private final class ForUpdateReads implements LockingReads, QueryRunner {
+    private final ReadStatements statements;
+    private final StoreQueries queries;
+
+    ForUpdateReads(StoreTables tables) {
+      statements = ReadStatements.locking(tables);
+      queries = SqlStoreQueries.locking(this, tables);
+    }
+
+    /**
+     * Reads and locks the rows. Each unique key is looked up in a separate query, because in a join
+     * MariaDB may scan and lock all of a small table.
+     */
+    @Override
+    public Rows read(RowKeys keys) {
+      var rows = new FoundRows(keys);
+      RowKeys.Builder byId = RowKeys.builder();
+      keys.tables().forEach(table -> byId.rows(table, keys.ids(table)));
+      if (!keys.tables().isEmpty()) {
+        join(step -> step.send(statements.of(byId.build(), rows)));
+      }
+      keys.uniqueKeys().forEach(key -> find(key, rows));
+      return rows;
+    }
+
+    /**
+     * Returns whether a command may have written in this transaction. Always returns true if the
+     * application supplies a new connection wrapper on each call, because the connection then
+     * cannot be recognized.
+     */
+    @Override
+    public boolean mayHaveWritten() {
+      try {
+        Connection connection =
+            connectionSource instanceof JtaConnectionSource ? null : connectionSource.current();
+        return connection == null
+            || written.contains(connection)
+            || !connection.equals(connectionSource.current());
+      } catch (SQLException e) {
+        throw SqlErrorKind.exception(e, database);
+      }
+    }
+
+    private <R> void find(UniqueKey<R> key, FoundRows rows) {
+      R row = queries.find(key);
+      if (row != null) {
+        rows.add(key, row);
+      }
+    }
+
+    @Override
+    public StoreQueries queries() {
+      return queries;
+    }
+
+    @Override
+    public <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query) {
+      return with(true, step -> step.query(query));
+    }
+
+    @Override
+    public void select(List<Select<?>> selects) {
+      JoinedTransactions.this.select(selects);
+    }
+  }
+
+  /** Supplies JDBI with the connection of the application's current transaction. */
+  private final class JoinedConnectionFactory implements ConnectionFactory {
+    @Override
+    public Connection openConnection() throws SQLException {
+      return Objects.requireNonNull(connectionSource.current());
+    }
+
+    @Override
+    public void closeConnection(Connection connection) throws SQLException {
+      release(connection);
+    }
+  }
+
+  /**
+   * Closes the connection if it was borrowed for a single step, as with JTA. The application closes
+   * all other connections itself.
+   */
+  private void release(Connection connection) throws SQLException {
+    if (connectionSource instanceof JtaConnectionSource) {
+      connection.close();
+    }
+  }
+
+  /**
+   * Returns whether the calling thread has an open transaction. A connection in autoCommit mode
+   * counts as no transaction, except with JTA, where some servers report autoCommit for enlisted
+   * connections.
+   */
+  public boolean isOpen() {
+    try {
+      Connection connection = connectionSource.current();
+      return connection != null && isOpen(connection);
+    } catch (SQLException e) {
+      throw SqlErrorKind.exception(e, database);
+    }
+  }
+
+  private boolean isOpen(Connection connection) throws SQLException {
+    try {
+      if (connection.isClosed()) {
+        throw new HostTransactionLostException(
+            new SQLException("the transaction's connection is closed", "08003"));
+      }
+      return connectionSource instanceof JtaConnectionSource || !connection.getAutoCommit();
+    } finally {
+      release(connection);
+    }
+  }
+
+  @Override
+  public Rows read(RowKeys keys) {
+    var rows = new FoundRows(keys);
+    join(step -> step.send(reads.of(keys, rows)));
+    return rows;
+  }
+
+  @Override
+  public @Nullable LockingReads lockingReads() {
+    return database.hasLockingReads()
+            && with(false, JoinedStep::reads) == ReadVisibility.SNAPSHOT_UNLESS_LOCKING
+        ? lockingReads
+        : null;
+  }
+
+  @Override
+  public <R extends @Nullable Object> R waitingAtMost(Duration timeout, Supplier<R> calls) {
+    return waits.atMost(timeout, calls);
+  }
+
+  @Override
+  public void commit(Changes changes) {
+    join(
+        step -> {
+          boolean locksGaps =
+              database.hasLockingReads() && step.reads() == ReadVisibility.SNAPSHOT_UNLESS_LOCKING;
+          hotRows.watch(changes, hot -> step.write(statements(changes, locksGaps, hot)));
+          if (locksGaps) {
+            written.add(step.connection());
+          }
+        });
+  }
+
+  private List<SqlStatement> statements(
+      Changes changes, boolean locksGaps, @Nullable Long hotOption) {
+    if (locksGaps) {
+      return writes.guardsFirst(changes);
+    }
+    return hotOption == null ? writes.of(changes) : writes.withHotOption(changes, hotOption);
+  }
+
+  /**
+   * Inserts the key and rolls the insert back. The insert fails if another transaction has used the
+   * key, even if the snapshot hides that row.
+   */
+  @Override
+  public void requireUnused(UniqueKey<CommandKeyRow> key) {
+    List<Object> named = key.values();
+    var row =
+        new CommandKeyRow(
+            (Long) named.get(0),
+            (String) named.get(1),
+            (String) named.get(2),
+            "",
+            0,
+            Instant.EPOCH);
+    Changes added = Changes.none().with(Table.COMMAND_KEYS, row);
+    join(
+        step -> {
+          if (step.reads() != ReadVisibility.LATEST) {
+            step.sendAndRollBack(writes.of(added));
+          }
+        });
+  }
+
+  @Override
+  public void abort(HostTransactionLostException lost) {
+    try {
+      if (!(connectionSource instanceof JtaConnectionSource jta && jta.markForRollback())) {
+        try (Handle handle = jdbi.open()) {
+          TransactionAborter.abort(handle.getConnection(), database, lost);
+        }
+      }
+    } catch (RuntimeException failure) {
+      lost.addSuppressed(failure);
+    }
+  }
+
+  /** Returns no rows, because joined commands are not grouped, and each waits for its own locks. */
+  @Override
+  public RowKeys lockedRows(RowKeys keys) {
+    return RowKeys.builder().build();
+  }
+
+  /** Always throws. The engine rejects snapshot reads inside a transaction before they get here. */
+  @Override
+  public <R> R inSnapshot(Function<QueryRunner, R> reads) {
+    throw new UnsupportedOperationException(
+        "queries in the host's transaction may see different snapshots: call this outside of it");
+  }
+
+  @Override
+  public void run(List<SqlStatement> statements) {
+    join(step -> step.send(statements));
+  }
+
+  private void join(Consumer<JoinedStep> work) {
+    if (database.writeLock() != WriteLock.NONE) {
+      throw new IllegalStateException(
+          "the engine cannot join a transaction on an H2 file, which survives a crash only if"
+              + " transactions write one at a time: call the engine outside of the transaction, or use"
+              + " H2 in memory or another database");
+    }
+    with(
+        false,
+        step -> {
+          work.accept(step);
+          return step;
+        });
+  }
+
+  @Override
+  public <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query) {
+    return with(false, step -> step.query(query));
+  }
+
+  @Override
+  public void select(List<Select<?>> selects) {
+    with(
+        false,
+        step -> {
+          step.send(selects);
+          return selects;
+        });
+  }
+
+  private <R extends @Nullable Object> R with(
+      boolean isLockingQuery, Function<JoinedStep, R> work) {
+    try (Handle handle = jdbi.open()) {
+      return work.apply(
+          new JoinedStep(handle, database, timeouts, waits.deadline(), isLockingQuery));
+    } catch (JdbiException e) {
+      throw SqlErrorKind.exception(e, database);
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package io.orderingengine.jdbi.transaction;
+
+import io.orderingengine.exception.StoreException;
+import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.SqlErrorKind;
+import io.orderingengine.jdbi.database.StoreTables;
+import io.orderingengine.jdbi.database.Timeouts;
+import io.orderingengine.jdbi.pool.ConnectionPurpose;
+import io.orderingengine.jdbi.pool.StoreConnections;
+import io.orderingengine.jdbi.rows.CommitStatements;
+import io.orderingengine.jdbi.rows.QueryRunner;
+import io.orderingengine.jdbi.rows.ReadStatements;
+import io.orderingengine.jdbi.sql.SqlStatement;
+import io.orderingengine.jdbi.sql.SqlStatement.Select;
+import io.orderingengine.jdbi.transaction.CommitMarkers.CommitMarker;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.CommandKeyRow;
+import io.orderingengine.spi.FoundRows;
+import io.orderingengine.spi.Row;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.HandleCallback;
+import org.jdbi.v3.core.statement.SqlLogger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs commands in transactions that the store begins and commits, each in one round trip.
+ * Thread-safe.
+ */
+public final class StoreManagedTransactions implements TransactionStrategy {
+  private final StoreSessionFactory sessions;
+  private final StoreSessionFactory queries;
+  private final StoreSessionFactory reports;
+  private final Database database;
+  private final Timeouts timeouts;
+  private final ReadStatements reads;
+  private final CommitStatements writes;
+  private final CommitMarkers markers;
+
+  public StoreManagedTransactions(
+      StoreConnections connections, SqlLogger logger, StoreTables tables, Timeouts timeouts) {
+    this.timeouts = timeouts;
+    database = tables.database();
+    Function<ConnectionPurpose, StoreSessionFactory> to =
+        purpose ->
+            new StoreSessionFactory(connections.factoryFor(purpose), logger, database, timeouts);
+    sessions = to.apply(ConnectionPurpose.COMMAND);
+    queries = to.apply(ConnectionPurpose.QUERY);
+    reports = to.apply(ConnectionPurpose.REPORT);
+    reads = new ReadStatements(tables);
+    writes = new CommitStatements(tables);
+    markers = new CommitMarkers(sessions, new IdBlockAllocator(this, tables), tables, timeouts);
+  }
+
+  /** Does nothing, because reads in the store's own transactions are never stale. */
+  @Override
+  public void requireUnused(UniqueKey<CommandKeyRow> key) {}
+
+  @Override
+  public void run(List<SqlStatement> statements) {
+    sessions.commit(statements);
+  }
+
+  @Override
+  public Rows read(RowKeys keys) {
+    var rows = new FoundRows(keys);
+    return sessions.run(
+        session -> {
+          session.read(reads.of(keys, rows));
+          return rows;
+        });
+  }
+
+  @Override
+  public void commit(Changes changes) {
+    CommitMarker marker = markers.acquire();
+    SQLException failure;
+    try {
+      failure = send(changes, marker);
+    } catch (StoreException nothingSent) {
+      markers.release(marker);
+      throw nothingSent;
+    }
+    boolean committed = isCommitted(marker, failure);
+    markers.release(marker);
+    if (!committed) {
+      throw sessions.failure(Objects.requireNonNull(failure));
+    }
+  }
+
+  @Override
+  public RowKeys lockedRows(RowKeys keys) {
+    Map<Table<? extends Row>, Set<Long>> held = new HashMap<>();
+    return sessions.run(
+        session -> {
+          session.tryLocks(reads.lockProbes(keys, held));
+          RowKeys.Builder found = RowKeys.builder();
+          held.forEach((table, ids) -> found.rows(table, RowIds.of(ids, Long::longValue)));
+          return found.build();
+        });
+  }
+
+  @Override
+  public <R> R inSnapshot(Function<QueryRunner, R> reads) {
+    return reports.run(session -> session.inSnapshot(handle -> reads.apply(on(handle))));
+  }
+
+  /**
+   * Sends the changes and commits. Returns null on success, or else the error, which may leave the
+   * commit's outcome unknown.
+   */
+  private @Nullable SQLException send(Changes changes, CommitMarker marker) {
+    List<SqlStatement> statements = new ArrayList<>();
+    statements.add(markers.increment(marker));
+    statements.addAll(writes.of(changes));
+    try (StoreSession session = sessions.open()) {
+      session.commit(statements);
+      return null;
+    } catch (StoreException nothingSent) {
+      throw nothingSent;
+    } catch (SQLException e) {
+      return e;
+    } catch (RuntimeException e) {
+      return new SQLException("the JDBC driver or the connection pool failed", e);
+    }
+  }
+
+  private boolean isCommitted(CommitMarker marker, @Nullable SQLException failure) {
+    if (failure == null) {
+      return marker.moveTo(marker.next());
+    }
+    if (SqlErrorKind.isGuardFailure(failure)) {
+      marker.countFailedGuard();
+      return false;
+    }
+    return !database.provesNotCommitted(failure) && markers.isCommittedAfter(marker, failure);
+  }
+
+  /** Returns a runner for queries in the handle's transaction. */
+  private QueryRunner on(Handle handle) {
+    return new QueryRunner() {
+      @Override
+      public <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query) {
+        try {
+          return query.withHandle(handle);
+        } catch (SQLException e) {
+          throw sessions.failure(e);
+        }
+      }
+
+      @Override
+      public void select(List<Select<?>> selects) {
+        query(
+            same -> {
+              new StatementPipeline(same, database, timeouts).send(selects);
+              return selects;
+            });
+      }
+    };
+  }
+
+  @Override
+  public <R extends @Nullable Object> R query(HandleCallback<R, SQLException> query) {
+    return queries.inAutoCommit(query);
+  }
+
+  @Override
+  public void select(List<Select<?>> selects) {
+    queries.run(
+        session -> {
+          session.read(selects);
+          return selects;
+        });
+  }
+}

@@ -1,0 +1,147 @@
+package io.orderingengine.jdbi.transaction;
+
+import io.orderingengine.exception.StoreException;
+import io.orderingengine.exception.StoreUnavailableException;
+import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.SqlErrorKind;
+import io.orderingengine.jdbi.database.StoreTables;
+import io.orderingengine.jdbi.database.Timeouts;
+import io.orderingengine.jdbi.sql.SqlColumn;
+import io.orderingengine.jdbi.sql.SqlStatement;
+import io.orderingengine.jdbi.sql.SqlType;
+import io.orderingengine.spi.StoreGuardException;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import org.jdbi.v3.core.ConnectionException;
+import org.jdbi.v3.core.ConnectionFactory;
+import org.jdbi.v3.core.HandleCallback;
+import org.jdbi.v3.core.Handles;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.JdbiException;
+import org.jdbi.v3.core.statement.SqlLogger;
+import org.jdbi.v3.core.statement.SqlStatements;
+import org.jdbi.v3.core.statement.StatementContext;
+import org.jdbi.v3.core.statement.StatementCustomizer;
+import org.jdbi.v3.core.statement.TemplateEngine;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens sessions on the application's pool for the store's own transactions and reads. Thread-safe.
+ */
+public final class StoreSessionFactory {
+  /** Overrides the driver's fetch size and row limit, so that queries fetch all rows at once. */
+  private static final StatementCustomizer ALL_ROWS =
+      new StatementCustomizer() {
+        @Override
+        public void beforeExecution(PreparedStatement statement, StatementContext context)
+            throws SQLException {
+          statement.setFetchSize(0);
+          statement.setMaxRows(0);
+        }
+      };
+
+  private final Jdbi jdbi;
+  private final Database database;
+  private final Timeouts timeouts;
+
+  public StoreSessionFactory(
+      ConnectionFactory pool, SqlLogger logger, Database database, Timeouts timeouts) {
+    jdbi = jdbi(pool, logger, database, timeouts);
+    this.database = database;
+    this.timeouts = timeouts;
+  }
+
+  /**
+   * Returns a JDBI instance that sends statements unchanged and never ends a transaction itself.
+   */
+  static Jdbi jdbi(
+      ConnectionFactory connections, SqlLogger logger, Database database, Timeouts timeouts) {
+    Jdbi jdbi = Jdbi.create(connections).setTemplateEngine(TemplateEngine.NOP).setSqlLogger(logger);
+    jdbi.getConfig(Handles.class).setForceEndTransactions(false);
+    jdbi.getConfig(SqlStatements.class)
+        .setSqlParser(new PositionalParameterParser())
+        .addCustomizer(ALL_ROWS);
+    if (database.supportsQueryTimeout()) {
+      jdbi.getConfig(SqlStatements.class).setQueryTimeout((int) timeouts.answerSeconds());
+    }
+    return jdbi;
+  }
+
+  StoreSession open() {
+    try {
+      return new StoreSession(jdbi.open(), database, timeouts);
+    } catch (ConnectionException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      throw new StoreUnavailableException(
+          "cannot get a connection from the pool: " + cause.getMessage(), cause);
+    } catch (SQLException e) {
+      throw failure(e);
+    }
+  }
+
+  /**
+   * Translates an error to a store exception. The caller must have established that nothing was
+   * committed.
+   */
+  StoreException failure(Exception e) {
+    return SqlErrorKind.exception(e, database);
+  }
+
+  /** A callback that runs in a session. */
+  @FunctionalInterface
+  interface Work<R extends @Nullable Object> {
+    R with(StoreSession session) throws SQLException;
+  }
+
+  /**
+   * Runs work in a new session, without a commit marker. Suitable for reads, and for writes whose
+   * outcome need not be determined if the response is lost.
+   */
+  <R extends @Nullable Object> R run(Work<R> work) {
+    try (StoreSession session = open()) {
+      return work.with(session);
+    } catch (JdbiException | SQLException e) {
+      throw failure(e);
+    }
+  }
+
+  /** Runs work with a handle in autoCommit mode. */
+  public <R extends @Nullable Object> R inAutoCommit(HandleCallback<R, SQLException> work) {
+    return run(session -> session.inAutoCommit(work));
+  }
+
+  /** Runs work with a handle in one transaction. */
+  public <R extends @Nullable Object> R inTransaction(HandleCallback<R, SQLException> work) {
+    return run(session -> session.inTransaction(work));
+  }
+
+  void commit(List<? extends SqlStatement> statements) {
+    run(
+        session -> {
+          session.commit(statements);
+          return statements;
+        });
+  }
+
+  /**
+   * Checks that the driver reports matched rows rather than changed rows, by running an update that
+   * changes nothing.
+   *
+   * @throws IllegalStateException if the driver counts only changed rows
+   */
+  public void requireFoundRows(StoreTables tables) {
+    List<SqlColumn<Long>> version = List.of(new SqlColumn<>("version", SqlType.BIGINT, one -> one));
+    String table = tables.name("schema_version");
+    String sql = database.update(table, version, "installed_at = t.installed_at", "TRUE");
+    try {
+      commit(List.of(new SqlStatement.Update<>(sql, version, List.of(1L))));
+    } catch (StoreGuardException e) {
+      throw new IllegalStateException(
+          "with useAffectedRows, the driver does not count all rows that an update matches: remove"
+              + " it from the URL",
+          e);
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.orderingengine.jdbi.transaction;
+
+import io.orderingengine.exception.HostTransactionLostException;
+import io.orderingengine.jdbi.rows.QueryRunner;
+import io.orderingengine.jdbi.sql.SqlStatement;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.CommandKeyRow;
+import io.orderingengine.spi.LockingReads;
+import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.UniqueKey;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs commands and queries, either in the store's own transactions or in the application's
+ * transaction. Thread-safe.
+ */
+public interface TransactionStrategy extends QueryRunner {
+  Rows read(RowKeys keys);
+
+  void commit(Changes changes);
+
+  /**
+   * Checks that an idempotency key is really unused, after a possibly stale read did not find the
+   * key.
+   */
+  void requireUnused(UniqueKey<CommandKeyRow> key);
+
+  /**
+   * Returns locking reads that see past the snapshot of the application's transaction, or null if
+   * they are unavailable or unnecessary.
+   */
+  default @Nullable LockingReads lockingReads() {
+    return null;
+  }
+
+  /**
+   * Runs {@code calls}, and limits their total lock wait in the application's transaction to {@code
+   * timeout}.
+   */
+  default <R extends @Nullable Object> R waitingAtMost(Duration timeout, Supplier<R> calls) {
+    return calls.get();
+  }
+
+  /** Prevents the application from committing its transaction. */
+  default void abort(HostTransactionLostException lost) {}
+
+  /** Returns the subset of {@code keys} whose rows are locked by other transactions. */
+  RowKeys lockedRows(RowKeys keys);
+
+  /** Runs several queries that all see the same snapshot. */
+  <R> R inSnapshot(Function<QueryRunner, R> reads);
+
+  /** Runs statements whose changes do not have to be durable. */
+  void run(List<SqlStatement> statements);
+}
