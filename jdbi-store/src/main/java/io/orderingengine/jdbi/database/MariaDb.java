@@ -11,8 +11,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -30,16 +28,6 @@ public final class MariaDb extends InnoDb {
   private static final int OLDEST_MAJOR = 10;
   private static final int OLDEST_MINOR = 11;
 
-  private static final Map<SqlErrorKind, Set<Integer>> ERROR_KINDS =
-      Map.of(
-          SqlErrorKind.SERIALIZATION_FAILURE, Set.of(1213, 1020),
-          SqlErrorKind.UNREACHABLE, Set.of(1053, 1290, 1927),
-          SqlErrorKind.GUARD_FAILED, Set.of(1062, 1264, 1690),
-          SqlErrorKind.TIMEOUT, Set.of(1205, 1969));
-
-  private static final Set<Integer> REFUSALS =
-      Set.of(1213, 1205, 1264, 1690, 1406, 1062, 4025, 1451, 1452, 1290, 1792);
-
   /**
    * Returns a row if the server is a Galera node. It queries the information schema because not
    * every server defines {@code wsrep_on}.
@@ -48,23 +36,11 @@ public final class MariaDb extends InnoDb {
       "SELECT SESSION_VALUE FROM INFORMATION_SCHEMA.SYSTEM_VARIABLES"
           + " WHERE VARIABLE_NAME = 'WSREP_ON' AND SESSION_VALUE = 'ON'";
 
-  /**
-   * Makes a Galera node apply the earlier commits of other nodes before it reads, so that it does
-   * not return stale rows.
-   */
-  private static final String SYNC = "wsrep_sync_wait=1";
-
   private static final String SNAPSHOT_ISOLATION =
       "SELECT SESSION_VALUE FROM INFORMATION_SCHEMA.SYSTEM_VARIABLES"
           + " WHERE VARIABLE_NAME = 'INNODB_SNAPSHOT_ISOLATION'";
 
-  /**
-   * Lets a statement lock a row that has changed since the snapshot of the application's
-   * transaction. By default, MariaDB 11.6.2 and later would roll the transaction back. The store's
-   * guards detect such changes instead.
-   */
-  private static final String LOCK_LATEST = "innodb_snapshot_isolation=OFF";
-
+  private final SqlSyntax syntax;
   private final boolean isCluster;
   private final boolean hasSnapshotIsolation;
 
@@ -74,9 +50,19 @@ public final class MariaDb extends InnoDb {
   }
 
   private MariaDb(boolean isCluster, boolean hasSnapshotIsolation) {
-    super("utf8mb4_nopad_bin", ERROR_KINDS, REFUSALS);
+    syntax = new MariaDbSyntax(isCluster, hasSnapshotIsolation);
     this.isCluster = isCluster;
     this.hasSnapshotIsolation = hasSnapshotIsolation;
+  }
+
+  @Override
+  public SqlSyntax syntax() {
+    return syntax;
+  }
+
+  @Override
+  public SqlErrorClassifier errors() {
+    return InnoDbErrorClassifier.MARIADB;
   }
 
   @Override
@@ -122,22 +108,6 @@ public final class MariaDb extends InnoDb {
               "a command in one of your transactions may miss what another node has committed: add"
                   + " sessionVariables=wsrep_sync_wait=1 to the URL");
     }
-  }
-
-  @Override
-  public String withClusterSync(String select) {
-    return isCluster ? "SET STATEMENT " + SYNC + " FOR " + select : select;
-  }
-
-  @Override
-  public String withLatestRowLocks(String select) {
-    return hasSnapshotIsolation ? "SET STATEMENT " + LOCK_LATEST + " FOR " + select : select;
-  }
-
-  /** Matches on bytes, because MariaDB 10.11 treats all four-byte characters as question marks. */
-  @Override
-  public String regexCondition(String column) {
-    return "BINARY " + column + " REGEXP UNHEX(?)";
   }
 
   @Override
@@ -198,7 +168,7 @@ public final class MariaDb extends InnoDb {
     }
     var text = new StringBuilder(prefix).append("BEGIN NOT ATOMIC\n");
     for (SqlStatement each : statements) {
-      text.append(inlinedSql(each)).append(guard(each)).append(";\n");
+      text.append(InnoDbSyntax.inlinedSql(each)).append(guard(each)).append(";\n");
     }
     return text.append("END").toString();
   }
@@ -215,8 +185,8 @@ public final class MariaDb extends InnoDb {
         + seconds(timeouts.lock())
         + ", lock_wait_timeout="
         + seconds(timeouts.lock())
-        + (isCluster && !commits ? ", " + SYNC : "")
-        + (hasSnapshotIsolation && !commits ? ", " + LOCK_LATEST : "")
+        + (isCluster && !commits ? ", " + MariaDbSyntax.SYNC : "")
+        + (hasSnapshotIsolation && !commits ? ", " + MariaDbSyntax.LOCK_LATEST : "")
         + " FOR ";
   }
 

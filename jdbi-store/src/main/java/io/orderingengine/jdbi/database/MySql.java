@@ -10,8 +10,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.StringJoiner;
 import org.jdbi.v3.core.Handle;
 
@@ -29,16 +27,6 @@ public final class MySql extends InnoDb {
   private static final int MORE_THAN_ONE_ROW = 1242;
 
   private static final int SYNTAX_ERROR = 1064;
-
-  private static final Map<SqlErrorKind, Set<Integer>> ERROR_KINDS =
-      Map.of(
-          SqlErrorKind.SERIALIZATION_FAILURE, Set.of(1213, 3101),
-          SqlErrorKind.UNREACHABLE, Set.of(1053, 1290, 1317, 1836, 4031),
-          SqlErrorKind.GUARD_FAILED, Set.of(1062, 1264, 1690),
-          SqlErrorKind.TIMEOUT, Set.of(1205, 3024));
-
-  private static final Set<Integer> REFUSALS =
-      Set.of(1213, 1205, 3101, 1264, 1690, 1406, 1062, 3819, 1451, 1452, 1242, 1290, 1792, 1836);
 
   /** Saves the session's timeouts in user variables, and sets the store's timeouts. */
   private static final String SET_TIMEOUTS =
@@ -60,6 +48,8 @@ public final class MySql extends InnoDb {
    */
   private static final int ALL_ROWS = 0;
 
+  private static final SqlSyntax SYNTAX = new MySqlSyntax();
+
   private final boolean allowsMultiQueries;
 
   /** Creates an instance that has not inspected the server's settings yet. */
@@ -68,8 +58,17 @@ public final class MySql extends InnoDb {
   }
 
   private MySql(boolean allowsMultiQueries) {
-    super("utf8mb4_0900_bin", ERROR_KINDS, REFUSALS);
     this.allowsMultiQueries = allowsMultiQueries;
+  }
+
+  @Override
+  public SqlSyntax syntax() {
+    return SYNTAX;
+  }
+
+  @Override
+  public SqlErrorClassifier errors() {
+    return InnoDbErrorClassifier.MYSQL;
   }
 
   @Override
@@ -155,20 +154,6 @@ public final class MySql extends InnoDb {
   }
 
   @Override
-  public String limitClause() {
-    return " LIMIT ?";
-  }
-
-  /**
-   * Locks only the table {@code t}, because MySQL reports an error if the lock also covers the
-   * batch items.
-   */
-  @Override
-  public String lockClause() {
-    return " FOR UPDATE OF t";
-  }
-
-  @Override
   public void send(
       Connection connection, Timeouts timeouts, List<? extends SqlStatement> statements)
       throws SQLException {
@@ -199,7 +184,7 @@ public final class MySql extends InnoDb {
    */
   private void run(Connection connection, List<? extends SqlStatement> statements)
       throws SQLException {
-    List<String> texts = statements.stream().map(InnoDb::inlinedSql).toList();
+    List<String> texts = statements.stream().map(InnoDbSyntax::inlinedSql).toList();
     if (allowsMultiQueries) {
       try {
         sendTogether(connection, statements, texts);

@@ -1,10 +1,6 @@
 package io.orderingengine.jdbi.database;
 
-import io.orderingengine.jdbi.sql.ArrayEncoding;
-import io.orderingengine.jdbi.sql.IdRange;
-import io.orderingengine.jdbi.sql.SqlColumn;
 import io.orderingengine.jdbi.sql.SqlStatement;
-import io.orderingengine.jdbi.sql.SqlStatement.RowHandler;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import java.sql.Connection;
@@ -16,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
@@ -40,25 +35,9 @@ public final class PostgreSql implements Database {
   private static final String CONCURRENT_ROLLBACK_MESSAGE = "more than one updating member";
 
   private static final String PROTOCOL_VIOLATION = "08P01";
-  private static final String DEADLOCK = "40P01";
-  private static final String LOCK_TIMEOUT = "55P03";
 
-  /** The SQL states with which a standby, or a primary demoted to a standby, rejects writes. */
-  private static final Set<String> READ_ONLY = Set.of("0A000", "25006");
-
-  /**
-   * The SQL states for a missing or duplicate prepared statement. They occur if a pooler such as
-   * PgBouncer runs a transaction on a different session than the one that prepared its statements.
-   */
-  private static final Set<String> LOST_STATEMENT = Set.of("26000", "42P05");
-
-  private static final Map<SqlErrorKind, Set<String>> ERROR_KINDS =
-      Map.of(
-          SqlErrorKind.SERIALIZATION_FAILURE, Set.of(DEADLOCK, "25P02"),
-          SqlErrorKind.UNREACHABLE,
-              Set.of("0A000", "25006", "25P03", "25P04", "57P01", "57P02", "57P03", "57P05"),
-          SqlErrorKind.GUARD_FAILED, Set.of("23505", "22003"),
-          SqlErrorKind.TIMEOUT, Set.of(LOCK_TIMEOUT, "57014"));
+  private static final SqlSyntax SYNTAX = new PostgreSqlSyntax();
+  private static final SqlErrorClassifier ERRORS = new PostgreSqlErrorClassifier();
 
   private static final int MAX_CACHED_SQL = 1_000;
 
@@ -76,6 +55,16 @@ public final class PostgreSql implements Database {
   private PostgreSql(Duration deadlockTimeout, boolean mayQueue) {
     this.mayQueue = mayQueue;
     this.deadlockTimeout = deadlockTimeout;
+  }
+
+  @Override
+  public SqlSyntax syntax() {
+    return SYNTAX;
+  }
+
+  @Override
+  public SqlErrorClassifier errors() {
+    return ERRORS;
   }
 
   @Override
@@ -132,102 +121,6 @@ public final class PostgreSql implements Database {
         + " FROM pg_constraint AS c JOIN pg_class AS t ON t.oid = c.conrelid"
         + " JOIN pg_namespace AS n ON n.oid = c.connamespace"
         + " WHERE c.contype = 'c' AND n.nspname = ?";
-  }
-
-  /**
-   * Consumes all sequence values up to {@code number}, because setting the sequence could race with
-   * another process and move it backwards.
-   */
-  @Override
-  public List<SqlStatement> advanceIdentity(String table, long number) {
-    return List.of(
-        new Simple(
-            "SELECT COUNT(nextval(s)) FROM (SELECT CAST(pg_get_serial_sequence('%s', 'id') AS regclass) AS s) AS q, generate_series(1, %s - COALESCE(pg_sequence_last_value(s), 0))"
-                .formatted(table, number)));
-  }
-
-  @Override
-  public String regexCondition(String column) {
-    return column + " ~ " + stringPlaceholder();
-  }
-
-  @Override
-  public Select<?> selectOverRange(String expression, IdRange range, RowHandler value) {
-    String sql =
-        "SELECT "
-            + expression.formatted(IdRange.COLUMNS.stream().map(this::itemColumn).toArray())
-            + " FROM "
-            + ArrayEncoding.table(IdRange.COLUMNS);
-    return new Select<>(sql, IdRange.COLUMNS, List.of(range), value);
-  }
-
-  @Override
-  public String insert(String table, List<? extends SqlColumn<?>> columns) {
-    return "INSERT INTO %s (%s) SELECT * FROM %s"
-        .formatted(table, SqlColumn.names(columns), ArrayEncoding.table(columns));
-  }
-
-  /**
-   * Returns the UPDATE without the check of its row count, which {@link
-   * PostgreSqlCombinedStatement} adds.
-   */
-  @Override
-  public String update(
-      String table, List<? extends SqlColumn<?>> columns, String set, String guard) {
-    return "UPDATE %s AS t SET %s FROM %s WHERE t.%s = d.%4$s AND %s"
-        .formatted(table, set, ArrayEncoding.table(columns), columns.get(0).name(), guard);
-  }
-
-  /**
-   * Returns a lateral join, which forces one index lookup per row. With a plain join, the planner
-   * may scan the whole table for each row if the table was empty when it was last analyzed.
-   */
-  @Override
-  public String joinClause(String table, String alias, String column, String key) {
-    return lateral(table, alias, column + " = " + key);
-  }
-
-  private static String lateral(String table, String alias, String where) {
-    return " CROSS JOIN LATERAL (SELECT * FROM %s WHERE %s OFFSET 0) AS %s"
-        .formatted(table, where, alias);
-  }
-
-  /**
-   * Matches a single-column key against an array, and a composite key with a lateral join that
-   * forces index lookups.
-   */
-  @Override
-  public String fromClause(String table, String join, List<? extends SqlColumn<?>> columns) {
-    return columns.size() == 1
-        ? ArrayEncoding.from(table, join, columns)
-        : " FROM "
-            + ArrayEncoding.table(columns)
-            + lateral(
-                table,
-                "t",
-                columns.stream()
-                    .map(column -> column.name() + " = " + itemColumn(column))
-                    .collect(Collectors.joining(" AND ")))
-            + join;
-  }
-
-  @Override
-  public String delete(String table, List<? extends SqlColumn<?>> columns) {
-    if (columns.size() == 1) {
-      return "DELETE" + fromClause(table, "", columns);
-    }
-    return "DELETE FROM "
-        + table
-        + " AS t USING "
-        + ArrayEncoding.table(columns)
-        + columns.stream()
-            .map(column -> "t." + column.name() + " = " + itemColumn(column))
-            .collect(Collectors.joining(" AND ", " WHERE ", ""));
-  }
-
-  @Override
-  public String lockClause() {
-    return " FOR NO KEY UPDATE";
   }
 
   @Override
@@ -362,31 +255,5 @@ public final class PostgreSql implements Database {
   public SavedSettings configure(Connection connection, Timeouts timeouts) throws SQLException {
     connection.setAutoCommit(true);
     return timeouts.applyNetworkTimeout(connection);
-  }
-
-  @Override
-  public SqlErrorKind classify(SQLException e) {
-    return SqlErrorKind.of(e, String.valueOf(e.getSQLState()), ERROR_KINDS);
-  }
-
-  @Override
-  public String message(SQLException e) {
-    String message = Database.super.message(e);
-    return LOST_STATEMENT.contains(String.valueOf(e.getSQLState()))
-        ? message
-            + ": PgBouncer in transaction mode supports prepared statements from version 1.21 on, with"
-            + " max_prepared_statements above 0; with older versions, add prepareThreshold=0 to the URL"
-        : message;
-  }
-
-  /** Checks the error class: 22 is a data error, and 23 a constraint violation. */
-  @Override
-  public boolean provesNotCommitted(SQLException e) {
-    String state = String.valueOf(e.getSQLState());
-    return state.startsWith("22")
-        || state.startsWith("23")
-        || READ_ONLY.contains(state)
-        || state.equals(DEADLOCK)
-        || state.equals(LOCK_TIMEOUT);
   }
 }

@@ -83,8 +83,8 @@ public enum SqlErrorKind {
     if (error == null) {
       return new StoreException(String.valueOf(e.getMessage()), e);
     }
-    SqlErrorKind kind = isGuardFailure(error) ? GUARD_FAILED : database.classify(error);
-    return kind.exception(database.message(error), error);
+    SqlErrorKind kind = isGuardFailure(error) ? GUARD_FAILED : database.errors().classify(error);
+    return kind.exception(database.errors().message(error), error);
   }
 
   /** Returns the first {@link SQLException} in the cause chain, or null if there is none. */

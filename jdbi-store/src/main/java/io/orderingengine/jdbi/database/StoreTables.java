@@ -18,6 +18,10 @@ public record StoreTables(Database database, TablePrefix prefix) {
   /** The schema version that this library reads and writes. */
   public static final int VERSION = SCRIPTS.size();
 
+  public SqlSyntax syntax() {
+    return database.syntax();
+  }
+
   /** Returns the table's name with the prefix. */
   public String name(String table) {
     return prefix.table(table);

@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.rows;
 
 import static java.util.function.Predicate.not;
 
-import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.sql.SqlColumn;
 import io.orderingengine.jdbi.sql.SqlStatement;
@@ -154,7 +154,7 @@ public final class CommitStatements {
    * omitted, because most orders do not use the optional columns.
    */
   private static <R> Function<Changes, SqlStatement> inserts(Table<R> table, StoreTables tables) {
-    Database database = tables.database();
+    SqlSyntax syntax = tables.syntax();
     var rows = new TableMapping<>(table, tables);
     Map<List<SqlColumn<R>>, String> texts = new ConcurrentHashMap<>();
     return changes -> {
@@ -165,7 +165,7 @@ public final class CommitStatements {
           used.add(column);
         }
       }
-      String sql = texts.computeIfAbsent(used, columns -> database.insert(rows.name, columns));
+      String sql = texts.computeIfAbsent(used, columns -> syntax.insert(rows.name, columns));
       return new SqlStatement.Insert<>(sql, used, items);
     };
   }
@@ -188,10 +188,10 @@ public final class CommitStatements {
 
   private static <R extends Row> Function<Changes, SqlStatement> updates(
       Table<R> table, StoreTables tables) {
-    Database database = tables.database();
+    SqlSyntax syntax = tables.syntax();
     var rows = new TableMapping<>(table, tables);
-    var whole = new UpdateSql<>(rows, true, database);
-    var counting = new UpdateSql<>(rows, false, database);
+    var whole = new UpdateSql<>(rows, true, syntax);
+    var counting = new UpdateSql<>(rows, false, syntax);
     return changes -> {
       List<Update<R>> updates = changes.updates(table);
       boolean counts = counting.isPossible() && updates.stream().allMatch(whole::keepsStates);
@@ -205,10 +205,10 @@ public final class CommitStatements {
    * unique key.
    */
   private static <R> Function<Changes, SqlStatement> deletes(Table<R> table, StoreTables tables) {
-    Database database = tables.database();
+    SqlSyntax syntax = tables.syntax();
     var rows = new TableMapping<>(table, tables);
     List<SqlColumn<R>> columns = rows.identity();
-    String sql = database.delete(rows.name, columns);
+    String sql = syntax.delete(rows.name, columns);
     return changes ->
         new SqlStatement.Delete<>(sql, columns, rows.sortedByKey(changes.deletes(table)));
   }
@@ -224,17 +224,16 @@ public final class CommitStatements {
     private final boolean writesStates;
     private final List<String> set = new ArrayList<>();
     private final List<String> guards = new ArrayList<>(List.of("TRUE"));
-    private final Database database;
+    private final SqlSyntax syntax;
 
-    UpdateSql(TableMapping<R> rows, boolean writesStates, Database database) {
-      this.database = database;
+    UpdateSql(TableMapping<R> rows, boolean writesStates, SqlSyntax syntax) {
+      this.syntax = syntax;
       this.writesStates = writesStates;
       columns.add(new SqlColumn<>("id", SqlType.BIGINT, update -> update.after().id()));
       for (int i = 0; i < rows.columns.size(); i++) {
         add(rows.columns.get(i), rows.table.stored().get(i));
       }
-      sql =
-          database.update(rows.name, columns, String.join(", ", set), String.join(" AND ", guards));
+      sql = syntax.update(rows.name, columns, String.join(", ", set), String.join(" AND ", guards));
     }
 
     /** Returns whether the UPDATE assigns at least one column. */
@@ -270,7 +269,7 @@ public final class CommitStatements {
         }
         case STATE -> {
           guards.add(
-              database.nullSafeEquals(
+              syntax.nullSafeEquals(
                   seen,
                   item("seen_", column, column.type(), u -> column.value().apply(u.before()))));
           setState(column, () -> next(column));
@@ -291,7 +290,7 @@ public final class CommitStatements {
         Function<Update<R>, @Nullable Object> value) {
       var item = new SqlColumn<>(prefix + column.name(), type, value);
       columns.add(item);
-      return database.itemColumn(item);
+      return syntax.itemColumn(item);
     }
 
     private void set(SqlColumn<R> column, String value) {

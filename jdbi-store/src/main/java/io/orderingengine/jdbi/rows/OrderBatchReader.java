@@ -1,6 +1,6 @@
 package io.orderingengine.jdbi.rows;
 
-import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.sql.SqlColumn;
 import io.orderingengine.jdbi.sql.SqlStatement.RowHandler;
@@ -37,23 +37,23 @@ final class OrderBatchReader {
   private final TableMapping<OrderRow> orders;
   private final TableMapping<PaymentRow> payments;
   private final TableMapping<OrderItemRow> items;
-  private final Database database;
+  private final SqlSyntax syntax;
   private final String selectOrders;
 
   OrderBatchReader(QueryRunner runner, StoreTables tables) {
     this.runner = runner;
-    database = tables.database();
+    syntax = tables.syntax();
     orders = new TableMapping<>(Table.ORDERS, tables);
     payments = new TableMapping<>(Table.PAYMENTS, tables);
     items = new TableMapping<>(Table.ORDER_ITEMS, tables);
     String joins =
-        database.joinClause(payments.name, "p", "order_id", "t.id")
-            + database.joinClause(items.name, "i", "order_id", "t.id");
+        syntax.joinClause(payments.name, "p", "order_id", "t.id")
+            + syntax.joinClause(items.name, "i", "order_id", "t.id");
     selectOrders =
         "SELECT "
             + String.join(", ", orders.select("t"), payments.select("p"), items.select("i"))
-            + database.fromClause(orders.name, joins, ID)
-            + database.noCacheCondition();
+            + syntax.fromClause(orders.name, joins, ID)
+            + syntax.noCacheCondition();
   }
 
   List<OrderRows> orders(RowIds ids) {
@@ -93,8 +93,8 @@ final class OrderBatchReader {
     String sql =
         "SELECT "
             + table.select("t")
-            + database.fromClause(table.name, "", ORDER_ID)
-            + database.noCacheCondition();
+            + syntax.fromClause(table.name, "", ORDER_ID)
+            + syntax.noCacheCondition();
     List<R> found = new ArrayList<>();
     select(sql, ORDER_ID, orderIds, row -> found.add(table.read(row, 1)));
     return byId(found).toList();

@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.rows;
 
 import static java.util.Comparator.comparingInt;
 
-import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.sql.SqlColumn;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
@@ -53,11 +53,11 @@ public final class ReadStatements {
    * coupons to their coupons.
    */
   public static ReadStatements locking(StoreTables tables) {
-    return new ReadStatements(tables, tables.database().lockClause());
+    return new ReadStatements(tables, tables.syntax().lockClause());
   }
 
   private ReadStatements(StoreTables tables, String lock) {
-    Database database = tables.database();
+    SqlSyntax syntax = tables.syntax();
     byId =
         Table.WITH_ID.stream()
             .collect(Collectors.toMap(table -> table, table -> byId(table, tables, lock)));
@@ -66,16 +66,16 @@ public final class ReadStatements {
             .filter(table -> !table.keyColumns().isEmpty())
             .collect(
                 Collectors.toMap(
-                    table -> table, table -> byKey(new TableMapping<>(table, tables), database)));
+                    table -> table, table -> byKey(new TableMapping<>(table, tables), syntax)));
     lockable =
         Table.WITH_ID.stream()
             .filter(ReadStatements::isUpdatable)
             .collect(Collectors.toMap(table -> table, table -> ids(table, tables)));
-    skipLocked = database.lockClause() + " SKIP LOCKED";
+    skipLocked = syntax.lockClause() + " SKIP LOCKED";
   }
 
   private static String ids(Table<?> table, StoreTables tables) {
-    return "SELECT t.id" + tables.database().fromClause(tables.name(table.name()), "", ID);
+    return "SELECT t.id" + tables.syntax().fromClause(tables.name(table.name()), "", ID);
   }
 
   private static List<Long> list(RowIds ids) {
@@ -99,15 +99,15 @@ public final class ReadStatements {
 
   private static <R extends Row> SelectById<R> byId(
       Table<R> table, StoreTables tables, String lock) {
-    Database database = tables.database();
+    SqlSyntax syntax = tables.syntax();
     var rows = new TableMapping<>(table, tables);
     if (table != Table.ISSUED_COUPONS || !lock.isEmpty()) {
-      String from = database.fromClause(rows.name, "", ID) + database.noCacheCondition() + lock;
+      String from = syntax.fromClause(rows.name, "", ID) + syntax.noCacheCondition() + lock;
       return new SelectById<>(rows, null, "SELECT " + rows.select("t") + from);
     }
     var coupons = new TableMapping<>(Table.COUPONS, tables);
-    String join = database.joinClause(coupons.name, "c", "id", "t.coupon_id");
-    String from = database.fromClause(rows.name, join, ID) + database.noCacheCondition();
+    String join = syntax.joinClause(coupons.name, "c", "id", "t.coupon_id");
+    String from = syntax.fromClause(rows.name, join, ID) + syntax.noCacheCondition();
     return new SelectById<>(
         rows, coupons, "SELECT " + rows.select("t") + ", " + coupons.select("c") + from);
   }
@@ -124,11 +124,11 @@ public final class ReadStatements {
     }
   }
 
-  private static <R> SelectByKey<R> byKey(TableMapping<R> rows, Database database) {
+  private static <R> SelectByKey<R> byKey(TableMapping<R> rows, SqlSyntax syntax) {
     List<TableColumn<R>> key = rows.table.keyColumns();
     List<SqlColumn<UniqueKey<?>>> columns =
         IntStream.range(0, key.size()).mapToObj(i -> column(key.get(i), i)).toList();
-    String from = database.fromClause(rows.name, "", columns) + database.noCacheCondition();
+    String from = syntax.fromClause(rows.name, "", columns) + syntax.noCacheCondition();
     return new SelectByKey<>(rows, "SELECT " + rows.select("t") + from, columns);
   }
 

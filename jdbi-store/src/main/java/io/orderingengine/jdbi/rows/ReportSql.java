@@ -1,6 +1,6 @@
 package io.orderingengine.jdbi.rows;
 
-import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.PaidSums;
 import io.orderingengine.spi.StatementRows;
@@ -18,7 +18,7 @@ import java.util.function.Function;
  *
  * @param names returns a table's prefixed name
  */
-record ReportSql(Database database, Function<Table<?>, String> names) {
+record ReportSql(SqlSyntax syntax, Function<Table<?>, String> names) {
   /** A SELECT statement and its positional arguments. */
   record Query(String sql, List<Object> arguments) {}
 
@@ -36,7 +36,7 @@ record ReportSql(Database database, Function<Table<?>, String> names) {
         COALESCE(t.fee_amount, 0) AS fee FROM %s \
         WHERE p.paid_at >= ? AND p.paid_at < ?%s) AS s GROUP BY s.n\
         """
-            .formatted(interval, withOrder(Table.PAYMENTS, "p"), database.noCacheCondition());
+            .formatted(interval, withOrder(Table.PAYMENTS, "p"), syntax.noCacheCondition());
     return new Query(sql, arguments);
   }
 
@@ -48,7 +48,7 @@ record ReportSql(Database database, Function<Table<?>, String> names) {
     return names.apply(table)
         + " AS "
         + alias
-        + database.joinClause(names.apply(Table.ORDERS), "t", "id", alias + ".order_id");
+        + syntax.joinClause(names.apply(Table.ORDERS), "t", "id", alias + ".order_id");
   }
 
   /**
@@ -84,7 +84,7 @@ record ReportSql(Database database, Function<Table<?>, String> names) {
             .formatted(
                 withOrder(Table.PAYMENTS, "p"),
                 withOrder(Table.REPAYMENTS, "r"),
-                database.noCacheCondition());
+                syntax.noCacheCondition());
     return new Query(sql, List.of(before, from, from, from, before, from));
   }
 

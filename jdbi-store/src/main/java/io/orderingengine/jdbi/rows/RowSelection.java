@@ -1,7 +1,7 @@
 package io.orderingengine.jdbi.rows;
 
 import io.orderingengine.event.EventType;
-import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.EventSubject;
 import io.orderingengine.spi.Keyset;
@@ -174,9 +174,9 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
   }
 
   /** Returns the clauses as SQL, to be appended to a SELECT from the table {@code t}. */
-  String sql(Database database) {
+  String sql(SqlSyntax syntax) {
     return " WHERE %s%s ORDER BY %s%s"
-        .formatted(where, database.noCacheCondition(), orderOf("t"), database.limitClause());
+        .formatted(where, syntax.noCacheCondition(), orderOf("t"), syntax.limitClause());
   }
 
   String orderOf(String alias) {

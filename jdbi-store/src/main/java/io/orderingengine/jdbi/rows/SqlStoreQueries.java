@@ -1,7 +1,7 @@
 package io.orderingengine.jdbi.rows;
 
 import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.BalanceHistoryRow;
@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SqlStoreQueries implements StoreQueries {
   private final QueryRunner runner;
-  private final Database database;
+  private final SqlSyntax syntax;
   private final List<TableMapping<?>> mappings;
   private final String products;
   private final String orders;
@@ -85,9 +85,9 @@ public final class SqlStoreQueries implements StoreQueries {
     this.lock = lock;
     this.runner = runner;
     batches = new OrderBatchReader(runner, tables);
-    database = tables.database();
-    stock = new StockMovementSql(database, table -> mapping(table).name, lock);
-    reports = new ReportSql(database, table -> mapping(table).name);
+    syntax = tables.syntax();
+    stock = new StockMovementSql(syntax, table -> mapping(table).name, lock);
+    reports = new ReportSql(syntax, table -> mapping(table).name);
     selections = new OrderFilterSql(table -> mapping(table).name);
     mappings =
         Table.ALL.stream()
@@ -132,7 +132,7 @@ public final class SqlStoreQueries implements StoreQueries {
   }
 
   private String join(Table<?> table, String alias, String column, String key) {
-    return database.joinClause(mapping(table).name, alias, column, key);
+    return syntax.joinClause(mapping(table).name, alias, column, key);
   }
 
   private <R> List<R> list(String sql, List<?> arguments, RowMapper<R> mapper) {
@@ -141,8 +141,8 @@ public final class SqlStoreQueries implements StoreQueries {
           Query query =
               handle.createQuery(
                   lock.isEmpty()
-                      ? database.withClusterSync(sql)
-                      : database.withLatestRowLocks(sql + lock));
+                      ? syntax.withClusterSync(sql)
+                      : syntax.withLatestRowLocks(sql + lock));
           for (int i = 0; i < arguments.size(); i++) {
             query.bind(i, argument(arguments.get(i)));
           }
@@ -151,14 +151,14 @@ public final class SqlStoreQueries implements StoreQueries {
   }
 
   private Argument argument(Object value) {
-    Object sent = value instanceof Instant time ? database.toParameter(time) : value;
+    Object sent = value instanceof Instant time ? syntax.toParameter(time) : value;
     return (position, statement, context) -> statement.setObject(position, sent);
   }
 
   private <R> List<R> rows(Table<R> table, RowSelection selection) {
     TableMapping<R> mapping = mapping(table);
     return list(
-        select(table) + selection.sql(database),
+        select(table) + selection.sql(syntax),
         selection.arguments(),
         (results, context) -> mapping.read(results, 1));
   }
@@ -177,7 +177,7 @@ public final class SqlStoreQueries implements StoreQueries {
     String where =
         key.table().keyColumns().stream()
             .map(column -> "t." + column.name() + " = " + parameter(column))
-            .collect(Collectors.joining(" AND ", " WHERE ", database.noCacheCondition()));
+            .collect(Collectors.joining(" AND ", " WHERE ", syntax.noCacheCondition()));
     TableMapping<R> mapping = mapping(key.table());
     return first(
         list(
@@ -192,11 +192,11 @@ public final class SqlStoreQueries implements StoreQueries {
   }
 
   private String parameter(TableColumn<?> column) {
-    return column.type() == String.class ? database.stringPlaceholder() : "?";
+    return column.type() == String.class ? syntax.stringPlaceholder() : "?";
   }
 
   private Object keyValue(Object value) {
-    return value instanceof String text ? database.toParameter(text) : value;
+    return value instanceof String text ? syntax.toParameter(text) : value;
   }
 
   @Override
@@ -220,8 +220,8 @@ public final class SqlStoreQueries implements StoreQueries {
 
   @Override
   public List<UserRow> users(String text, int limit) {
-    Object regex = database.toParameter(CaseInsensitiveRegex.regex(text));
-    return rows(Table.USERS, RowSelection.users(database::regexCondition, regex, limit));
+    Object regex = syntax.toParameter(CaseInsensitiveRegex.regex(text));
+    return rows(Table.USERS, RowSelection.users(syntax::regexCondition, regex, limit));
   }
 
   @Override
@@ -271,12 +271,7 @@ public final class SqlStoreQueries implements StoreQueries {
     RowSelection page = RowSelection.page("balance_id", userId, keyset);
     List<Map.Entry<Long, BalanceHistoryRow>> rows =
         list(
-            "SELECT "
-                + start.sql()
-                + ", "
-                + entries.select("t")
-                + from(entries)
-                + page.sql(database),
+            "SELECT " + start.sql() + ", " + entries.select("t") + from(entries) + page.sql(syntax),
             Stream.concat(start.arguments().stream(), page.arguments().stream()).toList(),
             (results, context) -> Map.entry(results.getLong(1), entries.read(results, 2)));
     return new StatementRows(
@@ -355,7 +350,7 @@ public final class SqlStoreQueries implements StoreQueries {
   private String withOption(String sums) {
     TableMapping<ProductOptionRow> options = mapping(Table.PRODUCT_OPTIONS);
     return "SELECT %s, %s%s WHERE t.id = ?%s"
-        .formatted(sums, options.select("t"), from(options), database.noCacheCondition());
+        .formatted(sums, options.select("t"), from(options), syntax.noCacheCondition());
   }
 
   @Override
@@ -458,7 +453,7 @@ public final class SqlStoreQueries implements StoreQueries {
     return rows(
         Table.REPAYMENTS,
         RowSelection.whereEquals(
-            "reference", database.stringPlaceholder(), database.toParameter(reference)));
+            "reference", syntax.stringPlaceholder(), syntax.toParameter(reference)));
   }
 
   @Override
@@ -519,7 +514,7 @@ public final class SqlStoreQueries implements StoreQueries {
     String options = lock + ") AS p" + join(Table.PRODUCT_OPTIONS, "d", "product_id", "p.id");
     String sql =
         products
-            + selection.sql(database)
+            + selection.sql(syntax)
             + options
             + " ORDER BY "
             + selection.orderOf("p")
@@ -543,7 +538,7 @@ public final class SqlStoreQueries implements StoreQueries {
             + join(Table.PAYMENTS, "p", "order_id", "o.id")
             + join(Table.ORDER_ITEMS, "i", "order_id", "o.id");
     String sql =
-        orders + selection.sql(database) + parts + " ORDER BY " + selection.orderOf("o") + ", i.id";
+        orders + selection.sql(syntax) + parts + " ORDER BY " + selection.orderOf("o") + ", i.id";
     int second = 1 + Table.ORDERS.stored().size();
     int third = second + Table.PAYMENTS.stored().size();
     return groupByParent(

@@ -1,6 +1,6 @@
 package io.orderingengine.jdbi.rows;
 
-import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.StockMovements;
@@ -15,7 +15,7 @@ import java.util.function.Function;
  * @param names returns a table's prefixed name
  * @param lock the locking clause to append to each SELECT, or ""
  */
-record StockMovementSql(Database database, Function<Table<?>, String> names, String lock) {
+record StockMovementSql(SqlSyntax syntax, Function<Table<?>, String> names, String lock) {
   String reserved() {
     return sum(
         "GREATEST(i.quantity - i.refunded - COALESCE(i.shipped, 0) + COALESCE(i.returned, 0), 0)",
@@ -62,7 +62,7 @@ record StockMovementSql(Database database, Function<Table<?>, String> names, Str
   private String itemsOfOrders() {
     return names.apply(Table.ORDERS)
         + " AS o"
-        + database.joinClause(names.apply(Table.ORDER_ITEMS), "i", "order_id", "o.id");
+        + syntax.joinClause(names.apply(Table.ORDER_ITEMS), "i", "order_id", "o.id");
   }
 
   private String sum(String units, String from, String where) {

@@ -1,7 +1,7 @@
 package io.orderingengine.jdbi.rows;
 
 import io.orderingengine.exception.StoreException;
-import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.sql.SqlColumn;
 import io.orderingengine.jdbi.sql.SqlType;
@@ -29,11 +29,11 @@ final class TableMapping<R> {
   final String name;
 
   final List<SqlColumn<R>> columns;
-  private final Database database;
+  private final SqlSyntax syntax;
 
   TableMapping(Table<R> table, StoreTables tables) {
     this.table = table;
-    database = tables.database();
+    syntax = tables.syntax();
     name = tables.name(table.name());
     columns = table.stored().stream().map(TableMapping::column).toList();
   }
@@ -88,7 +88,7 @@ final class TableMapping<R> {
   /** Returns the select list for all columns, in the form that {@link #read} expects. */
   String select(String alias) {
     return columns.stream()
-        .map(column -> database.selectExpression(column.type(), alias + "." + column.name()))
+        .map(column -> syntax.selectExpression(column.type(), alias + "." + column.name()))
         .collect(Collectors.joining(", "));
   }
 
@@ -108,14 +108,14 @@ final class TableMapping<R> {
       return results.wasNull() ? null : (Object) number;
     }
     if (type == Instant.class) {
-      return database.readInstant(results, column);
+      return syntax.readInstant(results, column);
     }
     if (type == boolean.class) {
       return results.getBoolean(column);
     }
     return type.isEnum()
         ? constant(type, results.getString(column))
-        : database.readString(results, column);
+        : syntax.readString(results, column);
   }
 
   private static @Nullable Object constant(Class<?> type, @Nullable String name) {

@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.transaction;
 
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
-import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.database.Timeouts;
 import io.orderingengine.jdbi.sql.SqlColumn;
@@ -116,7 +116,7 @@ final class CommitMarkers {
   private final Queue<CommitMarker> free = new ConcurrentLinkedQueue<>();
   private final StoreSessionFactory sessions;
   private final IdBlockAllocator ids;
-  private final Database database;
+  private final SqlSyntax syntax;
   private final Duration outcomeTimeout;
   private final String table;
   private final String insert;
@@ -126,12 +126,12 @@ final class CommitMarkers {
       StoreSessionFactory sessions, IdBlockAllocator ids, StoreTables tables, Timeouts timeouts) {
     this.sessions = sessions;
     this.ids = ids;
-    database = tables.database();
+    syntax = tables.syntax();
     outcomeTimeout = timeouts.outcome();
     table = tables.name("commit_marker");
-    insert = database.insert(table, ROW);
+    insert = syntax.insert(table, ROW);
     increment =
-        database.update(
+        syntax.update(
             table,
             INCREMENT,
             "transaction_number = d.number, used_at = d.at",
@@ -163,7 +163,7 @@ final class CommitMarkers {
    * stopped.
    */
   private List<Long> expiredMarkerIds() {
-    Object old = database.toParameter(Instant.now().minus(RETENTION));
+    Object old = syntax.toParameter(Instant.now().minus(RETENTION));
     return sessions.inAutoCommit(
         handle ->
             handle

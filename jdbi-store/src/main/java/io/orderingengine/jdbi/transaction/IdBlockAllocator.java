@@ -1,6 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
-import io.orderingengine.jdbi.database.Database;
+import io.orderingengine.jdbi.database.SqlSyntax;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.sql.IdRange;
 import io.orderingengine.jdbi.sql.SqlStatement.RowHandler;
@@ -37,7 +37,7 @@ public final class IdBlockAllocator {
   private static final long SEARCH_RANGE = 1_000_000_000;
 
   private final TransactionStrategy transactions;
-  private final Database database;
+  private final SqlSyntax syntax;
   private final String table;
 
   /** A SQL expression for the highest used id in a range, or 0 if the range is unused. */
@@ -45,7 +45,7 @@ public final class IdBlockAllocator {
 
   public IdBlockAllocator(TransactionStrategy transactions, StoreTables tables) {
     this.transactions = transactions;
-    database = tables.database();
+    syntax = tables.syntax();
     table = tables.name("id_block");
     highestUsedId =
         Stream.concat(
@@ -58,7 +58,7 @@ public final class IdBlockAllocator {
                     "(SELECT COALESCE(MAX(id), 0) FROM "
                         + tables.name(name)
                         + " WHERE id BETWEEN %1$s AND %2$s"
-                        + database.noCacheCondition()
+                        + syntax.noCacheCondition()
                         + ")")
             .collect(Collectors.joining(", ", "GREATEST(", ")"));
   }
@@ -68,7 +68,7 @@ public final class IdBlockAllocator {
     var number = new AtomicLong();
     for (int attempt = 1; ; attempt++) {
       try {
-        transactions.run(database.nextIdentity(table, row -> number.set(row.getLong(1))));
+        transactions.run(syntax.nextIdentity(table, row -> number.set(row.getLong(1))));
         long first = (number.get() - 1) * OrderingStore.MAX_IDS + 1;
         if (highestUsedId(first, first + OrderingStore.MAX_IDS - 1) == 0) {
           return first;
@@ -90,12 +90,12 @@ public final class IdBlockAllocator {
   public void reserveUpTo(long last) {
     long block = last / OrderingStore.MAX_IDS + 1;
     if (lastBlock() < block) {
-      transactions.run(database.restartIdentity(table, block + 1));
+      transactions.run(syntax.restartIdentity(table, block + 1));
     }
   }
 
   private long highestUsedId(long from, long until) {
-    return number(row -> database.selectOverRange(highestUsedId, new IdRange(from, until), row));
+    return number(row -> syntax.selectOverRange(highestUsedId, new IdRange(from, until), row));
   }
 
   private long lastBlock() {
@@ -122,6 +122,6 @@ public final class IdBlockAllocator {
             + " them, or the database issued ids twice, as it may after a failover.",
         table,
         String.valueOf(last));
-    transactions.run(database.advanceIdentity(table, last));
+    transactions.run(syntax.advanceIdentity(table, last));
   }
 }

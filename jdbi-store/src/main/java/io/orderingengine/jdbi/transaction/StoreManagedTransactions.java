@@ -145,7 +145,8 @@ public final class StoreManagedTransactions implements TransactionStrategy {
       marker.countFailedGuard();
       return false;
     }
-    return !database.provesNotCommitted(failure) && markers.isCommittedAfter(marker, failure);
+    return !database.errors().provesNotCommitted(failure)
+        && markers.isCommittedAfter(marker, failure);
   }
 
   /** Returns a runner for queries in the handle's transaction. */

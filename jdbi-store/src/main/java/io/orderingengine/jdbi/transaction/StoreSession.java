@@ -145,7 +145,8 @@ final class StoreSession implements AutoCloseable {
    * rollback fails, because the next transaction would fail too.
    */
   private void end(List<Simple> statements, Throwable failure) {
-    if (failure instanceof SQLException e && database.classify(e) == SqlErrorKind.UNREACHABLE) {
+    if (failure instanceof SQLException e
+        && database.errors().classify(e) == SqlErrorKind.UNREACHABLE) {
       abort();
       return;
     }

@@ -134,7 +134,7 @@ public final class StoreSessionFactory {
   public void requireFoundRows(StoreTables tables) {
     List<SqlColumn<Long>> version = List.of(new SqlColumn<>("version", SqlType.BIGINT, one -> one));
     String table = tables.name("schema_version");
-    String sql = database.update(table, version, "installed_at = t.installed_at", "TRUE");
+    String sql = tables.syntax().update(table, version, "installed_at = t.installed_at", "TRUE");
     try {
       commit(List.of(new SqlStatement.Update<>(sql, version, List.of(1L))));
     } catch (StoreGuardException e) {

@@ -1,0 +1,160 @@
+package io.orderingengine.jdbi.database;
+
+import io.orderingengine.jdbi.sql.ByteEncoding;
+import io.orderingengine.jdbi.sql.IdRange;
+import io.orderingengine.jdbi.sql.JsonEncoding;
+import io.orderingengine.jdbi.sql.LiteralEncoding;
+import io.orderingengine.jdbi.sql.SqlColumn;
+import io.orderingengine.jdbi.sql.SqlStatement;
+import io.orderingengine.jdbi.sql.SqlStatement.Batch;
+import io.orderingengine.jdbi.sql.SqlStatement.Insert;
+import io.orderingengine.jdbi.sql.SqlStatement.RowHandler;
+import io.orderingengine.jdbi.sql.SqlStatement.Select;
+import io.orderingengine.jdbi.sql.SqlStatement.Simple;
+import io.orderingengine.jdbi.sql.SqlStatement.Update;
+import io.orderingengine.jdbi.sql.SqlType;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The SQL syntax shared by MariaDB and MySQL. Batch items are inlined as literals or JSON, and
+ * timestamps are in UTC.
+ */
+abstract sealed class InnoDbSyntax implements SqlSyntax permits MariaDbSyntax, MySqlSyntax {
+  private static final String JOIN = " STRAIGHT_JOIN ";
+
+  private final JsonEncoding json;
+
+  InnoDbSyntax(String tableCollation) {
+    json = new JsonEncoding(tableCollation);
+  }
+
+  @Override
+  public String insert(String table, List<? extends SqlColumn<?>> columns) {
+    return "INSERT INTO " + table + " (" + SqlColumn.names(columns) + ") VALUES ?";
+  }
+
+  @Override
+  public String update(
+      String table, List<? extends SqlColumn<?>> columns, String set, String guard) {
+    return "UPDATE %s%s%s AS t FORCE INDEX (PRIMARY) SET %s WHERE t.%s = d.%5$s AND %s"
+        .formatted(json.table(columns), JOIN, table, set, columns.get(0).name(), guard);
+  }
+
+  @Override
+  public String delete(String table, List<? extends SqlColumn<?>> columns) {
+    return "DELETE t FROM " + joinItems(table, columns, columns, true);
+  }
+
+  @Override
+  public String fromClause(String table, String join, List<? extends SqlColumn<?>> columns) {
+    boolean byId = SqlColumn.names(columns).equals("id");
+    return " FROM " + joinItems(table, columns, columns, byId) + join;
+  }
+
+  /**
+   * Joins the batch items {@code d} to their rows {@code t}. The join order is forced, because the
+   * planner might otherwise scan a small table and lock unrelated rows.
+   */
+  private String joinItems(
+      String table,
+      List<? extends SqlColumn<?>> columns,
+      List<? extends SqlColumn<?>> keys,
+      boolean byPrimaryKey) {
+    return json.table(columns)
+        + JOIN
+        + table
+        + (byPrimaryKey ? " AS t FORCE INDEX (PRIMARY) ON " : " AS t ON ")
+        + keys.stream()
+            .map(key -> "t." + key.name() + " = " + itemColumn(key))
+            .collect(Collectors.joining(" AND "));
+  }
+
+  @Override
+  public String itemColumn(SqlColumn<?> column) {
+    return json.decoded(column);
+  }
+
+  /** Inlines the range as literals, because only constants guarantee an index lookup. */
+  @Override
+  public Select<?> selectOverRange(String expression, IdRange range, RowHandler value) {
+    return Select.of("SELECT " + expression.formatted(range.first(), range.last()), value);
+  }
+
+  @Override
+  public String nullSafeEquals(String one, String other) {
+    return one + " <=> " + other;
+  }
+
+  /** Preserves the session's {@code LAST_INSERT_ID()}, which the application may still need. */
+  @Override
+  public List<SqlStatement> nextIdentity(String table, RowHandler number) {
+    return List.of(
+        new Simple("SET @ordering_id = LAST_INSERT_ID()"),
+        new Simple("INSERT INTO " + table + " (id) VALUES (DEFAULT)"),
+        Select.of("SELECT LAST_INSERT_ID()", number),
+        new Simple("SET last_insert_id = @ordering_id, @ordering_id = NULL"));
+  }
+
+  @Override
+  public List<SqlStatement> advanceIdentity(String table, long number) {
+    return List.of(new Simple("INSERT IGNORE INTO " + table + " (id) VALUES (" + number + ")"));
+  }
+
+  /**
+   * Inserts a row with id {@code number - 1}, because ALTER TABLE would commit the transaction
+   * implicitly.
+   */
+  @Override
+  public List<SqlStatement> restartIdentity(String table, long number) {
+    return advanceIdentity(table, number - 1);
+  }
+
+  @Override
+  public final String toParameter(Instant time) {
+    return JsonEncoding.escapeFree(SqlType.TIME, time);
+  }
+
+  @Override
+  public final String toParameter(String text) {
+    return JsonEncoding.escapeFree(SqlType.TEXT, text);
+  }
+
+  @Override
+  public final String stringPlaceholder() {
+    return json.decoded("?");
+  }
+
+  @Override
+  public final String selectExpression(SqlType type, String column) {
+    return ByteEncoding.selected(type, column);
+  }
+
+  @Override
+  public final @Nullable String readString(ResultSet results, int column) throws SQLException {
+    return ByteEncoding.text(results, column);
+  }
+
+  @Override
+  public final @Nullable Instant readInstant(ResultSet results, int column) throws SQLException {
+    return ByteEncoding.time(results, column);
+  }
+
+  /** Returns the statement's SQL with its batch items inlined as literals. */
+  static String inlinedSql(SqlStatement statement) {
+    if (statement instanceof Insert<?> insert) {
+      return insert.sql().replace("?", LiteralEncoding.rows(insert));
+    }
+    if (statement instanceof Update<?> update && update.items().size() == 1) {
+      String alone = update.sql().substring(update.sql().indexOf(JOIN) + JOIN.length());
+      return "UPDATE " + LiteralEncoding.inlineSingleItem(alone, update);
+    }
+    return statement instanceof Batch<?> batch
+        ? statement.sql().replace("?", JsonEncoding.literal(batch))
+        : statement.sql();
+  }
+}

@@ -1,0 +1,23 @@
+package io.orderingengine.jdbi.database;
+
+
+/** The SQL syntax that is specific to MySQL. */
+final class MySqlSyntax extends InnoDbSyntax {
+  MySqlSyntax() {
+    super("utf8mb4_0900_bin");
+  }
+
+  @Override
+  public String limitClause() {
+    return " LIMIT ?";
+  }
+
+  /**
+   * Locks only the table {@code t}, because MySQL reports an error if the lock also covers the
+   * batch items.
+   */
+  @Override
+  public String lockClause() {
+    return " FOR UPDATE OF t";
+  }
+}

@@ -1,0 +1,62 @@
+package io.orderingengine.jdbi.database;
+
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Set;
+
+/** Interprets PostgreSQL's SQL states. */
+final class PostgreSqlErrorClassifier implements SqlErrorClassifier {
+  private static final String DEADLOCK = "40P01";
+
+  private static final String LOCK_TIMEOUT = "55P03";
+
+  /** The SQL states with which a standby, or a primary demoted to a standby, rejects writes. */
+  private static final Set<String> READ_ONLY = Set.of("0A000", "25006");
+
+  /**
+   * The SQL states for a missing or duplicate prepared statement. They occur if a pooler such as
+   * PgBouncer runs a transaction on a different session than the one that prepared its statements.
+   */
+  private static final Set<String> LOST_STATEMENT = Set.of("26000", "42P05");
+
+  private static final Map<SqlErrorKind, Set<String>> ERROR_KINDS =
+      Map.of(
+          // Deadlock, aborted transaction.
+          SqlErrorKind.SERIALIZATION_FAILURE,
+          Set.of(DEADLOCK, "25P02"),
+          // Server read-only, shutting down or starting; session terminated.
+          SqlErrorKind.UNREACHABLE,
+          Set.of("0A000", "25006", "25P03", "25P04", "57P01", "57P02", "57P03", "57P05"),
+          // Duplicate key, number out of range.
+          SqlErrorKind.GUARD_FAILED,
+          Set.of("23505", "22003"),
+          // Lock timeout, cancelled statement.
+          SqlErrorKind.TIMEOUT,
+          Set.of(LOCK_TIMEOUT, "57014"));
+
+  @Override
+  public SqlErrorKind classify(SQLException e) {
+    return SqlErrorKind.of(e, String.valueOf(e.getSQLState()), ERROR_KINDS);
+  }
+
+  /** Checks the error class: 22 is a data error, and 23 a constraint violation. */
+  @Override
+  public boolean provesNotCommitted(SQLException e) {
+    String state = String.valueOf(e.getSQLState());
+    return state.startsWith("22")
+        || state.startsWith("23")
+        || READ_ONLY.contains(state)
+        || state.equals(DEADLOCK)
+        || state.equals(LOCK_TIMEOUT);
+  }
+
+  @Override
+  public String message(SQLException e) {
+    String message = SqlErrorClassifier.super.message(e);
+    return LOST_STATEMENT.contains(String.valueOf(e.getSQLState()))
+        ? message
+            + ": PgBouncer in transaction mode supports prepared statements from version 1.21 on, with"
+            + " max_prepared_statements above 0; with older versions, add prepareThreshold=0 to the URL"
+        : message;
+  }
+}

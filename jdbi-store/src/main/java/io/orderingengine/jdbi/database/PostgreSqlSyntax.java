@@ -1,0 +1,110 @@
+package io.orderingengine.jdbi.database;
+
+import io.orderingengine.jdbi.sql.ArrayEncoding;
+import io.orderingengine.jdbi.sql.IdRange;
+import io.orderingengine.jdbi.sql.SqlColumn;
+import io.orderingengine.jdbi.sql.SqlStatement;
+import io.orderingengine.jdbi.sql.SqlStatement.RowHandler;
+import io.orderingengine.jdbi.sql.SqlStatement.Select;
+import io.orderingengine.jdbi.sql.SqlStatement.Simple;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The SQL syntax of PostgreSQL. Batch items are sent as one array per column. */
+final class PostgreSqlSyntax implements SqlSyntax {
+  @Override
+  public String insert(String table, List<? extends SqlColumn<?>> columns) {
+    return "INSERT INTO %s (%s) SELECT * FROM %s"
+        .formatted(table, SqlColumn.names(columns), ArrayEncoding.table(columns));
+  }
+
+  /**
+   * Returns the UPDATE without the check of its row count, which {@link
+   * PostgreSqlCombinedStatement} adds.
+   */
+  @Override
+  public String update(
+      String table, List<? extends SqlColumn<?>> columns, String set, String guard) {
+    return "UPDATE %s AS t SET %s FROM %s WHERE t.%s = d.%4$s AND %s"
+        .formatted(table, set, ArrayEncoding.table(columns), columns.get(0).name(), guard);
+  }
+
+  @Override
+  public String delete(String table, List<? extends SqlColumn<?>> columns) {
+    if (columns.size() == 1) {
+      return "DELETE" + fromClause(table, "", columns);
+    }
+    return "DELETE FROM "
+        + table
+        + " AS t USING "
+        + ArrayEncoding.table(columns)
+        + columns.stream()
+            .map(column -> "t." + column.name() + " = " + itemColumn(column))
+            .collect(Collectors.joining(" AND ", " WHERE ", ""));
+  }
+
+  /**
+   * Matches a single-column key against an array, and a composite key with a lateral join that
+   * forces index lookups.
+   */
+  @Override
+  public String fromClause(String table, String join, List<? extends SqlColumn<?>> columns) {
+    return columns.size() == 1
+        ? ArrayEncoding.from(table, join, columns)
+        : " FROM "
+            + ArrayEncoding.table(columns)
+            + lateral(
+                table,
+                "t",
+                columns.stream()
+                    .map(column -> column.name() + " = " + itemColumn(column))
+                    .collect(Collectors.joining(" AND ")))
+            + join;
+  }
+
+  /**
+   * Returns a lateral join, which forces one index lookup per row. With a plain join, the planner
+   * may scan the whole table for each row if the table was empty when it was last analyzed.
+   */
+  @Override
+  public String joinClause(String table, String alias, String column, String key) {
+    return lateral(table, alias, column + " = " + key);
+  }
+
+  private static String lateral(String table, String alias, String where) {
+    return " CROSS JOIN LATERAL (SELECT * FROM %s WHERE %s OFFSET 0) AS %s"
+        .formatted(table, where, alias);
+  }
+
+  @Override
+  public Select<?> selectOverRange(String expression, IdRange range, RowHandler value) {
+    String sql =
+        "SELECT "
+            + expression.formatted(IdRange.COLUMNS.stream().map(this::itemColumn).toArray())
+            + " FROM "
+            + ArrayEncoding.table(IdRange.COLUMNS);
+    return new Select<>(sql, IdRange.COLUMNS, List.of(range), value);
+  }
+
+  @Override
+  public String lockClause() {
+    return " FOR NO KEY UPDATE";
+  }
+
+  @Override
+  public String regexCondition(String column) {
+    return column + " ~ " + stringPlaceholder();
+  }
+
+  /**
+   * Consumes all sequence values up to {@code number}, because setting the sequence could race with
+   * another process and move it backwards.
+   */
+  @Override
+  public List<SqlStatement> advanceIdentity(String table, long number) {
+    return List.of(
+        new Simple(
+            "SELECT COUNT(nextval(s)) FROM (SELECT CAST(pg_get_serial_sequence('%s', 'id') AS regclass) AS s) AS q, generate_series(1, %s - COALESCE(pg_sequence_last_value(s), 0))"
+                .formatted(table, number)));
+  }
+}

@@ -1,0 +1,24 @@
+package io.orderingengine.jdbi.database;
+
+import java.sql.SQLException;
+
+/** Interprets one database's error codes. Implementations are thread-safe. */
+public interface SqlErrorClassifier {
+  /**
+   * Classifies an error. Callers handle {@linkplain SqlErrorKind#isGuardFailure failed guards}
+   * first.
+   */
+  SqlErrorKind classify(SQLException e);
+
+  /**
+   * Returns whether the error proves that nothing was committed, even though COMMIT was sent in the
+   * same round trip. This holds for constraint violations, out-of-range values, deadlocks and lock
+   * timeouts.
+   */
+  boolean provesNotCommitted(SQLException e);
+
+  /** Returns the exception message for an error, including the likely cause if known. */
+  default String message(SQLException e) {
+    return e.getMessage() + " (SQL state " + e.getSQLState() + ")";
+  }
+}
