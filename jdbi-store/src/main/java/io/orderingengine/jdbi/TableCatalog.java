@@ -72,11 +72,11 @@ record TableCatalog(SortedMap<String, String> entries) {
   /** Returns the existing columns of the named tables in the connection's schema. */
   static Set<QualifiedColumn> columns(Handle handle, StoreTables tables, Set<String> names)
       throws SQLException {
-    var reading = new MetadataReader(handle, tables);
-    reading.tables("%").stream()
-        .filter(table -> names.contains(reading.name(table)))
-        .forEach(reading::columns);
-    return reading.entries.keySet().stream()
+    var reader = new MetadataReader(handle, tables);
+    reader.tables("%").stream()
+        .filter(table -> names.contains(reader.name(table)))
+        .forEach(reader::columns);
+    return reader.entries.keySet().stream()
         .map(entry -> entry.split(COLUMN, 2))
         .map(parts -> new QualifiedColumn(parts[0], parts[1]))
         .collect(toSet());

@@ -9,14 +9,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes the write transactions of this process on an H2 file. Other databases need no lock.
- * Thread-safe.
+ * Serializes this process's write transactions on a file-based H2 database. Other databases need no
+ * lock. Thread-safe.
  *
- * <p>There are two reasons, in H2 2.3 to 2.5. A commit writes the file table by table while other
- * transactions continue: if the process is killed before the next commit, the file may have half of
- * a transaction, such as an order without its stock update. And a rollback that runs during a
- * commit may restore a row twice, the second time overwriting what others have committed in the
- * meantime. Neither happens if transactions write and end one at a time.
+ * <p>The lock works around two defects in H2 2.3 to 2.5. First, a commit writes the file table by
+ * table while other transactions continue. If the process is killed before the next commit, the
+ * file may contain half of a transaction, such as an order without its stock update. Second, a
+ * rollback that runs during a commit may restore a row twice, and so overwrite what another
+ * transaction has committed in between. Neither happens if write transactions run one at a time.
  */
 public final class WriteLock {
   public static final WriteLock NONE = new WriteLock(null);

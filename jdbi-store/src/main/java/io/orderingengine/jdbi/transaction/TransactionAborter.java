@@ -40,7 +40,10 @@ final class TransactionAborter {
         || (cause != null && isDeadlock(cause));
   }
 
-  /** Ends the session, which is the only way to roll back an XA branch without its id. */
+  /**
+   * Kills the database session, which is the only way to roll back an XA branch without knowing its
+   * XID.
+   */
   private static void disconnect(Connection connection, HostTransactionLostException lost) {
     try (Statement statement = connection.createStatement()) {
       statement.execute("KILL CONNECTION_ID()");

@@ -22,27 +22,29 @@ public final class ImportReport {
   private final Map<String, Long> words;
   private final List<String> warning;
   private final List<String> assumptions;
-  private final List<Findings.Kind> kinds;
+  private final List<FindingCollector.FindingGroup> groups;
   private final @Nullable AuditReport audit;
 
   /**
+   * Creates a report.
+   *
    * @param rows the number of rows read from each table
-   * @param words how each status value was interpreted, and how often it occurred
+   * @param words the interpretation of each status value, with its number of occurrences
    * @param warning the lines to show at the top, if any
-   * @param kinds the findings by cause, in display order
+   * @param groups the findings grouped by cause, in display order
    */
   ImportReport(
       Map<String, Long> rows,
       Map<String, Long> words,
       List<String> warning,
       List<String> assumptions,
-      List<Findings.Kind> kinds,
+      List<FindingCollector.FindingGroup> groups,
       @Nullable AuditReport audit) {
     this.rows = Collections.unmodifiableMap(rows);
     this.words = Collections.unmodifiableMap(words);
     this.warning = List.copyOf(warning);
     this.assumptions = List.copyOf(assumptions);
-    this.kinds = List.copyOf(kinds);
+    this.groups = List.copyOf(groups);
     this.audit = audit;
   }
 
@@ -51,7 +53,7 @@ public final class ImportReport {
    * unresolved finding} blocks the copy.
    */
   public boolean isReady() {
-    return kinds.stream().noneMatch(kind -> kind.isOpen);
+    return groups.stream().noneMatch(group -> group.isOpen);
   }
 
   /**
@@ -59,7 +61,7 @@ public final class ImportReport {
    * block the copy come first. To receive every finding, use {@link ShopImport#onFinding}.
    */
   public List<ImportFinding> findings() {
-    return kinds.stream().flatMap(kind -> kind.first.stream()).toList();
+    return groups.stream().flatMap(group -> group.first.stream()).toList();
   }
 
   /** Returns the audit of the copied shop, or null if nothing was copied. */
@@ -81,8 +83,8 @@ public final class ImportReport {
       lines.add("");
       lines.addAll(warning);
     }
-    add("To decide first", kinds(true), lines);
-    add("Rows that do not fit, and what becomes of them", kinds(false), lines);
+    add("To decide first", groups(true), lines);
+    add("Rows that do not fit, and what becomes of them", groups(false), lines);
     add("Assumptions", assumptions.stream().map(each -> "  " + each), lines);
     add(
         "How statuses are understood",
@@ -109,24 +111,24 @@ public final class ImportReport {
     }
   }
 
-  private Stream<String> kinds(boolean open) {
-    return kinds.stream().filter(kind -> kind.isOpen == open).flatMap(ImportReport::lines);
+  private Stream<String> groups(boolean open) {
+    return groups.stream().filter(group -> group.isOpen == open).flatMap(ImportReport::lines);
   }
 
   /**
-   * Returns the lines for one cause: its text with the amount, the solution, and a few example
-   * rows.
+   * Returns the report lines for one cause: the description with the amount, the solution, and a
+   * few example rows.
    */
-  private static Stream<String> lines(Findings.Kind kind) {
+  private static Stream<String> lines(FindingCollector.FindingGroup group) {
     String examples =
-        kind.first.stream()
+        group.first.stream()
             .limit(EXAMPLES)
             .map(each -> each.value().isEmpty() ? each.row() : each.row() + " " + each.value())
             .collect(Collectors.joining(", "));
-    String more = kind.count > EXAMPLES ? ", …" : "";
+    String more = group.count > EXAMPLES ? ", …" : "";
     return Stream.of(
-        COUNTED.formatted(kind.count, kind.text()),
-        BELOW + "→ " + kind.solution(),
+        COUNTED.formatted(group.count, group.text()),
+        BELOW + "→ " + group.solution(),
         BELOW + examples + more);
   }
 }

@@ -2,7 +2,7 @@ package io.orderingengine.jdbi.imports;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.AuditReport;
-import io.orderingengine.jdbi.imports.RowWriter.Unit;
+import io.orderingengine.jdbi.imports.BatchingRowWriter.RowGroup;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
@@ -21,24 +21,27 @@ import org.jdbi.v3.core.statement.TemplateEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of an import. It reads all orders two or three times: to learn how the shop calculates
- * its amounts, to check the orders, and to copy them. Finding the {@link OpenUnits} takes another
- * pass.
+ * One dry run or copy. It makes up to three passes over all orders: to infer how the shop
+ * calculates its amounts, to check the orders, and to copy them. Counting the {@link
+ * UnsubtractedUnits} takes one more pass.
  */
 final class ImportRun {
-  private final ImportSettings told;
+  private final ImportSettings settings;
   private final Jdbi jdbi;
-  private final OldTables tables;
+  private final SourceTables tables;
   private final Map<String, Long> rows = new LinkedHashMap<>();
   private final long lastId;
   private final StockTaken stockTaken;
 
-  /** The units to subtract from the stock. Empty until the survey has ended. */
-  private OpenUnits inStock = new OpenUnits(StockTaken.AT_ORDER);
+  /** The units to subtract from the stock. Empty until the analysis pass has ended. */
+  private UnsubtractedUnits inStock = new UnsubtractedUnits(StockTaken.AT_ORDER);
 
-  /** Keeps a store open when the engine that audits it is closed. */
-  private static final class OpenStore extends ForwardingStore {
-    OpenStore(OrderingStore store) {
+  /**
+   * A store wrapper that ignores {@code close()}, so that closing the auditing engine leaves the
+   * store open.
+   */
+  private static final class NonClosingStore extends ForwardingStore {
+    NonClosingStore(OrderingStore store) {
       super(store);
     }
 
@@ -46,14 +49,14 @@ final class ImportRun {
     public void close() {}
   }
 
-  ImportRun(ImportSettings told) {
-    this.told = told;
-    stockTaken = Objects.requireNonNullElse(told.stockTaken, StockTaken.AT_ORDER);
-    jdbi = Jdbi.create(told.database).setTemplateEngine(TemplateEngine.NOP);
-    tables = jdbi.withHandle(handle -> OldTables.of(handle, told.selects, told.ignored));
+  ImportRun(ImportSettings settings) {
+    this.settings = settings;
+    stockTaken = Objects.requireNonNullElse(settings.stockTaken, StockTaken.AT_ORDER);
+    jdbi = Jdbi.create(settings.database).setTemplateEngine(TemplateEngine.NOP);
+    tables = jdbi.withHandle(handle -> SourceTables.of(handle, settings.selects, settings.ignored));
     long last = 0;
     for (Table<?> table : tables.all()) {
-      OldTables.Size size = jdbi.withHandle(handle -> tables.size(table, handle));
+      SourceTables.TableSize size = jdbi.withHandle(handle -> tables.size(table, handle));
       rows.put(table.name(), size.rows());
       last = Math.max(last, size.largestId());
     }
@@ -61,74 +64,95 @@ final class ImportRun {
   }
 
   ImportReport check() {
-    return read(null, null, survey(part(0, 1.0 / 2)), told.reader, part(1.0 / 2, 1));
+    return read(
+        null,
+        null,
+        analyze(progressRange(0, 1.0 / 2)),
+        settings.findingListener,
+        progressRange(1.0 / 2, 1));
   }
 
   ImportReport copyTo(OrderingStore store) {
-    Survey survey = survey(part(0, 1.0 / 4));
+    OrderAnalysis analysis = analyze(progressRange(0, 1.0 / 4));
     var target = new TargetStore(store, tables.all());
-    ImportReport checked = read(null, target::compare, survey, told.reader, part(1.0 / 4, 1.0 / 2));
+    ImportReport checked =
+        read(
+            null,
+            target::compare,
+            analysis,
+            settings.findingListener,
+            progressRange(1.0 / 4, 1.0 / 2));
     if (!checked.isReady()) {
       throw new IllegalStateException(checked.toString());
     }
     target.requireNoOtherRows();
-    return read(store, target::write, survey, again -> {}, part(1.0 / 2, 1));
-  }
-
-  /** Reports the progress of a part of the work. */
-  private DoubleConsumer part(double start, double end) {
-    return fraction -> told.progress.accept(start + (end - start) * fraction);
-  }
-
-  private Survey survey(DoubleConsumer progress) {
-    var survey = new Survey(tables.has(Table.PAYMENTS));
-    scan(survey, progress);
-    survey.decide(told.accepted);
-    if (stockTaken != StockTaken.AT_ORDER) {
-      inStock = scan(survey, fraction -> {}); // which orders are paid depends on the decision
-    }
-    return survey;
-  }
-
-  /** Reads all rows, and discards them and their findings. */
-  private OpenUnits scan(Survey survey, DoubleConsumer progress) {
-    var findings = new Findings(Set.of(), told.decimals, later -> {});
-    var words = new Vocabulary.Reader(told.vocabulary);
-    return copy(null, null, survey, words, new OutsidePayments(), findings, progress);
+    return read(store, target::write, analysis, again -> {}, progressRange(1.0 / 2, 1));
   }
 
   /**
-   * @param store null if nothing is to be written
+   * Returns a callback that scales one pass's progress to the range from {@code start} to {@code
+   * end}.
+   */
+  private DoubleConsumer progressRange(double start, double end) {
+    return fraction -> settings.progress.accept(start + (end - start) * fraction);
+  }
+
+  private OrderAnalysis analyze(DoubleConsumer progress) {
+    var analysis = new OrderAnalysis(tables.has(Table.PAYMENTS));
+    scan(analysis, progress);
+    analysis.decide(settings.accepted);
+    if (stockTaken != StockTaken.AT_ORDER) {
+      inStock =
+          scan(analysis, fraction -> {}); // the analysis determines which orders count as paid
+    }
+    return analysis;
+  }
+
+  /** Makes a pass over all rows, discarding the copied rows and the findings. */
+  private UnsubtractedUnits scan(OrderAnalysis analysis, DoubleConsumer progress) {
+    var findings = new FindingCollector(Set.of(), settings.decimals, later -> {});
+    var statuses = new StatusVocabulary.StatusReader(settings.vocabulary);
+    return copy(null, null, analysis, statuses, new ProviderPaymentCopier(), findings, progress);
+  }
+
+  /**
+   * Makes a check or copy pass, and returns its report.
+   *
+   * @param store the target store, or null for a check
    * @param batches receives the copied rows; null to discard them
    */
   private ImportReport read(
       @Nullable OrderingStore store,
-      @Nullable Consumer<List<Unit<?>>> batches,
-      Survey survey,
+      @Nullable Consumer<List<RowGroup<?>>> batches,
+      OrderAnalysis analysis,
       Consumer<ImportFinding> reader,
       DoubleConsumer progress) {
-    var findings = new Findings(told.accepted, told.decimals, reader);
+    var findings = new FindingCollector(settings.accepted, settings.decimals, reader);
     if (store == null) {
-      jdbi.useHandle(handle -> new UnreadColumns(tables, findings, handle).ask());
+      jdbi.useHandle(handle -> new UnrecognizedColumnCheck(tables, findings, handle).run());
     }
-    var payments = new OutsidePayments();
-    new IdCheck(jdbi, tables, payments, findings).run();
-    var words = new Vocabulary.Reader(told.vocabulary);
-    OpenUnits found = copy(store, batches, survey, words, payments, findings, progress);
-    List<String> assumptions = assumptions(findings, words, survey);
+    var payments = new ProviderPaymentCopier();
+    new DuplicateIdCheck(jdbi, tables, payments, findings).run();
+    var statuses = new StatusVocabulary.StatusReader(settings.vocabulary);
+    UnsubtractedUnits found =
+        copy(store, batches, analysis, statuses, payments, findings, progress);
+    List<String> assumptions = assumptions(findings, statuses, analysis);
     return new ImportReport(
         rows,
-        words.understood(),
+        statuses.interpretations(),
         warning(found.unpaid()),
         assumptions,
-        findings.kinds(),
+        findings.groups(),
         audit(store));
   }
 
-  /** Returns the lines of a warning. A question would stop programs that have no answer to it. */
+  /**
+   * Returns the warning about the stock of unpaid orders, or an empty list. It is not a blocking
+   * question, because that would break existing programs that do not call {@code stockTaken}.
+   */
   private List<String> warning(long unpaid) {
     if (unpaid == 0
-        || told.stockTaken != null
+        || settings.stockTaken != null
         || !tables.has(Table.PRODUCT_OPTIONS)
         || tables.has(Table.PRODUCT_OPTIONS, "available_stock")) {
       return List.of();
@@ -140,26 +164,32 @@ final class ImportRun {
         "  → stockTaken(StockTaken.AT_PAYMENT) or AT_SHIPMENT; or AT_ORDER, if they are subtracted");
   }
 
-  private OpenUnits copy(
+  private UnsubtractedUnits copy(
       @Nullable OrderingStore store,
-      @Nullable Consumer<List<Unit<?>>> batches,
-      Survey survey,
-      Vocabulary.Reader words,
-      OutsidePayments payments,
-      Findings findings,
+      @Nullable Consumer<List<RowGroup<?>>> batches,
+      OrderAnalysis analysis,
+      StatusVocabulary.StatusReader statuses,
+      ProviderPaymentCopier payments,
+      FindingCollector findings,
       DoubleConsumer progress) {
     long all = rows.values().stream().mapToLong(count -> count).sum();
     var shop =
-        new OldShop(jdbi, tables, told.zone, told.decimals, findings, new Counter(all, progress));
-    var ids = new NewIds(lastId, store);
-    Map<Long, CouponTerms> coupons = new HashMap<>();
-    var found = new OpenUnits(stockTaken);
-    try (var writer = new RowWriter(batches)) {
-      new CouponCopy(shop, words, coupons, writer, ids).run();
-      var catalog = new CatalogCopy(shop, words, writer, ids, inStock, found);
+        new SourceShopReader(
+            jdbi,
+            tables,
+            settings.zone,
+            settings.decimals,
+            findings,
+            new ProgressCounter(all, progress));
+    var ids = new ImportIdGenerator(lastId, store);
+    Map<Long, CopiedCoupon> coupons = new HashMap<>();
+    var found = new UnsubtractedUnits(stockTaken);
+    try (var writer = new BatchingRowWriter(batches)) {
+      new CouponCopier(shop, statuses, coupons, writer, ids).run();
+      var catalog = new CatalogCopier(shop, statuses, writer, ids, inStock, found);
       catalog.run();
-      new CustomerCopy(shop, words, coupons, catalog, survey, payments, writer, ids).run();
-      catalog.addStocks();
+      new CustomerCopier(shop, statuses, coupons, catalog, analysis, payments, writer, ids).run();
+      catalog.addOpeningStocks();
       writer.finish();
     }
     progress.accept(1);
@@ -170,20 +200,22 @@ final class ImportRun {
     if (store == null) {
       return null;
     }
-    try (OrderingEngine engine = OrderingEngine.builder().store(new OpenStore(store)).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().store(new NonClosingStore(store)).build()) {
       return engine.audit();
     }
   }
 
-  /** Returns the assumptions that the import makes where the tables give no answer. */
-  private List<String> assumptions(Findings findings, Vocabulary.Reader words, Survey survey) {
+  /** Returns the assumptions that the import makes where the source tables are ambiguous. */
+  private List<String> assumptions(
+      FindingCollector findings, StatusVocabulary.StatusReader statuses, OrderAnalysis analysis) {
     String sample = findings.sample();
-    boolean isWhole = told.decimals > 0 && !findings.hasFractions();
+    boolean isWhole = settings.decimals > 0 && !findings.hasFractions();
     boolean hasOrders = tables.has(Table.ORDERS);
     boolean hasCoupons = tables.has(Table.COUPONS);
     return Stream.of(
-            survey.assumption(),
-            "Times without a zone are in " + told.zone + ".",
+            analysis.assumption(),
+            "Times without a zone are in " + settings.zone + ".",
             when(sample != null, "An amount of " + sample + "." + when(isWhole, " Is that right?")),
             when(hasOrders && tables.has(Table.PRODUCT_OPTIONS), stockAssumption()),
             when(
@@ -201,9 +233,9 @@ final class ImportRun {
             when(
                 tables.all().stream().anyMatch(tables::hasTextIds),
                 "Text ids are replaced by numeric ids, and kept as external ids."),
-            list("These values were mapped, but no row has them: ", words.unused()),
+            list("These values were mapped, but no row has them: ", statuses.unused()),
             list("Columns with other names: ", tables.renamed()),
-            list("Not copied: ", tables.leftBehind()))
+            list("Not copied: ", tables.uncopiedColumns()))
         .filter(text -> !text.isEmpty())
         .toList();
   }
@@ -224,15 +256,15 @@ final class ImportRun {
     return when(!all.isEmpty(), title + String.join(", ", all) + ".");
   }
 
-  /** Reports progress. */
-  private static final class Counter implements Runnable {
+  /** Counts the rows read, and periodically reports the progress. */
+  private static final class ProgressCounter implements Runnable {
     private static final int STEP = 10_000;
 
     private final long all;
     private final DoubleConsumer progress;
     private long read;
 
-    Counter(long all, DoubleConsumer progress) {
+    ProgressCounter(long all, DoubleConsumer progress) {
       this.all = all;
       this.progress = progress;
     }

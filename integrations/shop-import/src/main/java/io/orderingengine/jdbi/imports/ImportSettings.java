@@ -11,29 +11,30 @@ import java.util.function.DoubleConsumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of an import. An instance is changed only before it is shared. */
+/** The settings of an import. An instance is never modified after it has been shared. */
 final class ImportSettings {
   final DataSource database;
 
-  /** The SELECT given for each table; an empty string if the shop does not have the table. */
+  /** The custom SELECT for each table, or "" if the table is excluded. */
   final Map<Table<?>, String> selects = new HashMap<>();
 
-  /** Columns to leave behind. */
+  /** The source columns that are excluded from the import. */
   final Map<Table<?>, Set<String>> ignored = new HashMap<>();
 
   /**
-   * The questions whose default was accepted, and the name of the chosen {@link Reading}, if any.
+   * The names of the questions whose default the user has accepted, and the name of the chosen
+   * {@link AmountInterpretation}, if any.
    */
   final Set<String> accepted = new HashSet<>();
 
-  Vocabulary vocabulary = Vocabulary.usual();
+  StatusVocabulary vocabulary = StatusVocabulary.builtIn();
   int decimals;
 
-  /** Null if the application has not said. */
+  /** When the source shop subtracts stock, or null if not configured. */
   @Nullable StockTaken stockTaken;
 
   ZoneId zone = ZoneId.systemDefault();
-  Consumer<ImportFinding> reader = finding -> {};
+  Consumer<ImportFinding> findingListener = finding -> {};
   DoubleConsumer progress = fraction -> {};
 
   ImportSettings(DataSource database) {
@@ -49,7 +50,7 @@ final class ImportSettings {
     copy.decimals = decimals;
     copy.stockTaken = stockTaken;
     copy.zone = zone;
-    copy.reader = reader;
+    copy.findingListener = findingListener;
     copy.progress = progress;
     return copy;
   }

@@ -10,20 +10,20 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * A column that the import copies or evaluates, with its name in the model and the other names that
- * shops use for it.
+ * A column that the import copies or evaluates, with its name in the engine's model and its common
+ * aliases in other shops.
  *
- * @param isRequired whether the table cannot be copied without it
- * @param others its other names, without underscores
+ * @param isRequired whether the table cannot be copied without this column
+ * @param aliases the aliases, without underscores
  */
-record KnownColumn(String name, Meaning type, boolean isRequired, List<String> others) {
-  /** How values are read. */
-  enum Meaning {
+record KnownColumn(String name, ValueType type, boolean isRequired, List<String> aliases) {
+  /** The type as which a column's values are read. */
+  enum ValueType {
     ID,
     AMOUNT,
     COUNT,
     TIME,
-    /** A time until which something is valid. Midnight means the end of that day. */
+    /** The end of a validity period. A value at midnight means the end of that day. */
     END,
     FLAG,
     TEXT
@@ -32,7 +32,8 @@ record KnownColumn(String name, Meaning type, boolean isRequired, List<String> o
   private static final Map<String, List<KnownColumn>> ALL = read();
 
   /**
-   * Reads columns.txt. A line with only a table name includes all columns of the tables it lists.
+   * Parses {@code columns.txt}. A line that starts with a bare table name gives that table all
+   * columns of the tables listed on the line.
    */
   private static Map<String, List<KnownColumn>> read() {
     Map<String, List<KnownColumn>> all = new HashMap<>();
@@ -54,28 +55,28 @@ record KnownColumn(String name, Meaning type, boolean isRequired, List<String> o
     String name = written.toLowerCase(Locale.ROOT);
     return new KnownColumn(
         name,
-        Meaning.valueOf(words.get(0)),
+        ValueType.valueOf(words.get(0)),
         !written.equals(name),
-        words.stream().skip(1).map(KnownColumn::plain).toList());
+        words.stream().skip(1).map(KnownColumn::normalize).toList());
   }
 
-  /** Names are compared without underscores. */
-  static String plain(String name) {
+  /** Normalizes a name for comparison: lower case, without underscores. */
+  static String normalize(String name) {
     return name.replace("_", "").toLowerCase(Locale.ROOT);
   }
 
-  /** The columns of a table. */
+  /** Returns the known columns of a table. */
   static List<KnownColumn> of(Table<?> table) {
     return ALL.getOrDefault(table.name(), List.of());
   }
 
-  /** The columns of a table, by their names in the model. */
+  /** Returns the known columns of a table, keyed by their names in the model. */
   static Map<String, KnownColumn> byName(Table<?> table) {
     return of(table).stream().collect(Collectors.toMap(KnownColumn::name, column -> column));
   }
 
-  /** Whether this is one of the column's other names. */
-  boolean isCalled(String plainName) {
-    return others.contains(plainName);
+  /** Returns whether the normalized name is one of this column's aliases. */
+  boolean hasAlias(String plainName) {
+    return aliases.contains(plainName);
   }
 }

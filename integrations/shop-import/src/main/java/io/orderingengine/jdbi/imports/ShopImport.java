@@ -3,7 +3,7 @@ package io.orderingengine.jdbi.imports;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.check.Require;
 import io.orderingengine.coupon.IssuedCouponStatus;
-import io.orderingengine.jdbi.imports.Vocabulary.Source;
+import io.orderingengine.jdbi.imports.StatusVocabulary.Source;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.OrderingStore;
@@ -90,7 +90,8 @@ public final class ShopImport {
    * @throws IllegalArgumentException if a name does not identify a solution that can be accepted
    */
   public ShopImport accept(String... solutions) {
-    return with(next -> Stream.of(solutions).map(Problem::accepted).forEach(next.accepted::add));
+    return with(
+        next -> Stream.of(solutions).map(ImportProblem::accepted).forEach(next.accepted::add));
   }
 
   /**
@@ -100,7 +101,7 @@ public final class ShopImport {
   public ShopImport only(Table<?>... tables) {
     Set<Table<?>> wanted = Set.of(tables);
     return without(
-        OldTable.all().filter(table -> !wanted.contains(table)).toArray(Table<?>[]::new));
+        SourceTable.all().filter(table -> !wanted.contains(table)).toArray(Table<?>[]::new));
   }
 
   /** Excludes the given tables, for example because the source database does not have them. */
@@ -198,7 +199,7 @@ public final class ShopImport {
    */
   public ShopImport onFinding(Consumer<ImportFinding> reader) {
     Require.present("reader", reader);
-    return with(next -> next.reader = reader);
+    return with(next -> next.findingListener = reader);
   }
 
   /** Sets a callback that receives the progress of a check or a copy, from 0 to 1. */

@@ -1,6 +1,6 @@
 package io.orderingengine.jdbi.imports;
 
-import io.orderingengine.jdbi.imports.RowWriter.Unit;
+import io.orderingengine.jdbi.imports.BatchingRowWriter.RowGroup;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Row;
@@ -16,15 +16,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store that receives a copy. It must be empty, or contain only rows of an earlier run of the
- * same import.
+ * The store that the import writes to. It must be empty, or contain only rows from an earlier run
+ * of the same import.
  *
- * <p>A unit is committed atomically, and its main row has the same id and content in every run. So
- * the check pass compares each unit with the store, and counts the rows of the units that it finds.
- * A table with more rows than that count has rows from elsewhere. The copy pass then skips the
- * units that are present.
+ * <p>Each {@link RowGroup} is committed atomically, and its main row has the same id and content in
+ * every run. The check pass therefore looks up each main row in the store, and counts the rows that
+ * belong to the import. A table with more rows than that contains foreign data. The copy pass then
+ * skips the rows that are already stored.
  *
- * <p>Not thread-safe: {@link RowWriter} passes one batch at a time, and waits for the last one.
+ * <p>Not thread-safe: {@link BatchingRowWriter} passes one batch at a time, and waits for the last
+ * batch.
  */
 final class TargetStore {
   private static final int CHUNK = 5_000;
@@ -34,19 +35,21 @@ final class TargetStore {
 
   private final OrderingStore store;
 
-  /** The tables that must have no other rows. */
+  /** The tables that must contain only rows from this import. */
   private final List<Table<? extends Row>> tables;
 
   private final boolean isEmpty;
 
-  /** The number of rows in each table that belong to this import. */
+  /** The number of stored rows in each table that belong to this import. */
   private final Map<Table<?>, Long> present = new HashMap<>();
 
   private @Nullable String difference;
 
   /**
-   * @param copied the tables of the old shop. Users alone can be added to a store that has a
-   *     catalog.
+   * Creates a target.
+   *
+   * @param copied the tables to import. If only users and balances are imported, the store's other
+   *     tables may have rows
    */
   TargetStore(OrderingStore store, List<Table<?>> copied) {
     this.store = store;
@@ -58,33 +61,34 @@ final class TargetStore {
     isEmpty = tables.stream().noneMatch(table -> hasMoreRows(table, 0));
   }
 
-  /** Whether an engine changes a table's rows even if it receives no command. */
+  /** Returns whether an engine modifies the table even when it receives no commands. */
   private static boolean isHousekeeping(Table<?> table) {
     return table == Table.EVENT_BUCKETS
         || table == Table.SETTINGS
         || Table.SHRINKING.contains(table);
   }
 
-  /** Compares units with the store, without writing. */
-  void compare(List<Unit<?>> units) {
+  /** Compares a batch of copied rows with the store, without writing. */
+  void compare(List<RowGroup<?>> groups) {
     if (isEmpty || difference != null) {
       return;
     }
-    Rows stored = store.read(keys(units));
-    for (Unit<?> unit : units) {
-      if (isStored(unit, stored)) {
-        present.merge(unit.table(), 1L, Long::sum);
-        for (Table<?> table : unit.others().inserted()) {
-          present.merge(table, (long) unit.others().inserts(table).size(), Long::sum);
+    Rows stored = store.read(keys(groups));
+    for (RowGroup<?> group : groups) {
+      if (isStored(group, stored)) {
+        present.merge(group.table(), 1L, Long::sum);
+        for (Table<?> table : group.others().inserted()) {
+          present.merge(table, (long) group.others().inserts(table).size(), Long::sum);
         }
-      } else if (difference == null && stored.find(unit.table(), unit.row().id()) != null) {
-        difference = unit.table() + " " + unit.row().id();
+      } else if (difference == null && stored.find(group.table(), group.row().id()) != null) {
+        difference = group.table() + " " + group.row().id();
       }
     }
   }
 
   /**
-   * Checks the store after all units have been compared.
+   * Checks that the store contains no foreign data. Must be called after all batches have been
+   * compared.
    *
    * @throws IllegalStateException if the store has a row that this import would not write
    */
@@ -116,13 +120,13 @@ final class TargetStore {
     return true;
   }
 
-  /** Commits the units that the store does not have yet. */
-  void write(List<Unit<?>> units) {
-    Rows stored = isEmpty ? null : store.read(keys(units));
+  /** Commits the rows of a batch that are not stored yet. */
+  void write(List<RowGroup<?>> groups) {
+    Rows stored = isEmpty ? null : store.read(keys(groups));
     var missing = Changes.builder();
-    units.stream()
-        .filter(unit -> stored == null || !isStored(unit, stored))
-        .forEach(unit -> unit.addTo(missing));
+    groups.stream()
+        .filter(group -> stored == null || !isStored(group, stored))
+        .forEach(group -> group.addTo(missing));
     Changes changes = missing.build();
     try {
       if (!changes.isEmpty()) {
@@ -135,25 +139,26 @@ final class TargetStore {
   }
 
   /**
-   * Returns the keys of the rows that must match if they already exist: each unit's main row, and
-   * its balance and payment rows.
+   * Returns the keys of the rows that must match if they are already stored: the main rows, and
+   * their balance and payment rows.
    */
-  private static RowKeys keys(List<Unit<?>> units) {
+  private static RowKeys keys(List<RowGroup<?>> groups) {
     RowKeys.Builder keys = RowKeys.builder();
     for (Table<? extends Row> table : Table.WITH_ID) {
-      keys.rows(table, RowIds.of(units.stream().flatMapToLong(unit -> unit.ids(table)).toArray()));
+      keys.rows(
+          table, RowIds.of(groups.stream().flatMapToLong(group -> group.ids(table)).toArray()));
     }
     return keys.build();
   }
 
-  private static boolean isStored(Unit<?> unit, Rows stored) {
-    return unit.row().equals(stored.find(unit.table(), unit.row().id()))
-        && isStored(Table.BALANCES, unit, stored)
-        && isStored(Table.PAYMENTS, unit, stored);
+  private static boolean isStored(RowGroup<?> group, Rows stored) {
+    return group.row().equals(stored.find(group.table(), group.row().id()))
+        && isStored(Table.BALANCES, group, stored)
+        && isStored(Table.PAYMENTS, group, stored);
   }
 
-  private static <R extends Row> boolean isStored(Table<R> table, Unit<?> unit, Rows stored) {
-    return unit.others().inserts(table).stream()
+  private static <R extends Row> boolean isStored(Table<R> table, RowGroup<?> group, Rows stored) {
+    return group.others().inserts(table).stream()
         .allMatch(row -> row.equals(stored.find(table, row.id())));
   }
 }

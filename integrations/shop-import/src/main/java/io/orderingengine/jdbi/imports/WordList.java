@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Reads the word lists in this package's resources. Each line has a name, followed by its words. An
- * indented line continues the previous one, and a line that starts with # is a comment.
+ * Parses the word lists in this package's resources. Each line contains a list's name followed by
+ * its words. An indented line continues the previous line, and a line that starts with # is a
+ * comment.
  */
 final class WordList {
   private WordList() {}

@@ -1,6 +1,6 @@
 package io.orderingengine.jdbi.imports;
 
-import static io.orderingengine.jdbi.imports.LampShop.questions;
+import static io.orderingengine.jdbi.imports.LampShopFixture.questions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.memory.InMemoryStore;
@@ -16,10 +16,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The import asks about a column if it can change money, stock or entitlements, and only then. */
+/**
+ * Tests that the import asks about a column if and only if the column can affect money, stock or
+ * entitlements.
+ */
 @Tag("everything")
 class ColumnQuestionsTest {
-  /** A table of the lamp shop, and the columns that a SELECT needs. */
+  /**
+   * A table of {@link LampShopFixture}, and the minimal columns that a custom SELECT must return.
+   */
   private record Source(Table<?> table, String columns) {}
 
   private static final Map<String, Source> SOURCES =
@@ -41,8 +46,8 @@ class ColumnQuestionsTest {
     return Objects.requireNonNull(SOURCES.get(table));
   }
 
-  /** Selects only the required columns of a table. */
-  private static ShopImport narrow(ShopImport shop, String table) {
+  /** Configures a custom SELECT that returns only the table's required columns. */
+  private static ShopImport selectRequiredColumns(ShopImport shop, String table) {
     Source source = source(table);
     return shop.select(source.table(), "SELECT " + source.columns() + " FROM " + table);
   }
@@ -62,13 +67,13 @@ class ColumnQuestionsTest {
   @ValueSource(strings = {"remaining_quantity", "remaining_count", "remain_qty", "잔여수량"})
   void exhaustedCouponStaysExhausted(String column) throws Exception {
     ShopImport shop =
-        LampShop.with("UPDATE coupon SET quantity = 1", add("coupon", column, "INT", "0"));
+        LampShopFixture.with("UPDATE coupon SET quantity = 1", add("coupon", column, "INT", "0"));
     assertThat(couponsLeft(shop)).isZero();
   }
 
   @Test
-  void remainderOfCouponCanBeSelected() throws Exception {
-    ShopImport shop = LampShop.with(add("coupon", "issued_count", "INT", "7"));
+  void couponQuantityLeftCanBeComputedInCustomSelect() throws Exception {
+    ShopImport shop = LampShopFixture.with(add("coupon", "issued_count", "INT", "7"));
     assertThat(questions(shop)).singleElement().asString().contains("quantity_left");
     String select = "SELECT t.*, quantity - issued_count AS quantity_left FROM coupon t";
     assertThat(couponsLeft(shop.select(Table.COUPONS, select))).isEqualTo(3);
@@ -99,14 +104,17 @@ class ColumnQuestionsTest {
     "orders, aftersale_status, INT, 3",
     "users, point, INT, 500"
   })
-  void columnThatMattersIsAskedOnceWithAnySelect(
+  void relevantColumnRaisesOneQuestionWithAnySelect(
       String table, String column, String type, String value) throws Exception {
-    ShopImport shop = LampShop.with(add(table, column, type, value));
+    ShopImport shop = LampShopFixture.with(add(table, column, type, value));
     ShopImport star = shop.select(source(table).table(), "SELECT t.* FROM " + table + " t");
     assertThat(askedColumns(shop)).as("without a SELECT").containsExactly(column);
     assertThat(askedColumns(star)).as("selected").containsExactly(column);
-    assertThat(askedColumns(narrow(shop, table))).as("left out").containsExactly(column);
-    assertThat(questions(narrow(shop, table).ignore(source(table).table(), column))).isEmpty();
+    assertThat(askedColumns(selectRequiredColumns(shop, table)))
+        .as("left out")
+        .containsExactly(column);
+    assertThat(questions(selectRequiredColumns(shop, table).ignore(source(table).table(), column)))
+        .isEmpty();
   }
 
   @ParameterizedTest
@@ -125,48 +133,50 @@ class ColumnQuestionsTest {
     "product_details, available_stock, INT, 0",
     "payment, cancel_amount, INT, 4000"
   })
-  void omittedLimitIsAsked(String table, String column, String type, String value)
-      throws Exception {
-    ShopImport shop = narrow(LampShop.with(add(table, column, type, value)), table);
+  void omittedRestrictingColumnRaisesQuestion(
+      String table, String column, String type, String value) throws Exception {
+    ShopImport shop =
+        selectRequiredColumns(LampShopFixture.with(add(table, column, type, value)), table);
     assertThat(askedColumns(shop)).containsExactly(column);
   }
 
   @Test
-  void flagThatIsOffInEveryRowIsAsked() throws Exception {
-    ShopImport shop = LampShop.with(add("product_details", "in_stock", "BOOLEAN", "FALSE"));
+  void constantFalseStockFlagRaisesQuestion() throws Exception {
+    ShopImport shop = LampShopFixture.with(add("product_details", "in_stock", "BOOLEAN", "FALSE"));
     assertThat(askedColumns(shop)).containsExactly("in_stock");
   }
 
   @Test
-  void omittedStatusOfUsedCouponIsAsked() throws Exception {
-    ShopImport shop = LampShop.with("UPDATE issued_coupon SET status = 'USED'");
-    assertThat(askedColumns(narrow(shop, "issued_coupon"))).containsExactly("status");
+  void omittedStatusOfUsedCouponRaisesQuestion() throws Exception {
+    ShopImport shop = LampShopFixture.with("UPDATE issued_coupon SET status = 'USED'");
+    assertThat(askedColumns(selectRequiredColumns(shop, "issued_coupon")))
+        .containsExactly("status");
   }
 
   @Test
-  void useCountOfCouponWithoutStatusIsAsked() throws Exception {
+  void couponUseCountWithoutStatusRaisesQuestion() throws Exception {
     ShopImport shop =
-        LampShop.with(
+        LampShopFixture.with(
             "ALTER TABLE issued_coupon DROP status", add("issued_coupon", "use_count", "INT", "1"));
     assertThat(askedColumns(shop)).containsExactly("use_count");
   }
 
   @ParameterizedTest
   @CsvSource({"'stock, available AS for_sale', 1", "available AS stock, 0"})
-  void reservedUnitsAreAskedUnlessTheRemainderIsSelected(String columns, int expected)
+  void reservedUnitsRaiseQuestionUnlessAvailableStockIsSelected(String columns, int expected)
       throws Exception {
     String select = "SELECT id, product_id, price, " + columns + " FROM product_details";
     ShopImport shop =
-        LampShop.with(
+        LampShopFixture.with(
             add("product_details", "available", "INT", "1"),
             add("product_details", "reserved", "INT", "2"));
     assertThat(questions(shop.select(Table.PRODUCT_OPTIONS, select))).hasSize(expected);
   }
 
   @Test
-  void soldUnitsAreAskedIfTheInitialStockIsSelected() throws Exception {
+  void soldUnitsRaiseQuestionIfInitialStockIsSelected() throws Exception {
     ShopImport shop =
-        LampShop.with(
+        LampShopFixture.with(
                 "ALTER TABLE product_details RENAME COLUMN stock TO total_quantity",
                 add("product_details", "sold_quantity", "INT", "8"))
             .select(
@@ -190,10 +200,11 @@ class ColumnQuestionsTest {
     "orders, confirm_status, 1",
     "orders, comment_status, 1"
   })
-  void labelIsNotAskedWithAnySelect(String table, String column, String value) throws Exception {
-    ShopImport shop = LampShop.with(add(table, column, "INT", value));
+  void informationalColumnRaisesNoQuestion(String table, String column, String value)
+      throws Exception {
+    ShopImport shop = LampShopFixture.with(add(table, column, "INT", value));
     assertThat(questions(shop)).as("without a SELECT").isEmpty();
-    assertThat(questions(narrow(shop, table))).as("left out").isEmpty();
+    assertThat(questions(selectRequiredColumns(shop, table))).as("left out").isEmpty();
   }
 
   @ParameterizedTest
@@ -217,17 +228,22 @@ class ColumnQuestionsTest {
     "orders, print_state, INT, 1",
     "orders, earned_points, INT, 340"
   })
-  void omittedColumnWithoutEffectIsNotAsked(String table, String column, String type, String value)
+  void omittedHarmlessColumnRaisesNoQuestion(String table, String column, String type, String value)
       throws Exception {
-    assertThat(questions(narrow(LampShop.with(add(table, column, type, value)), table))).isEmpty();
+    assertThat(
+            questions(
+                selectRequiredColumns(
+                    LampShopFixture.with(add(table, column, type, value)), table)))
+        .isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"quantity", "publish_count - receive_count"})
-  void couponStatisticsAreNotAskedIfTheRemainderIsSelected(String remainder) throws Exception {
+  void couponCountersRaiseNoQuestionIfRemainingQuantityIsSelected(String remainder)
+      throws Exception {
     String select = "SELECT id, discount_price, " + remainder + " AS quantity FROM coupon";
     ShopImport shop =
-        LampShop.with(
+        LampShopFixture.with(
             add("coupon", "publish_count", "INT", "12"),
             add("coupon", "receive_count", "INT", "2"),
             add("coupon", "use_count", "INT", "1"));
@@ -235,9 +251,10 @@ class ColumnQuestionsTest {
   }
 
   @Test
-  void ignoredColumnIsNotAskedForAnotherSelectOfTheSameTable() throws Exception {
+  void ignoredColumnStaysIgnoredForOtherSelectsOnSameTable() throws Exception {
     ShopImport shop =
-        LampShop.with(add("users", "cash", "INT", "0"), add("users", "total_points", "INT", "9"))
+        LampShopFixture.with(
+                add("users", "cash", "INT", "0"), add("users", "total_points", "INT", "9"))
             .without(Table.BALANCE_HISTORIES)
             .select(Table.BALANCES, "SELECT id AS user_id, cash AS balance FROM users")
             .ignore(Table.USERS, "total_points");

@@ -20,30 +20,33 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Shops in which amounts are often the same by chance: the coupon takes off as much as delivery
- * costs, and whoever pays with points pays about as much with them. Each order has to be read as it
- * was.
+ * Imports random shops in which amounts often coincide: the coupon discount equals the delivery
+ * fee, and payments with points are of a similar size. Every order must be imported with its true
+ * amounts.
  */
 @Tag("everything")
 class GeneratedShopsTest {
   private static final int ORDERS = 2_000;
   private static final long FEE = 3_000;
 
-  /** How a shop writes down what its orders cost. */
-  private enum Books {
-    /** Only the coupon says what it takes off. */
+  /** The way in which the generated shop records its order amounts. */
+  private enum Bookkeeping {
+    /** The coupon's discount is stored only on the coupon, not on the order. */
     COUPON_BESIDE_FEE,
-    /** The discount has it, too. */
+    /** The order's discount includes the coupon's discount. */
     COUPON_IN_DISCOUNT,
-    /** The discount also has the points, and the payment leaves them out. */
+    /**
+     * The order's discount includes both the coupon and the points, and the payment amount excludes
+     * the points.
+     */
     POINTS_IN_DISCOUNT,
-    /** The same without a table of payments. */
+    /** Like {@link #POINTS_IN_DISCOUNT}, but without a payments table. */
     POINTS_IN_DISCOUNT_WITHOUT_PAYMENTS
   }
 
-  /** An order as it was. */
-  private record Sold(long id, long goods, long fee, long coupon, long points) {
-    static Sold random(long id, Random random) {
+  /** The true amounts of a generated order. */
+  private record GeneratedOrder(long id, long goods, long fee, long coupon, long points) {
+    static GeneratedOrder random(long id, Random random) {
       long goods = 1_000L * (3 + random.nextInt(40));
       long fee = random.nextInt(4) == 0 ? 0 : FEE;
       long coupon = random.nextInt(3) == 0 ? FEE : 0;
@@ -51,14 +54,14 @@ class GeneratedShopsTest {
       int kind = random.nextInt(6);
       long points =
           kind == 0 ? cost : kind < 3 ? Math.min(cost, 1_000L * (1 + random.nextInt(20))) : 0;
-      return new Sold(id, goods, fee, coupon, points);
+      return new GeneratedOrder(id, goods, fee, coupon, points);
     }
 
     long cost() {
       return goods + fee - coupon;
     }
 
-    /** What was paid, what was taken off, the fee, and what came from the balance. */
+    /** Formats the cost, the discount, the fee and the amount paid from the balance. */
     @Override
     public String toString() {
       return "order %d: %d, %d, %d, %d".formatted(id, cost(), coupon, fee, points);
@@ -76,9 +79,10 @@ class GeneratedShopsTest {
               isFromBalance ? row.paymentAmount() : points);
     }
 
-    String sql(Books books) {
-      boolean hasPoints = books.compareTo(Books.POINTS_IN_DISCOUNT) >= 0;
-      long discount = books == Books.COUPON_BESIDE_FEE ? 0 : coupon + (hasPoints ? points : 0);
+    String sql(Bookkeeping bookkeeping) {
+      boolean hasPoints = bookkeeping.compareTo(Bookkeeping.POINTS_IN_DISCOUNT) >= 0;
+      long discount =
+          bookkeeping == Bookkeeping.COUPON_BESIDE_FEE ? 0 : coupon + (hasPoints ? points : 0);
       StringBuilder sql =
           new StringBuilder(
               """
@@ -97,7 +101,7 @@ class GeneratedShopsTest {
             "INSERT INTO balance_history VALUES (%1$d, %1$d, %2$d, 'CHARGE', NULL), (%3$d, %1$d, %2$d, 'USE', %1$d);"
                 .formatted(id, points, ORDERS + id));
       }
-      if (points < cost() && books != Books.POINTS_IN_DISCOUNT_WITHOUT_PAYMENTS) {
+      if (points < cost() && bookkeeping != Bookkeeping.POINTS_IN_DISCOUNT_WITHOUT_PAYMENTS) {
         sql.append(
             "INSERT INTO payment VALUES (%1$d, %1$d, 'PAID', %2$d, 'ch_%1$d');"
                 .formatted(id, cost() - points));
@@ -133,20 +137,20 @@ class GeneratedShopsTest {
     "POINTS_IN_DISCOUNT_WITHOUT_PAYMENTS, 6",
     "POINTS_IN_DISCOUNT_WITHOUT_PAYMENTS, 7"
   })
-  void noCoincidenceMisleadsTheImport(Books books, long seed) {
+  void ordersWithCoincidingAmountsAreImportedCorrectly(Bookkeeping bookkeeping, long seed) {
     var random = new Random(seed);
-    List<Sold> sold = new ArrayList<>();
+    List<GeneratedOrder> sold = new ArrayList<>();
     StringBuilder sql = new StringBuilder(TABLES);
     for (int id = 1; id <= ORDERS; id++) {
-      sold.add(Sold.random(id, random));
-      sql.append(sold.get(id - 1).sql(books));
+      sold.add(GeneratedOrder.random(id, random));
+      sql.append(sold.get(id - 1).sql(bookkeeping));
     }
     var old = new JdbcDataSource();
     old.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
     Jdbi.create(old).useHandle(handle -> handle.createScript(sql.toString()).execute());
     OrderingStore store = InMemoryStore.create();
     ShopImport shop = ShopImport.from(old);
-    if (books == Books.POINTS_IN_DISCOUNT_WITHOUT_PAYMENTS) {
+    if (bookkeeping == Bookkeeping.POINTS_IN_DISCOUNT_WITHOUT_PAYMENTS) {
       shop = shop.without(Table.PAYMENTS);
     }
 
@@ -160,8 +164,8 @@ class GeneratedShopsTest {
             .collect(Collectors.toSet());
     List<String> copied =
         store.queries().chunk(Table.ORDERS, 0, ORDERS).stream()
-            .map(row -> Sold.of(row, fromBalance.contains(row.id())))
+            .map(row -> GeneratedOrder.of(row, fromBalance.contains(row.id())))
             .toList();
-    assertThat(copied).isEqualTo(sold.stream().map(Sold::toString).toList());
+    assertThat(copied).isEqualTo(sold.stream().map(GeneratedOrder::toString).toList());
   }
 }

@@ -49,44 +49,45 @@ class ShopImportTest {
     Jdbi.create(old).useHandle(handle -> handle.createScript(script).execute());
   }
 
-  /** The import of a shop whose owner agrees with all that it does by itself. */
-  private ShopImport agreed() {
+  /** Returns an import that accepts the default for every question that has one. */
+  private ShopImport importAcceptingDefaults() {
     String[] questions =
-        Arrays.stream(Problem.values())
-            .filter(problem -> problem.otherwise() != null)
-            .map(Problem::name)
+        Arrays.stream(ImportProblem.values())
+            .filter(problem -> problem.defaultHandling() != null)
+            .map(ImportProblem::name)
             .toArray(String[]::new);
     return ShopImport.from(old).decimals(2).means("COMPLETED", OrderStatus.PAID).accept(questions);
   }
 
-  /** A shop with every fault that can be copied. */
+  /** Creates a source shop with a wide range of data problems, none of which prevents a copy. */
   private void createBrokenShop() throws IOException {
     run(Files.readString(Path.of("src/test/resources/broken-shop.sql")));
   }
 
   @Test
-  void everyFaultIsFoundInTheBrokenShop() throws Exception {
+  void dryRunReportsEveryNonBlockingProblem() throws Exception {
     createBrokenShop();
     run("UPDATE users SET name = CHAR(0) || name, created_at = '1066-10-14 09:00:00' WHERE id = 3");
     List<ImportFinding> all = new ArrayList<>();
-    ImportReport report = agreed().onFinding(all::add).check();
+    ImportReport report = importAcceptingDefaults().onFinding(all::add).check();
     assertThat(report.isReady()).isTrue();
     assertThat(report.findings()).containsExactlyInAnyOrderElementsOf(all);
     List<String> problems = all.stream().map(ImportFinding::problem).toList();
-    assertThat(Arrays.stream(Problem.values()).filter(problem -> !problem.isQuestion()))
-        .filteredOn(problem -> problem != Problem.STOCK_SHORT) // needs stockTaken
+    assertThat(Arrays.stream(ImportProblem.values()).filter(problem -> !problem.isQuestion()))
+        .filteredOn(
+            problem -> problem != ImportProblem.STOCK_SHORT) // occurs only with stockTaken()
         .allSatisfy(problem -> assertThat(problems).contains(problem.of().text()));
   }
 
   @Test
-  void whatIsNotClearStopsTheCopy() throws Exception {
+  void ambiguousDataBlocksTheCopy() throws Exception {
     createBrokenShop();
     run("UPDATE orders SET status = 'ON_HOLD', payment_amount = 12.505 WHERE id = 15");
     run("ALTER TABLE order_item ALTER COLUMN quantity DECIMAL(9, 3)");
     run("UPDATE order_item SET quantity = 1.5, unit_price = 9e16 WHERE id = 16");
     run("ALTER TABLE users ADD COLUMN external_id VARCHAR_IGNORECASE(9)");
     run("UPDATE users SET external_id = CASE id WHEN 3 THEN 'A' ELSE 'a' END");
-    ShopImport twoDecimals = agreed();
+    ShopImport twoDecimals = importAcceptingDefaults();
     ImportReport report = twoDecimals.check();
     assertThat(report.isReady()).isFalse();
     assertThat(report.findings().stream().filter(ImportFinding::isOpen))
@@ -107,20 +108,23 @@ class ShopImportTest {
         .matches(ImportReport::isReady);
   }
 
-  /** What an order cost, and from where it was paid: null stands for the balance. */
+  /**
+   * Returns an order's status, payment amount and payment reference. The reference is null if the
+   * order was paid from the balance.
+   */
   private static String paid(OrderingEngine engine, long order) {
     Order found = engine.orders().find(OrderId.of(order)).orElseThrow();
     return found.status() + " " + found.paymentAmount() + " " + found.payment().reference();
   }
 
   @Test
-  void moneyStaysWhereItWas() throws Exception {
+  void importPreservesPaymentsAndBalances() throws Exception {
     createBrokenShop();
     Instant today = Instant.now().truncatedTo(ChronoUnit.DAYS);
     Instant recent = today.minus(Duration.ofDays(60)).minus(Duration.ofMinutes(20));
     run("UPDATE order_item SET created_at = '" + Timestamp.from(recent) + "' WHERE id = 1");
     OrderingStore store = InMemoryStore.create();
-    agreed().copyTo(store);
+    importAcceptingDefaults().copyTo(store);
     try (var engine = OrderingEngine.builder().store(store).bestSellers(true).build()) {
       assertThat(paid(engine, 1)).as("from the balance").isEqualTo("PAID 2400 null");
       assertThat(paid(engine, 2)).as("at the second try").isEqualTo("PAID 1150 payment 3");
@@ -137,7 +141,7 @@ class ShopImportTest {
     }
   }
 
-  /** Fails one commit. */
+  /** A store whose n-th commit fails. */
   private static final class FailingStore extends ForwardingStore {
     private int left;
 
@@ -156,7 +160,7 @@ class ShopImportTest {
   }
 
   @Test
-  void anInterruptedCopyGoesOn() throws Exception {
+  void interruptedCopyCanBeResumed() throws Exception {
     createBrokenShop();
     run(
         """
@@ -166,7 +170,7 @@ class ShopImportTest {
         INSERT INTO order_item (id, order_id, product_detail_id, unit_price, quantity)
           SELECT 100 + x, 100 + x, 1, 12.50, 2 FROM SYSTEM_RANGE(1, 3000);
         """);
-    ShopImport shop = agreed();
+    ShopImport shop = importAcceptingDefaults();
     for (int commit = 1; commit <= 3; commit++) {
       OrderingStore store = InMemoryStore.create();
       var failing = new FailingStore(store, commit);

@@ -10,19 +10,26 @@ import io.orderingengine.spi.OrderingStore;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The old shop's stock may still include the units of open orders. */
+/**
+ * Tests the import of a shop whose stock still includes the units of unpaid or unshipped orders.
+ */
 class StockTakenTest {
   private static final ProductOptionId LAMP = ProductOptionId.of(1);
 
-  /** Order 1 has two lamps and is paid. Order 2 has a lamp and a bulb, and is unpaid. */
+  /**
+   * Creates a shop with the given lamp stock, a paid order for two lamps, and an unpaid order for a
+   * lamp and a bulb.
+   */
   private static ShopImport shopWithLamps(long stock) throws Exception {
-    return LampShop.with(
+    return LampShopFixture.with(
         "UPDATE product_details SET stock = " + stock + " WHERE id = 1",
         "UPDATE orders SET status = 'PENDING' WHERE id = 2",
         "DELETE FROM payment WHERE id = 2");
   }
 
-  /** Returns the lamps after the copy, and after the unpaid order has expired. */
+  /**
+   * Returns the lamp's stock level after the import, and again after the unpaid order has expired.
+   */
   private static List<StockLevel> lamps(ShopImport shop) {
     OrderingStore store = InMemoryStore.create();
     shop.copyTo(store);
@@ -37,7 +44,7 @@ class StockTakenTest {
   }
 
   @Test
-  void unpaidOrdersAreCopiedAsBeforeWithAWarningAtTheTop() throws Exception {
+  void unpaidOrdersCauseWarningAndKeepStockByDefault() throws Exception {
     ShopImport shop = shopWithLamps(8);
     assertThat(shop.check().toString().lines().limit(5))
         .anyMatch(line -> line.matches("WARNING: .* 2 units .*"))
@@ -46,31 +53,31 @@ class StockTakenTest {
   }
 
   @Test
-  void noWarningWithoutUnpaidOrdersOrAfterAnAnswer() throws Exception {
-    assertThat(LampShop.with().check().toString()).doesNotContain("WARNING");
+  void warningIsOmittedWithoutUnpaidOrdersOrWithExplicitSetting() throws Exception {
+    assertThat(LampShopFixture.with().check().toString()).doesNotContain("WARNING");
     ShopImport shop = shopWithLamps(8).stockTaken(StockTaken.AT_ORDER);
     assertThat(shop.check().toString()).doesNotContain("WARNING");
     assertThat(lamps(shop)).extracting(StockLevel::available).containsExactly(8L, 9L);
   }
 
   @Test
-  void expiryDoesNotRaiseAStockThatIsTakenAtPayment() throws Exception {
+  void stockTakenAtPaymentExcludesUnpaidUnitsUntilExpiry() throws Exception {
     assertThat(lamps(shopWithLamps(8).stockTaken(StockTaken.AT_PAYMENT)))
         .extracting(StockLevel::available)
         .containsExactly(7L, 8L);
   }
 
   @Test
-  void aStockThatIsTakenAtShipmentIsTheStockOnHand() throws Exception {
+  void stockTakenAtShipmentIsImportedAsStockOnHand() throws Exception {
     assertThat(lamps(shopWithLamps(8).stockTaken(StockTaken.AT_SHIPMENT)))
         .containsExactly(new StockLevel(LAMP, 8, 3, 5, 0), new StockLevel(LAMP, 8, 2, 6, 0));
   }
 
   @Test
-  void unpaidUnitsBeyondTheStockBecomeAShortage() throws Exception {
+  void unpaidUnitsExceedingStockBecomeShortage() throws Exception {
     ShopImport shop = shopWithLamps(0).stockTaken(StockTaken.AT_PAYMENT);
     assertThat(shop.check().findings())
-        .filteredOn(finding -> finding.problem().equals(Problem.STOCK_SHORT.of().text()))
+        .filteredOn(finding -> finding.problem().equals(ImportProblem.STOCK_SHORT.of().text()))
         .extracting(ImportFinding::row)
         .containsExactly("product_details 1");
     assertThat(lamps(shop))

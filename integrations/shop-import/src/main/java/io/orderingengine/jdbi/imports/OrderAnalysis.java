@@ -1,0 +1,274 @@
+package io.orderingengine.jdbi.imports;
+
+import io.orderingengine.spi.BalanceHistoryRow;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Analyzes all orders in a first pass, to infer how the shop calculates its amounts and to match
+ * refunds that have no order id. Later passes apply one interpretation to all orders, so that a
+ * coincidence in a single order cannot mislead the import.
+ */
+final class OrderAnalysis {
+  /** The maximum rounding error of a tax, in minor units. */
+  private static final long ROUNDING = 1;
+
+  /**
+   * The votes for each interpretation, grouped by the conventions that are relevant to the voting
+   * orders.
+   */
+  private final Map<Set<AmountConvention>, Map<AmountInterpretation, Votes>> votes =
+      new HashMap<>();
+
+  private final boolean hasPayments;
+
+  /** Maps the id of each refund entry that has no order id to its matched order. */
+  private final Map<Long, RefundCandidate> refunded = new HashMap<>();
+
+  private long orders;
+  private long taxesOfGoods;
+  private long taxesWithFee;
+  private AmountInterpretation chosen = AmountInterpretation.ALL.get(0);
+  private boolean isDecided;
+  private List<AmountInterpretation> alternatives = List.of();
+
+  /**
+   * Creates an empty analysis.
+   *
+   * @param hasPayments whether the source shop has a payments table
+   */
+  OrderAnalysis(boolean hasPayments) {
+    this.hasPayments = hasPayments;
+  }
+
+  boolean hasPayments() {
+    return hasPayments;
+  }
+
+  /**
+   * The evidence for one interpretation.
+   *
+   * @param explained the number of orders whose amounts add up under the interpretation
+   * @param paid the number of explained orders whose payments are consistent with the cost
+   */
+  private record Votes(long explained, long paid) {
+    static final Votes NONE = new Votes(0, 0);
+
+    Votes plus(Votes other) {
+      return new Votes(explained + other.explained, paid + other.paid);
+    }
+  }
+
+  private void collectVotes(SourceOrderAmounts order) {
+    orders++;
+    Set<AmountConvention> relevant = order.relevantConventions();
+    Map<AmountInterpretation, Votes> similar =
+        votes.computeIfAbsent(
+            relevant,
+            conventions ->
+                AmountInterpretation.ALL.stream()
+                    .map(interpretation -> interpretation.only(conventions))
+                    .distinct()
+                    .collect(
+                        Collectors.toMap(interpretation -> interpretation, none -> Votes.NONE)));
+    similar.replaceAll((interpretation, before) -> before.plus(vote(order, interpretation)));
+    if (order.tax() > 0 && order.fee() > 0) {
+      long goods = order.payment() - order.tax() - order.fee();
+      boolean isWithout = isRate(order.tax(), goods);
+      boolean isWith = isRate(order.tax(), goods + order.fee());
+      taxesOfGoods += isWithout && !isWith ? 1 : 0;
+      taxesWithFee += isWith && !isWithout ? 1 : 0;
+    }
+  }
+
+  private static Votes vote(SourceOrderAmounts order, AmountInterpretation interpretation) {
+    boolean isKnown = order.received() >= 0;
+    if ((!isKnown && interpretation.has(AmountConvention.PAYMENTS_TELL_COST))
+        || !interpretation.explains(order)) {
+      return Votes.NONE;
+    }
+    boolean isPaid = !isKnown || interpretation.received(order) == interpretation.cost(order);
+    return new Votes(1, isPaid ? 1 : 0);
+  }
+
+  /**
+   * Returns whether {@code tax} is a whole-number percentage of {@code amount}, allowing for
+   * rounding.
+   */
+  private static boolean isRate(long tax, long amount) {
+    long percent = amount <= 0 ? 0 : Math.round(100.0 * tax / amount);
+    return Math.abs(amount * percent / 100.0 - tax) <= ROUNDING;
+  }
+
+  /**
+   * A paid order to which a refund entry without an order id may belong.
+   *
+   * @param left the amount that can still be matched to refunds
+   * @param recordedRefund the order row's {@code refunded_amount}, which may be a balance or
+   *     provider refund
+   */
+  record RefundCandidate(long order, Instant at, long left, long recordedRefund) {}
+
+  /**
+   * Matches a refund entry to an earlier order. Prefers an order that records this refund amount,
+   * then an order with exactly this amount left, then the latest order. Matching happens only in
+   * the first pass, so that the check can report every match that the copy will use.
+   */
+  void match(BalanceHistoryRow refund, List<RefundCandidate> orders) {
+    if (isDecided) {
+      return;
+    }
+    orders.stream()
+        .filter(each -> each.left() >= refund.amount() && !refund.createdAt().isBefore(each.at()))
+        .max(
+            Comparator.comparing((RefundCandidate each) -> each.recordedRefund() == refund.amount())
+                .thenComparing(each -> each.left() == refund.amount())
+                .thenComparing(RefundCandidate::at))
+        .ifPresent(
+            found -> {
+              refunded.put(refund.id(), found);
+              orders.remove(found);
+              long left = found.left() - refund.amount();
+              orders.add(
+                  new RefundCandidate(found.order(), found.at(), left, found.recordedRefund()));
+            });
+  }
+
+  /** Returns the order that was matched to a refund entry without an order id, or null. */
+  @Nullable RefundCandidate orderOf(SourceRow refund) {
+    return refunded.get(refund.id());
+  }
+
+  /**
+   * Chooses the interpretation that explains the most orders, preferring the simplest in a tie.
+   *
+   * @param accepted the names that the user has accepted; an interpretation named there overrides
+   *     the choice
+   */
+  void decide(Set<String> accepted) {
+    AmountInterpretation own =
+        AmountInterpretation.ALL.stream()
+            .filter(each -> accepted.contains(each.name()))
+            .findFirst()
+            .orElse(null);
+    Map<AmountInterpretation, Long> all = new LinkedHashMap<>();
+    for (AmountInterpretation interpretation : AmountInterpretation.ALL) {
+      Votes tally = votes(interpretation);
+      all.put(interpretation, tally.explained + tally.paid);
+    }
+    long most = Collections.max(all.values());
+    List<AmountInterpretation> best =
+        AmountInterpretation.ALL.stream()
+            .filter(each -> most == Objects.requireNonNull(all.get(each)))
+            .toList();
+    chosen = own == null ? best.get(0) : own;
+    isDecided = true;
+    alternatives =
+        best.stream()
+            .filter(each -> own == null && each.rarity() == chosen.rarity())
+            .filter(
+                each ->
+                    votes.keySet().stream()
+                        .anyMatch(any -> !each.only(any).equals(chosen.only(any))))
+            .toList();
+  }
+
+  private Votes votes(AmountInterpretation interpretation) {
+    return votes.entrySet().stream()
+        .map(each -> each.getValue().getOrDefault(interpretation.only(each.getKey()), Votes.NONE))
+        .reduce(Votes.NONE, Votes::plus);
+  }
+
+  /**
+   * Allocates an order's amounts under the chosen interpretation, and reports inconsistencies.
+   * During the first pass, collects votes instead of reporting.
+   *
+   * @param isUncheckable whether the amounts cannot be checked, because the order is cancelled, has
+   *     no items, or may have a balance entry of an unknown type
+   */
+  AllocatedAmounts bill(SourceRow order, SourceOrderAmounts amounts, boolean isUncheckable) {
+    if (!isDecided && !isUncheckable) {
+      collectVotes(amounts);
+    }
+    if (!isDecided || isUncheckable) {
+      return bill(amounts, chosen);
+    }
+    if (chosen.tax(amounts) > 0 && amounts.fee() > 0 && taxesWithFee == taxesOfGoods) {
+      order.report(
+          ImportProblem.TAX_OF_FEE,
+          amounts.tax(),
+          "tax " + order.money(amounts.tax()) + ", fee " + order.money(amounts.fee()));
+    }
+    if (chosen.explains(amounts)) {
+      AllocatedAmounts bill = bill(amounts, chosen);
+      compare(bill, order, amounts);
+      return bill;
+    }
+    // The coupon may have given a different discount when the order was placed.
+    boolean isOfCoupon = order.id("issued_coupon_id") > 0 && !amounts.hasDiscount();
+    SourceOrderAmounts known = isOfCoupon ? amounts.withoutCoupon() : amounts;
+    long sum = chosen.sum(known);
+    long cost = chosen.cost(known);
+    if (cost != sum && (!isOfCoupon || cost > sum)) {
+      order.report(
+          ImportProblem.AMOUNTS_DIFFER,
+          Math.abs(cost - sum),
+          "adds up to %s, but cost %s".formatted(order.money(sum), order.money(cost)));
+    }
+    return bill(known, chosen);
+  }
+
+  /**
+   * Allocates an order's amounts so that they add up to {@code payment}, which differs from the
+   * recorded cost.
+   */
+  AllocatedAmounts bill(SourceOrderAmounts amounts, long payment) {
+    return AllocatedAmounts.of(amounts, chosen, taxesWithFee > taxesOfGoods, payment);
+  }
+
+  private AllocatedAmounts bill(SourceOrderAmounts amounts, AmountInterpretation interpretation) {
+    return AllocatedAmounts.of(
+        amounts, interpretation, taxesWithFee > taxesOfGoods, interpretation.cost(amounts));
+  }
+
+  /**
+   * Reports a question if an equally plausible interpretation allocates this order's amounts
+   * differently.
+   */
+  private void compare(AllocatedAmounts bill, SourceRow order, SourceOrderAmounts amounts) {
+    alternatives.stream()
+        .filter(
+            alternative ->
+                alternative.explains(amounts) && !bill(amounts, alternative).hasSameRefunds(bill))
+        .findFirst()
+        .ifPresent(
+            alternative ->
+                order.report(
+                    ImportProblem.SEVERAL_READINGS.of(answer(chosen), answer(alternative)),
+                    0,
+                    "cost %s or %s"
+                        .formatted(
+                            order.money(bill.payment()), order.money(alternative.cost(amounts)))));
+  }
+
+  private static String answer(AmountInterpretation interpretation) {
+    return "accept(\"" + interpretation.name() + "\") if " + interpretation.text();
+  }
+
+  /** Describes the chosen interpretation for the report, or returns "" if there are no orders. */
+  String assumption() {
+    return orders == 0
+        ? ""
+        : "In all orders, %s. So %,d of %,d add up."
+            .formatted(chosen.text(), votes(chosen).explained(), orders);
+  }
+}

@@ -1,0 +1,235 @@
+package io.orderingengine.jdbi.imports;
+
+import io.orderingengine.jdbi.imports.BalanceCopier.PaymentSourceHint;
+import io.orderingengine.jdbi.imports.OrderAnalysis.RefundCandidate;
+import io.orderingengine.jdbi.imports.StatusVocabulary.Source;
+import io.orderingengine.order.OrderStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines how a source order was paid and how much was refunded, and thus how much the engine
+ * may still refund. The balance entries give the part paid from the balance. Payment rows may
+ * either duplicate that part or add to it.
+ */
+final class OrderPaymentBreakdown {
+  private final SourceRow order;
+  private final SourcePayments payments;
+  private final boolean isPaid;
+  private long used;
+  private final long returned;
+  private final List<SourceRow> providerPayments = new ArrayList<>();
+
+  /** The payments that may be either provider payments or duplicates of a balance entry. */
+  private final List<SourceRow> ambiguous = new ArrayList<>();
+
+  /** The amount that was refunded because the order was overpaid. */
+  private long settled;
+
+  private long keptFromBalance;
+  private long refunded;
+
+  /**
+   * Matches an order's payments to its balance entries.
+   *
+   * @param recordedStatus the order status that the source shop records, or null
+   */
+  OrderPaymentBreakdown(
+      SourceRow order,
+      SourcePayments payments,
+      BalanceCopier balance,
+      @Nullable OrderStatus recordedStatus,
+      StatusVocabulary.StatusReader statuses) {
+    this.order = order;
+    this.payments = payments;
+    isPaid = recordedStatus == OrderStatus.PAID;
+    if (balance.used(order.id()) == 0) {
+      matchEntries(balance, recordedStatus, statuses);
+    }
+    if (balance.returned(order.id()) == 0 && recordedStatus == OrderStatus.CANCELLED) {
+      balance.matchRefund(order);
+    }
+    used = balance.used(order.id());
+    returned = balance.returned(order.id());
+    for (SourceRow payment : payments.received()) {
+      if (!duplicatesBalancePayment(payment, statuses)) {
+        providerPayments.add(payment);
+      }
+    }
+  }
+
+  /** Finds this order's balance entries among the entries that have no order id. */
+  private void matchEntries(
+      BalanceCopier balance,
+      @Nullable OrderStatus recordedStatus,
+      StatusVocabulary.StatusReader statuses) {
+    for (SourceRow payment : payments.received()) {
+      Instant paidAt = payment.time("paid_at");
+      balance.matchPayment(order, payments.amount(payment), paidAt, hint(payment, statuses));
+    }
+    long points = order.amount("balance_amount");
+    if (balance.used(order.id()) == 0 && points > 0) {
+      balance.matchPayment(order, points, null, PaymentSourceHint.BALANCE);
+    } else if (payments.first() == null && recordedStatus == OrderStatus.PAID) {
+      balance.matchPayment(order, order.amount("payment_amount"), null, PaymentSourceHint.NONE);
+    }
+  }
+
+  private PaymentSourceHint hint(SourceRow payment, StatusVocabulary.StatusReader statuses) {
+    SourceRow row = payment.has("method") ? payment : order;
+    Source source = statuses.meaning(row, "method", Source.class);
+    if (source != null || (row.has("method") && statuses.hasCustomMappings(Source.class))) {
+      return source == Source.BALANCE ? PaymentSourceHint.BALANCE : PaymentSourceHint.OUTSIDE;
+    }
+    return payment.has("reference") ? PaymentSourceHint.REFERENCE : PaymentSourceHint.NONE;
+  }
+
+  /** Returns whether a payment row merely duplicates a payment from the balance. */
+  private boolean duplicatesBalancePayment(
+      SourceRow payment, StatusVocabulary.StatusReader statuses) {
+    Source source = statuses.meaning(payment, "method", Source.class);
+    boolean isSame = source == null && used > 0 && payments.amount(payment) == used;
+    if (isSame && payment.has("reference")) {
+      ambiguous.add(payment);
+    }
+    return source == Source.BALANCE || (isSame && !payment.has("reference"));
+  }
+
+  /**
+   * Returns the sum of the ambiguous payments, which are duplicates if the balance paid for the
+   * whole order.
+   */
+  long ambiguous() {
+    return ambiguous.stream().mapToLong(payments::amount).sum();
+  }
+
+  /**
+   * Uses the order's cost to resolve the ambiguous payments, and looks for a balance entry that
+   * covers any shortfall. An overpayment that was refunded counts as settled.
+   */
+  void setCost(long cost, BalanceCopier balance) {
+    if (cost == used) {
+      providerPayments.removeAll(ambiguous);
+    }
+    if (isPaid && !providerPayments.isEmpty() && received() >= 0) {
+      Instant paidAt = providerPayments.get(0).time("paid_at");
+      balance.matchPayment(order, cost - used - received(), paidAt, PaymentSourceHint.NONE);
+      used = balance.used(order.id());
+    }
+    long overpaid = Math.max(0, used + received() - cost);
+    settled = Math.min(overpaid, refundedByProviders());
+    long totalReceived = Math.max(isPaid ? cost : 0, used + Math.max(0, received()));
+    long left = totalReceived - returned - refundedByProviders();
+    Instant at = order.time("order_date", "created_at");
+    balance.addRefundCandidate(
+        new RefundCandidate(order.id(), at, left, order.amount("refunded_amount")));
+  }
+
+  /**
+   * Returns the amount refunded through providers. A refunded payment row that merely duplicates a
+   * refund to the balance does not count.
+   */
+  private long refundedByProviders() {
+    return providerPayments.isEmpty() && returned > 0 ? 0 : payments.refunded() - settled;
+  }
+
+  /** Returns the amount paid from the balance. */
+  long fromBalance() {
+    return used;
+  }
+
+  /** Returns the overpayment that was not refunded. */
+  long overpayment(long cost) {
+    return Math.max(0, used + received() - settled - cost);
+  }
+
+  /** Returns the provider payments. */
+  List<SourceRow> providerPayments() {
+    return providerPayments;
+  }
+
+  /** Returns the amount received through providers, or -1 if a payment has no amount. */
+  long received() {
+    return providerPayments.stream().allMatch(payment -> payment.has("amount"))
+        ? providerPayments.stream().mapToLong(payment -> payment.amount("amount")).sum()
+        : -1;
+  }
+
+  /**
+   * Returns the total received from the balance and from providers. Returns -1 if the total is
+   * unknown or the order is definitely not paid.
+   */
+  long allReceived() {
+    boolean mayBePaid = isPaid || order.hasSuppressedFindings();
+    return mayBePaid && !payments.received().isEmpty() && received() >= 0 ? used + received() : -1;
+  }
+
+  /**
+   * Completes the calculation for an unpaid order, which keeps whatever was already paid from the
+   * balance.
+   */
+  void settleUnpaid() {
+    keptFromBalance = used - returned;
+  }
+
+  /**
+   * Completes the calculation for a cancelled order. Reports a question if the payment does not
+   * appear to have been refunded.
+   */
+  void settleCancelled(long cost) {
+    long in = providerPayments.isEmpty() ? 0 : received() < 0 ? cost - used : received();
+    long left = used - returned + Math.max(0, in - payments.refunded());
+    if (left > 0 && order.amount("refunded_amount") < left) {
+      order.report(ImportProblem.PAYMENT_KEPT, left, order.money(left));
+    }
+  }
+
+  /**
+   * Completes the calculation for a paid order by determining the refunded amount. Refunds count
+   * against the provider payment first. Two refunds of the same amount may be one refund that was
+   * recorded twice.
+   *
+   * @param isReturned whether a status in the source shop indicates a refund
+   * @param returnedValue the value of the units that the source shop records as returned
+   */
+  void settlePaid(long cost, boolean isReturned, long returnedValue) {
+    long recordedRefund = order.amount("refunded_amount");
+    long providerRefunds = refundedByProviders();
+    boolean usesRecordedRefund = recordedRefund > 0 && payments.isImplied();
+    long possibleDuplicate =
+        usesRecordedRefund ? 0 : payments.repeated() + (providerRefunds == returned ? returned : 0);
+    long known =
+        usesRecordedRefund ? recordedRefund : providerRefunds + returned + payments.repeated();
+    long certain = known - possibleDuplicate;
+    boolean isUnclear =
+        known + recordedRefund + returnedValue == 0 && (isReturned || payments.isUnclear());
+    refunded = Math.min(cost, isUnclear ? cost : Math.max(known, recordedRefund));
+    if (certain > cost
+        || (recordedRefund == 0 ? refunded > certain : known > 0 && recordedRefund != known)) {
+      order.report(
+          ImportProblem.REFUND_UNCLEAR,
+          Math.max(0, refunded - certain),
+          order.money(certain) + " for sure, of " + order.money(cost));
+    }
+    if (refunded > 0 && returnedValue > refunded) {
+      order.report(
+          ImportProblem.RETURNED_FOR_LESS, returnedValue - refunded, order.money(refunded));
+    }
+    refunded = Math.max(refunded, returnedValue);
+    long paidOutside = Math.max(0, cost - used);
+    long others = Math.max(0, refunded - known - Math.max(0, paidOutside - refundedByProviders()));
+    keptFromBalance = Math.max(0, Math.min(cost, used) - returned - others);
+  }
+
+  /** Returns the part of the balance payment that has not been refunded. */
+  long keptFromBalance() {
+    return keptFromBalance;
+  }
+
+  /** Returns the refunded amount of a paid order. */
+  long refunded() {
+    return refunded;
+  }
+}

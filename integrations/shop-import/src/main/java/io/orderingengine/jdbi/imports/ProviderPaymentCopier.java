@@ -1,0 +1,129 @@
+package io.orderingengine.jdbi.imports;
+
+import io.orderingengine.order.RepaymentReason;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.Table;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Copies provider payments and their refunds, keyed by payment reference. The engine can then find
+ * an order by its payment, and does not count a payment twice if the provider repeats a webhook.
+ */
+final class ProviderPaymentCopier {
+  /** The length to which a shared reference is truncated, leaving room to append an order id. */
+  private static final int MAX_SHARED = 230;
+
+  /**
+   * Maps each reference that several orders share to the first copied order with that reference, or
+   * to 0 until then.
+   */
+  private final Map<String, Long> shared = new HashMap<>();
+
+  /** Marks a reference as shared by several orders. The first order that is copied keeps it. */
+  void share(String reference) {
+    shared.put(reference, 0L);
+  }
+
+  /**
+   * Adds an order's provider payments and refunds to {@code rows}.
+   *
+   * @param reference the reference of the first payment
+   * @param received the total received
+   * @param refunded the refunded part of the total
+   * @return whether the first payment covers the whole total
+   */
+  boolean add(
+      SourceOrder order,
+      String reference,
+      long received,
+      long refunded,
+      Instant at,
+      ImportIdGenerator ids,
+      Changes.Builder rows) {
+    long id = order.row().id();
+    RepaymentReason reason = order.isLive() ? RepaymentReason.REFUND : RepaymentReason.CANCELLATION;
+    List<PaymentShare> parts = parts(order, reference, received - refunded, refunded);
+    for (PaymentShare part : parts) {
+      String name = uniqueReference(order, part.reference);
+      rows.insert(
+          Table.OUTSIDE_PAYMENTS,
+          new OutsidePaymentRow(ids.next(), id, name, part.kept + part.refunded, false, at, at));
+      if (part.refunded > 0) {
+        long refund = ids.next();
+        rows.insert(
+            Table.REPAYMENTS,
+            new RepaymentRow(
+                refund,
+                id,
+                reason.name(),
+                Long.toString(refund),
+                name,
+                part.refunded,
+                at,
+                at,
+                at,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null));
+      }
+    }
+    return parts.size() == 1 && parts.get(0).reference.equals(reference);
+  }
+
+  /** One provider payment, split into its kept and refunded amounts. */
+  private record PaymentShare(String reference, long kept, long refunded) {}
+
+  /**
+   * Distributes an order's kept and refunded amounts over its payments. The first payment receives
+   * the remainder.
+   */
+  private static List<PaymentShare> parts(
+      SourceOrder order, String first, long kept, long refunded) {
+    Map<String, Long> amounts = new LinkedHashMap<>();
+    for (SourceRow payment : order.money().providerPayments()) {
+      amounts.merge(payment.textOrEmpty("reference"), payment.amount("amount"), Long::sum);
+    }
+    amounts.keySet().removeAll(Set.of("", first));
+    List<PaymentShare> parts = new ArrayList<>();
+    long remainingKept = kept;
+    long remainingRefunded = refunded;
+    for (var other : amounts.entrySet()) {
+      long amount = other.getValue();
+      long returned = order.payments().returned().getOrDefault(other.getKey(), 0L);
+      long shareKept = Math.min(remainingKept, Math.max(0, amount - returned));
+      long shareRefunded = Math.min(remainingRefunded, amount - shareKept);
+      parts.add(new PaymentShare(other.getKey(), shareKept, shareRefunded));
+      remainingKept -= shareKept;
+      remainingRefunded -= shareRefunded;
+    }
+    parts.add(0, new PaymentShare(first, remainingKept, remainingRefunded));
+    parts.removeIf(part -> part.kept + part.refunded == 0);
+    return parts;
+  }
+
+  /** Returns the reference, with the order's id appended if another order already has it. */
+  private String uniqueReference(SourceOrder order, String reference) {
+    long id = order.row().id();
+    Long owner = shared.computeIfPresent(reference, (key, first) -> first == 0 ? id : first);
+    if (owner == null || owner == id) {
+      return reference;
+    }
+    order.row().report(ImportProblem.REFERENCE_SHARED);
+    return reference.substring(0, Math.min(reference.length(), MAX_SHARED)) + " #" + id;
+  }
+}

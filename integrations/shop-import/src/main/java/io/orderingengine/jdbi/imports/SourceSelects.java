@@ -1,0 +1,135 @@
+package io.orderingengine.jdbi.imports;
+
+import io.orderingengine.jdbi.imports.KnownColumn.ValueType;
+import io.orderingengine.spi.Table;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the SELECTs that read the source shop's rows under the model's column names. Text ids,
+ * such as UUIDs, are numbered in sort order, and the original values become external ids.
+ */
+record SourceSelects(SourceDialect database, Map<Table<?>, SourceTable> tables) {
+  /** Maps each foreign key column to the table that it references. */
+  private static final Map<String, Table<?>> REFERENCED_TABLES =
+      Map.of(
+          "user_id", Table.USERS,
+          "balance_id", Table.BALANCES,
+          "coupon_id", Table.COUPONS,
+          "issued_coupon_id", Table.ISSUED_COUPONS,
+          "product_id", Table.PRODUCTS,
+          "product_detail_id", Table.PRODUCT_OPTIONS,
+          "order_id", Table.ORDERS);
+
+  /**
+   * Returns the name of the first text id column that cannot be numbered because its referenced
+   * table is not imported, or null.
+   */
+  @Nullable String unnumbered(SourceTable table) {
+    return table.columns().entrySet().stream()
+        .filter(each -> each.getKey().type() == ValueType.ID && !each.getValue().isNumber())
+        .filter(each -> referred(table, each.getKey()) == null)
+        .map(each -> each.getValue().name())
+        .findFirst()
+        .orElse(null);
+  }
+
+  private @Nullable SourceTable referred(SourceTable table, KnownColumn id) {
+    Table<?> other = id.name().equals("id") ? table.table() : REFERENCED_TABLES.get(id.name());
+    SourceTable found = other == null ? null : tables.get(other);
+    return found == null || found.sourceColumn("id") == null ? null : found;
+  }
+
+  /** Returns the SELECT for a table, or null if the source shop has no such table. */
+  @Nullable String of(Table<?> table) {
+    SourceTable old = tables.get(table);
+    if (old == null) {
+      return null;
+    }
+    String coupons = table == Table.ORDERS ? coupons(old) : null;
+    return coupons == null ? numbered(old) : withCoupons(numbered(old), coupons);
+  }
+
+  private String numbered(SourceTable table) {
+    Map<String, String> columns = new LinkedHashMap<>();
+    StringBuilder from = new StringBuilder(table.fromClause());
+    table
+        .columns()
+        .forEach(
+            (known, shop) -> {
+              if (known.type() != ValueType.ID || shop.isNumber()) {
+                columns.putIfAbsent(known.name(), shop.sql());
+                return;
+              }
+              String numbers = "n" + columns.size();
+              from.append(numbers(Objects.requireNonNull(referred(table, known)), shop, numbers));
+              columns.put(known.name(), numbers + ".number");
+              if (known.name().equals("id")
+                  && KnownColumn.byName(table.table()).containsKey("external_id")) {
+                columns.put("external_id", text(shop));
+              }
+            });
+    return columns.entrySet().stream()
+        .map(each -> each.getValue() + " AS " + each.getKey())
+        .collect(Collectors.joining(", ", "SELECT ", from));
+  }
+
+  private static String numbers(SourceTable other, SourceColumn id, String alias) {
+    String otherId = Objects.requireNonNull(other.sourceColumn("id")).sql();
+    return " LEFT JOIN (SELECT %1$s AS old, ROW_NUMBER() OVER (ORDER BY %1$s) AS number%2$s) %3$s ON %3$s.old = %4$s"
+        .formatted(otherId, other.fromClause(), alias, id.sql());
+  }
+
+  /**
+   * Returns a SQL expression for an id as text. A UUID is formatted as in Java, even if it is
+   * stored as 16 bytes.
+   */
+  private String text(SourceColumn id) {
+    if (id.isText()) {
+      return id.sql();
+    }
+    if (!database.isInnoDb()) {
+      return "CAST(" + id.sql() + " AS CHAR(36))";
+    }
+    String text = "LOWER(HEX(" + id.sql() + "))";
+    for (int dash : new int[] {9, 14, 19, 24}) {
+      text = "INSERT(" + text + ", " + dash + ", 0, '-')";
+    }
+    return text;
+  }
+
+  /**
+   * Returns the column that links orders to issued coupons when orders have no {@code
+   * issued_coupon_id}. Returns null if no such link is needed or possible.
+   */
+  private @Nullable String coupons(SourceTable orders) {
+    SourceTable issued = tables.get(Table.ISSUED_COUPONS);
+    if (issued == null || orders.has("issued_coupon_id")) {
+      return null;
+    }
+    return issued.has("order_id") ? "order_id" : orders.has("coupon_id") ? "coupon_id" : null;
+  }
+
+  /** Returns whether the source shop links orders to issued coupons. */
+  boolean haveCoupons() {
+    SourceTable orders = tables.get(Table.ORDERS);
+    return orders != null && (orders.has("issued_coupon_id") || coupons(orders) != null);
+  }
+
+  /**
+   * Adds {@code issued_coupon_id} to the orders, joining on the issued coupon's order id, or else
+   * on the order's coupon id and user id.
+   */
+  private String withCoupons(String orders, String by) {
+    boolean isNamed = by.equals("order_id");
+    return "SELECT o.*, c.issued AS issued_coupon_id FROM (%1$s) o LEFT JOIN (SELECT i.%2$s, MIN(i.id) AS issued FROM (%3$s) i GROUP BY i.%2$s) c ON %4$s"
+        .formatted(
+            orders,
+            isNamed ? "order_id" : "coupon_id, i.user_id",
+            of(Table.ISSUED_COUPONS),
+            isNamed ? "c.order_id = o.id" : "c.coupon_id = o.coupon_id AND c.user_id = o.user_id");
+  }
+}

@@ -1,0 +1,68 @@
+package io.orderingengine.jdbi.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.report.Amounts;
+import io.orderingengine.report.Totals;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Asserts that an imported shop's order histories and totals are consistent with its orders. */
+final class ImportedShopAssertions {
+  private ImportedShopAssertions() {}
+
+  static void assertAddUp(OrderingEngine engine) {
+    Set<Integer> years = new TreeSet<>();
+    Amounts held = Amounts.ZERO;
+    long paid = 0;
+    for (Order order :
+        Page.stream(
+                PageRequest.oldestFirst(100), page -> engine.orders().page(OrderQuery.all(), page))
+            .toList()) {
+      List<OrderHistoryEntry> history = engine.orders().history(order.id());
+      assertExplains(order, history);
+      history.forEach(entry -> years.add(entry.time().atZone(ZoneOffset.UTC).getYear()));
+      if (order.payment().paidAt() != null) {
+        held = held.plus(held(order));
+        paid++;
+      }
+    }
+    Totals totals =
+        years.stream().map(year -> totals(engine, year)).reduce(Totals.ZERO, Totals::plus);
+    assertThat(totals.orders()).as("paid orders").isEqualTo(paid);
+    assertThat(totals.net()).as("net of %s", totals).isEqualTo(held);
+  }
+
+  private static void assertExplains(Order order, List<OrderHistoryEntry> history) {
+    assertThat(history)
+        .as("history of %s", order.id())
+        .noneMatch(entry -> entry.type() == OrderHistoryType.UNEXPLAINED);
+    assertThat(
+            history.stream()
+                .map(entry -> new Amounts(entry.balanceChange(), entry.providerChange()))
+                .reduce(Amounts::plus))
+        .as("sum of %s", history)
+        .contains(held(order));
+  }
+
+  private static Amounts held(Order order) {
+    return new Amounts(order.heldFromBalance(), order.heldFromProviders());
+  }
+
+  private static Totals totals(OrderingEngine engine, int year) {
+    return engine
+        .reports()
+        .totals(LocalDate.of(year, 1, 1), LocalDate.of(year, 12, 31), ZoneOffset.UTC)
+        .total();
+  }
+}
