@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * Tests the deprecated {@code Repayments} API together with {@code reportPayment} and {@code
  * confirmPayment}.
  */
-abstract class DeprecatedRepaymentsContract extends AbstractRepaymentsContract {
+abstract class DeprecatedRepaymentsContract extends DeprecatedRepaymentsContractBase {
 
   @Test
   void refundReportedBeforeDoneIsCountedOnce() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
  * tracking and a placed order that costs 1,000. Tests use the payment reference {@code "c"} by
  * default.
  */
-abstract class AbstractRepaymentsContract extends StoreContract {
+abstract class DeprecatedRepaymentsContractBase extends StoreContract {
   static final long PRICE = 1_000;
 
   OrderingEngine shop;
