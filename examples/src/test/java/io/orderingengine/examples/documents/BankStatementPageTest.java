@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The bank statement of docs/payments.md. */
+/** Runs the bank statement snippet of docs/payments.md. */
 final class BankStatementPageTest {
   private final TestShop shop = TestShop.open();
   private final OrderingEngine engine = shop.engine();
@@ -33,7 +33,7 @@ final class BankStatementPageTest {
   /**
    * A line of a bank statement.
    *
-   * @param original the id of the line that it reverses
+   * @param original the id of the line that this line reverses
    */
   private record BankLine(String id, long amount, OrderId order, String original) {}
 
@@ -62,7 +62,7 @@ final class BankStatementPageTest {
   }
 
   @Test
-  void aTransferComesInTwoPartsAndADebitIsReversed() {
+  void statementRecordsPartialTransfersAndReversedDebit() {
     bank(new BankLine("line-1", 600, order, ""));
     assertThat(found().toPay()).isEqualTo(Money.of(400));
     bank(new BankLine("line-2", 400, order, ""));

@@ -22,7 +22,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of docs/databases.md and docs/transactions.md. */
+/** Runs the snippets of docs/databases.md and docs/transactions.md. */
 final class DatabasesPageTest {
   private static final ThreadLocal<Connection> CURRENT = new ThreadLocal<>();
 
@@ -40,7 +40,7 @@ final class DatabasesPageTest {
   }
 
   @Test
-  void anEngineKeepsItsRowsInADatabase() {
+  void engineStoresUsersInMigratedDatabase() {
     // tag::store[]
     Schema.in(pool).migrate();
     OrderingStore store = JdbiStore.of(pool).build();
@@ -51,7 +51,7 @@ final class DatabasesPageTest {
   }
 
   @Test
-  void anOrderIsAPartOfATransactionOfJdbi() {
+  void checkoutJoinsJdbiTransaction() {
     Schema.in(pool).migrate();
     Jdbi jdbi = Jdbi.create(pool);
     jdbi.useHandle(handle -> handle.execute("CREATE TABLE parcel (order_id BIGINT PRIMARY KEY)"));
@@ -85,9 +85,9 @@ final class DatabasesPageTest {
     }
   }
 
-  /** A host that keeps its connection where the engine finds it. */
+  /** Simulates an application that keeps its current connection in a thread-local variable. */
   @Test
-  void anOrderIsAPartOfAnotherTransaction() throws SQLException {
+  void checkoutJoinsPlainJdbcTransaction() throws SQLException {
     Schema.in(pool).migrate();
     // tag::joining[]
     OrderingStore store = JdbiStore.of(pool).joining(CURRENT::get).build();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the documents show is compiled and run, and what they link to is there. */
+/** Checks that every Java snippet in the documents is tested, and that no link is broken. */
 final class DocumentsTest {
   private static final Path ROOT = Path.of("..");
 
@@ -22,8 +22,11 @@ final class DocumentsTest {
       Pattern.compile("(?s)// tag::(\\w+)\\[\\]\n(.*?) *// end::\\1\\[\\]");
   private static final Pattern LINK = Pattern.compile("\\]\\(((?!http)[^)#]+)[^)]*\\)");
 
-  /** What the tests in src/it make projects of, and what quotes the engine's own source. */
-  private static final List<Path> OTHERS =
+  /**
+   * Pages that this test skips, because the projects in src/it test their snippets, or because they
+   * quote the engine's source.
+   */
+  private static final List<Path> SKIPPED_PAGES =
       List.of(
           Path.of("docs", "maven-and-gradle.md"),
           Path.of("docs", "quarkus-micronaut-jakarta.md"),
@@ -64,7 +67,7 @@ final class DocumentsTest {
   }
 
   @Test
-  void eachSnippetIsAPartOfATestedProgram() {
+  void everySnippetIsTested() {
     List<List<String>> tested =
         Stream.of("examples/src", "in-memory-store/src/test", "integrations/stripe/src")
             .flatMap(folder -> files(folder, ".java"))
@@ -73,7 +76,7 @@ final class DocumentsTest {
             .toList();
     List<List<String>> shown =
         pages()
-            .filter(page -> !OTHERS.contains(page))
+            .filter(page -> !SKIPPED_PAGES.contains(page))
             .flatMap(page -> found(SNIPPET, ROOT.resolve(page)))
             .map(DocumentsTest::unindented)
             .toList();
@@ -83,7 +86,7 @@ final class DocumentsTest {
 
   @ParameterizedTest
   @MethodSource("pages")
-  void eachLinkLeadsToAFile(Path page) {
+  void everyLinkPointsToExistingFile(Path page) {
     Path folder = ROOT.resolve(page).getParent();
     assertThat(found(LINK, ROOT.resolve(page)).filter(link -> !Files.exists(folder.resolve(link))))
         .as("links that lead nowhere")

@@ -15,9 +15,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The event snippets of docs/events.md and docs/maintenance.md. */
+/** Runs the event snippets of docs/events.md and docs/maintenance.md. */
 final class EventsPageTest {
-  /** Somebody else's system. */
+  /** A stub for an external system that receives events. */
   private static final class Warehouse {
     private final BlockingQueue<OrderingEvent> events = new LinkedBlockingQueue<>();
 
@@ -34,7 +34,7 @@ final class EventsPageTest {
   }
 
   @Test
-  void theMaintenanceDeliversWhatHappens() throws InterruptedException {
+  void maintenanceDeliversEvents() throws InterruptedException {
     var store = InMemoryStore.create();
     var warehouse = new Warehouse();
     // tag::relay[]
@@ -48,7 +48,7 @@ final class EventsPageTest {
   }
 
   @Test
-  void aHandlerThatNeedsTheEngineIsSetLater() throws InterruptedException {
+  void handlerCanBeSetAfterEngineIsBuilt() throws InterruptedException {
     var warehouse = new Warehouse();
     try (OrderingEngine engine =
         OrderingEngine.builder().store(InMemoryStore.create()).events(true).build()) {

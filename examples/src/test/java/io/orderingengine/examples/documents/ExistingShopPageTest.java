@@ -30,9 +30,11 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of docs/existing-shop.md. */
+/** Runs the snippets of docs/existing-shop.md. */
 final class ExistingShopPageTest {
-  /** Ada has bought two mugs by card, and thinks about a third. */
+  /**
+   * A legacy shop with one user and three orders: one paid by card, one on hold and one cancelled.
+   */
   private static final String OLD_SHOP =
       """
       CREATE TABLE users (id BIGINT PRIMARY KEY, name VARCHAR(50));
@@ -74,7 +76,7 @@ final class ExistingShopPageTest {
   }
 
   @Test
-  void anOldShopMoves() throws Exception {
+  void legacyShopIsCheckedAndImported() throws Exception {
     create(oldDatabase);
     List<String> checked =
         OutputCapture.linesOf(
@@ -105,11 +107,11 @@ final class ExistingShopPageTest {
     System.out.println(explained.copyTo(store));
     OrderingEngine engine = OrderingEngine.builder().store(store).build();
     // end::copy[]
-    assertGoesOn(engine);
+    assertImportedShopWorks(engine);
 
     OrderingStore memory = InMemoryStore.create();
     explained.copyTo(memory);
-    assertGoesOn(OrderingEngine.builder().store(memory).build());
+    assertImportedShopWorks(OrderingEngine.builder().store(memory).build());
   }
 
   @Test
@@ -143,7 +145,7 @@ final class ExistingShopPageTest {
     }
   }
 
-  private static void assertGoesOn(OrderingEngine engine) {
+  private static void assertImportedShopWorks(OrderingEngine engine) {
     try (engine) {
       UserId ada = UserId.of(1);
       Order old = engine.orders().find(OrderId.of(1)).orElseThrow();

@@ -19,7 +19,7 @@ import io.orderingengine.value.Rejection;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The snippets of docs/guarantees.md. */
+/** Runs the snippets of docs/guarantees.md. */
 @ExtendWith(OrderingEngineExtension.class)
 final class GuaranteesPageTest {
   private final OrderingEngine engine;
@@ -36,7 +36,7 @@ final class GuaranteesPageTest {
   }
 
   @Test
-  void aResultIsEitherAnOrderOrAReason() {
+  void foldMapsAcceptedOutcome() {
     // tag::result[]
     Outcome<Order> outcome = engine.orders().checkout(cart);
     String message =
@@ -55,7 +55,7 @@ final class GuaranteesPageTest {
   }
 
   @Test
-  void aRejectionCanBeAnExceptionOfTheShop() {
+  void rejectionCanBeThrownAsCustomException() {
     Outcome<Order> outcome = engine.orders().checkout(cart.item(mug.id(), 5));
     assertThrows(MyException.class, () -> outcome.orElseThrow(reason -> new MyException(reason)));
   }
@@ -72,14 +72,14 @@ final class GuaranteesPageTest {
   // end::retry[]
 
   @Test
-  void aRetryIsTheSameOrder() {
+  void retryAfterLostResponseCreatesOneOrder() {
     shop.store().loseAnswer(1);
     checkout(cart, "request-1").orElseThrow();
     assertEquals(4, shop.stock(mug));
   }
 
   @Test
-  void theRowsAddUp() {
+  void auditIsClean() {
     // tag::audit[]
     AuditReport report = engine.audit();
     if (!report.isClean()) {

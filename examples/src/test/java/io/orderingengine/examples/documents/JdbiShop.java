@@ -17,7 +17,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
 
-/** A shop with tables of its own, whose transactions the engine joins. */
+/** An application on H2 that has its own tables, and an engine that joins its JDBI transactions. */
 final class JdbiShop implements AutoCloseable {
   final SettableClock clock = SettableClock.at(TestShop.START);
   final Jdbi jdbi;
@@ -32,18 +32,18 @@ final class JdbiShop implements AutoCloseable {
     database = new HikariDataSource(config);
     jdbi = Jdbi.create(database);
     Schema.in(database).migrate();
-    Duration patience = Duration.ofSeconds(20); // the machine may be busy
-    var store = JdbiStore.of(database).joining(jdbi).lockTimeout(patience).build();
+    Duration lockTimeout = Duration.ofSeconds(20); // generous, for slow machines
+    var store = JdbiStore.of(database).joining(jdbi).lockTimeout(lockTimeout).build();
     engine = OrderingEngine.builder().store(store).clock(clock).build();
     fixtures = ShopFixtures.over(engine);
   }
 
-  /** Runs SQL of the shop's own. */
+  /** Executes a statement on the application's tables. */
   void execute(String sql) {
     jdbi.useHandle(handle -> handle.execute(sql));
   }
 
-  /** Does something before the first statement that contains a text. */
+  /** Runs {@code action} once, before the first statement that contains {@code sql}. */
   void before(String sql, Runnable action) {
     var done = new AtomicBoolean();
     jdbi.setSqlLogger(
@@ -57,8 +57,8 @@ final class JdbiShop implements AutoCloseable {
         });
   }
 
-  /** Runs both at the same moment. */
-  static void atOnce(Runnable one, Runnable other) {
+  /** Starts two tasks simultaneously, and waits for both. */
+  static void runConcurrently(Runnable one, Runnable other) {
     var start = new Phaser(2);
     Stream.of(one, other)
         .map(

@@ -22,10 +22,10 @@ import io.orderingengine.value.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The snippets of docs/quick-start.ko.md. */
+/** Runs the snippets of docs/quick-start.ko.md. */
 @ExtendWith(OrderingEngineExtension.class)
 final class KoreanPageTest {
-  /** 테스트할 코드. */
+  /** The application code that the page's concurrency test calls. */
   private record OrderService(OrderingEngine engine) {
     Outcome<Order> order(User buyer, ProductOption option) {
       return engine.orders().checkout(Checkout.by(buyer.id()).item(option.id(), 1));
@@ -33,7 +33,7 @@ final class KoreanPageTest {
   }
 
   @Test
-  void anOrderACouponAndARace(TestShop shop) {
+  void orderCouponAndRaceSnippetsWork(TestShop shop) {
     OrderingEngine engine = shop.engine();
     // tag::order[]
     User ada = engine.users().register(NewUser.named("김에이다")).orElseThrow();

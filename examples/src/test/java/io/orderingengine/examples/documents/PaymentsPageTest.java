@@ -35,7 +35,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The snippets of docs/payments.md, except those of {@code DeliveryAndTaxMain}. */
+/** Runs the snippets of docs/payments.md that are not part of {@code DeliveryAndTaxMain}. */
 final class PaymentsPageTest {
   // tag::settings[]
   @RegisterExtension
@@ -65,12 +65,12 @@ final class PaymentsPageTest {
     CANCELLED
   }
 
-  /** Imitates a provider that can forget its keys. */
+  /** A fake payment provider whose idempotency keys can expire. */
   private static final class Gateway {
     private final Map<String, Money> charges = new HashMap<>();
     private final List<PaymentEvent> refunds = new ArrayList<>();
     private final Map<String, String> refundIdsByKey = new HashMap<>();
-    private boolean losesItsResponse;
+    private boolean losesResponse;
     private volatile Status status = Status.OPEN;
 
     String begin(OrderId order, Money amount) {
@@ -100,7 +100,7 @@ final class PaymentsPageTest {
       if (refundIdsByKey.putIfAbsent(idempotencyKey, "refund-" + refunds.size()) == null) {
         refunds.add(PaymentEvent.refunded(paymentId, refundIdsByKey.get(idempotencyKey), amount));
       }
-      if (losesItsResponse) {
+      if (losesResponse) {
         throw new IllegalStateException("no response");
       }
       return refundIdsByKey.get(idempotencyKey);
@@ -111,7 +111,7 @@ final class PaymentsPageTest {
     }
   }
 
-  private Order placed() {
+  private Order placeOrder() {
     // tag::place[]
     Order order = engine.orders().place(cart, "cart-17").orElseThrow();
     if (order.state() == OrderState.AWAITING_PAYMENT) { // a retry may find it paid or cancelled
@@ -121,7 +121,7 @@ final class PaymentsPageTest {
     return order;
   }
 
-  private Order reported(Order placed, long total) {
+  private Order recordPayment(Order placed, long total) {
     OrderId orderId = placed.id();
     String paymentId = "card-" + orderId;
     // tag::report[]
@@ -132,8 +132,8 @@ final class PaymentsPageTest {
   }
 
   @Test
-  void pointsAreChosenAfterTheOrder() {
-    Order order = placed();
+  void balanceAmountCanBeChangedAfterPlacing() {
+    Order order = placeOrder();
     // tag::points[]
     Order chosen = engine.orders().payFromBalance(order.id(), Money.of(500)).orElseThrow();
     gateway.charge(chosen.id(), chosen.toPay());
@@ -160,7 +160,7 @@ final class PaymentsPageTest {
 
   // end::closer[]
 
-  private OrderId opened() {
+  private OrderId placeOrderWithOpenPayment() {
     MaintenanceSettings.of(engine.maintenance()).paymentCloser(new CardCloser());
     Order order = engine.orders().place(cart).orElseThrow();
     // tag::open[]
@@ -177,8 +177,8 @@ final class PaymentsPageTest {
   }
 
   @Test
-  void aSlowPaymentKeepsItsOrderAndPaysItWithoutAWebhook() {
-    OrderId order = opened();
+  void slowPaymentPreventsExpiryAndIsRecordedWithoutWebhook() {
+    OrderId order = placeOrderWithOpenPayment();
     gateway.status = Status.PROCESSING;
     assertEquals(OrderState.AWAITING_PAYMENT, stateAfterADay(order));
     gateway.status = Status.AUTHORIZED;
@@ -188,14 +188,14 @@ final class PaymentsPageTest {
   }
 
   @Test
-  void anAbandonedPaymentIsCancelledBeforeItsOrderExpires() {
-    assertEquals(OrderState.EXPIRED, stateAfterADay(opened()));
+  void abandonedPaymentIsCancelledBeforeOrderExpires() {
+    assertEquals(OrderState.EXPIRED, stateAfterADay(placeOrderWithOpenPayment()));
     assertEquals(Status.CANCELLED, gateway.status);
   }
 
   @Test
-  void theAuthorizationOfACancelledOrderIsReleased() {
-    OrderId order = opened();
+  void cancellingOrderReleasesCardAuthorization() {
+    OrderId order = placeOrderWithOpenPayment();
     gateway.status = Status.AUTHORIZED;
     engine.orders().cancel(order).orElseThrow();
     engine.maintenance().runOnce().orElseThrow();
@@ -203,8 +203,8 @@ final class PaymentsPageTest {
   }
 
   @Test
-  void aCouponIsChosenAfterTheOrder() {
-    Order order = placed();
+  void couponCanBeAppliedAfterPlacing() {
+    Order order = placeOrder();
     UserId user = order.userId();
     IssuedCouponId coupon = shop.coupon(engine.users().find(user).orElseThrow(), 500).id();
     // tag::coupon[]
@@ -214,8 +214,8 @@ final class PaymentsPageTest {
   }
 
   @Test
-  void aParcelIsPaidOnDelivery() {
-    OrderId order = placed().id();
+  void refusedCashOnDeliveryOrderIsCancelled() {
+    OrderId order = placeOrder().id();
     // tag::accept[]
     engine.orders().acceptUnpaid(order).orElseThrow(); // now AWAITING_SHIPMENT
     engine.orders().ship(order).orElseThrow();
@@ -226,8 +226,8 @@ final class PaymentsPageTest {
   }
 
   @Test
-  void aReturnBeforePaymentLowersTheAmountDue() {
-    OrderId order = placed().id();
+  void returnBeforePaymentLowersAmountDue() {
+    OrderId order = placeOrder().id();
     engine.orders().acceptUnpaid(order).orElseThrow();
     engine.orders().ship(order).orElseThrow();
     // tag::unpaid[]
@@ -264,41 +264,41 @@ final class PaymentsPageTest {
   }
 
   @Test
-  void aLatePaymentIsRefundedOnceHoweverOftenItIsReported() {
-    Order order = placed();
+  void latePaymentIsRefundedOnceDespiteDuplicateWebhook() {
+    Order order = placeOrder();
     engine.orders().cancel(order.id()).orElseThrow();
     for (int i = 0; i < 2; i++) {
-      assertEquals(OrderStatus.CANCELLED, reported(order, 7_000).status());
+      assertEquals(OrderStatus.CANCELLED, recordPayment(order, 7_000).status());
       sendRefunds();
     }
-    assertEquals(List.of(Money.of(7_000)), returned());
+    assertEquals(List.of(Money.of(7_000)), refundedAmounts());
   }
 
-  private List<Money> returned() {
+  private List<Money> refundedAmounts() {
     return gateway.refunds.stream().map(PaymentEvent::amount).toList();
   }
 
   @Test
-  void nothingIsRefundedTwiceThoughTheResponseIsLostAndTheKeyForgotten() {
-    Order order = placed();
-    assertEquals(Money.of(3_000), reported(order, 4_000).toPay());
-    assertEquals(OrderStatus.PAID, reported(order, 7_000).status());
+  void lostResponseAndExpiredKeyCauseNoDoubleRefund() {
+    Order order = placeOrder();
+    assertEquals(Money.of(3_000), recordPayment(order, 4_000).toPay());
+    assertEquals(OrderStatus.PAID, recordPayment(order, 7_000).status());
     engine.orders().refund(order.id(), Money.of(1_600)).orElseThrow();
     engine.orders().cancel(order.id()).orElseThrow();
-    gateway.losesItsResponse = true;
+    gateway.losesResponse = true;
     sendRefunds();
     assertEquals("no response", engine.payments().pendingRefunds(order.id()).get(0).lastError());
-    gateway.losesItsResponse = false;
+    gateway.losesResponse = false;
     gateway.refundIdsByKey.clear();
     shop.clock().advance(Duration.ofDays(2));
     sendRefunds();
-    assertEquals(Money.of(7_000), returned().stream().reduce(Money.ZERO, Money::plus));
+    assertEquals(Money.of(7_000), refundedAmounts().stream().reduce(Money.ZERO, Money::plus));
     assertEquals(List.of(), engine.payments().pendingRefunds(order.id()));
   }
 
   @Test
-  void theBalancePaysAfterAChargeback() {
-    OrderId order = reported(placed(), 7_000).id();
+  void chargebackCanBePaidFromBalance() {
+    OrderId order = recordPayment(placeOrder(), 7_000).id();
     PaymentEvent chargeback = PaymentEvent.reversed("card-" + order, "dp_1", Money.of(7_000));
     Order disputed = engine.payments().record(order, chargeback).orElseThrow();
     assertEquals(Money.of(7_000), disputed.toPay());

@@ -37,7 +37,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The snippets of docs/recipes.md that need no database. */
+/** Runs the snippets of docs/recipes.md that need no database. */
 @ExtendWith(OrderingEngineExtension.class)
 final class RecipesPageTest {
   private final TestShop shop;
@@ -74,7 +74,7 @@ final class RecipesPageTest {
   // end::missing[]
 
   @Test
-  void allThatIsMissingIsKnownAtOnce() {
+  void listsAllUnavailableItemsOfCart() {
     ProductOption tea = shop.product("Tea", 500, 2);
     ProductOption pot = shop.product("Pot", 9_000, 7);
     ProductOption cup = shop.product("Cup", 3_000, 7);
@@ -105,7 +105,7 @@ final class RecipesPageTest {
   // end::code[]
 
   @Test
-  void aCodeIsTypedInManyWays() {
+  void couponCodeIgnoresCaseAndPunctuation() {
     // tag::winter[]
     NewCoupon winter = NewCoupon.percent(20, 500).externalId("WINTER20"); // capitals
     // end::winter[]
@@ -138,10 +138,10 @@ final class RecipesPageTest {
   // end::renew[]
 
   @Test
-  void aSubscriptionOrdersOnceAMonth() {
+  void subscriptionOrdersOncePerMonth() {
     Checkout box = Checkout.by(ada.id()).item(mug.id(), 2);
     YearMonth january = YearMonth.of(2025, 1);
-    JdbiShop.atOnce(() -> renew(7, box, january), () -> renew(7, box, january));
+    JdbiShop.runConcurrently(() -> renew(7, box, january), () -> renew(7, box, january));
     shop.clock().set(Instant.parse("2025-01-31T14:00:00Z"));
     engine.forgetKeys(Duration.ofDays(30), 1_000);
     renew(7, box, january);
@@ -181,7 +181,7 @@ final class RecipesPageTest {
   // end::open[]
 
   @Test
-  void whatIsOpenIsKnownBeforeAndAfterACustomerIsErased() {
+  void listsOpenOrdersAndBalanceOfErasedCustomer() {
     Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1);
     Order unpaid = engine.orders().place(cart).orElseThrow();
     Order shipped = engine.orders().checkout(cart).orElseThrow();

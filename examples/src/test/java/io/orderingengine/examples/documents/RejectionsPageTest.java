@@ -17,21 +17,22 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The list in docs/rejections.md is made from the source of the current rejections. After a change,
- * run this test with {@code -Dapi.accept} to write it anew.
+ * Checks that the table in docs/rejections.md matches the Javadoc of the rejections that are not
+ * deprecated. Run this test with {@code -Dapi.accept} to regenerate the table.
  */
 final class RejectionsPageTest {
   private static final Path PAGE = Path.of("..", "docs", "rejections.md");
   private static final Path SOURCE = Path.of("..", "core", "src", "main", "java");
   private static final String HEADER = "| code | HTTP | meaning | details |\n|---|---|---|---|\n";
 
-  /** Its comment up to the parameters, its name and components, its code and its kind. */
+  /** Matches a rejection's source, capturing its Javadoc text, name, components, code and kind. */
   private static final Pattern REJECTION =
       Pattern.compile(
           "(?s)/\\*\\*(?<text>.*?)(?:@param.*?)?\\*/\\s*public record (?<name>\\w+)\\((?<parts>.*?)\\)"
               + "\\s*implements Rejection.*?return \"(?<code>\\w+)\".*?Kind\\.(?<kind>\\w+);");
 
   private static final Pattern COMPONENT = Pattern.compile("(\\w+)\\s*(?:,|$)");
+  private static final Pattern JAVADOC_MARKUP = Pattern.compile("@\\w|</?[a-z]|&\\w+;");
   private static final Map<String, Integer> STATUS =
       Map.of(
           Rejection.Kind.NOT_FOUND.name(), 404,
@@ -46,9 +47,17 @@ final class RejectionsPageTest {
     }
   }
 
-  private static String line(Matcher rejection) {
-    String text = rejection.group("text").replaceAll("\\s*\\*\\s+|\\s+", " ").strip();
-    text = text.replaceAll("\\{@link (\\w+)#(\\w+)}", "`$1.$2`");
+  /** Converts Javadoc text to a single line of Markdown. */
+  private static String toMarkdown(String javadoc) {
+    return javadoc
+        .replaceAll("(\\s|\\*|<p>)+", " ")
+        .replaceAll("\\{@linkplain \\S+ ([^}]+)}", "$1")
+        .replaceAll("\\{@link (\\w+)#(\\w+)[^}]*}", "`$1.$2`")
+        .replaceAll("\\{@code ([^}]+)}", "`$1`")
+        .strip();
+  }
+
+  private static String tableRow(Matcher rejection) {
     String parts =
         COMPONENT
             .matcher(rejection.group("parts").replaceAll("<.*?>", ""))
@@ -59,13 +68,13 @@ final class RejectionsPageTest {
         .formatted(
             rejection.group("code"),
             STATUS.get(rejection.group("kind")),
-            text,
+            toMarkdown(rejection.group("text")),
             rejection.group("name"),
             parts);
   }
 
   @Test
-  void theListIsThatOfTheSource() throws IOException {
+  void tableMatchesJavadocAndIsPlainMarkdown() throws IOException {
     List<String> lines;
     try (Stream<Path> files = Files.walk(SOURCE)) {
       lines =
@@ -75,17 +84,18 @@ final class RejectionsPageTest {
               .filter(source -> !source.contains("\n@Deprecated\n"))
               .map(REJECTION::matcher)
               .filter(Matcher::find)
-              .map(RejectionsPageTest::line)
+              .map(RejectionsPageTest::tableRow)
               .sorted()
               .toList();
     }
     assertThat(lines).hasSizeGreaterThan(20);
+    assertThat(lines).as("rows with Javadoc markup").noneMatch(JAVADOC_MARKUP.asPredicate());
     String page = read(PAGE);
-    String written =
+    String expected =
         page.substring(0, page.indexOf(HEADER)) + HEADER + String.join("\n", lines) + "\n";
     if (System.getProperty("api.accept") != null) {
-      Files.writeString(PAGE, written);
+      Files.writeString(PAGE, expected);
     }
-    assertThat(read(PAGE)).as("%s: see the Javadoc of this test", PAGE).isEqualTo(written);
+    assertThat(read(PAGE)).as("%s: see the Javadoc of this test", PAGE).isEqualTo(expected);
   }
 }

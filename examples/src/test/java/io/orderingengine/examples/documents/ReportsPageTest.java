@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The snippets and the example history of docs/reports.md. */
+/** Runs the snippets of docs/reports.md, and checks the page's example history. */
 @ExtendWith(OrderingEngineExtension.class)
 final class ReportsPageTest {
   private final OrderingEngine engine;

@@ -20,7 +20,10 @@ final class SchemaPageTest {
   private static final Pattern COLUMN = Pattern.compile("`(\\w+)`");
   private static final Pattern QUALIFIED_COLUMN = Pattern.compile("`(\\w+\\.\\w+)`");
 
-  /** The groups are the parent table, the line style, the child table and its column. */
+  /**
+   * Matches a relation in the diagram, capturing the parent table, the line style, the child table
+   * and the child's column.
+   */
   private static final Pattern RELATION =
       Pattern.compile("(?m)^ +(\\w+) [|}o]{2}(--|\\.\\.)[|{o]{2} (\\w+) ?: (\\w+)$");
 
@@ -79,7 +82,8 @@ final class SchemaPageTest {
     List<String> named = new ArrayList<>();
     for (MatchResult row : find(BUSINESS_TABLE, page)) {
       String table = row.group(1) + ".";
-      named.addAll(List.of(table + "id", table + "created_at")); // promised for every table
+      named.addAll(
+          List.of(table + "id", table + "created_at")); // the page says every table has both
       find(COLUMN, row.group(2)).forEach(column -> named.add(table + column.group(1)));
     }
     find(QUALIFIED_COLUMN, page).forEach(column -> named.add(column.group(1)));
@@ -95,7 +99,9 @@ final class SchemaPageTest {
     return pattern.matcher(text).results().toList();
   }
 
-  /** Returns the query's only column as the page spells names: in lower case, without prefix. */
+  /**
+   * Runs a single-column query, and returns its names in lower case and without the table prefix.
+   */
   private List<String> query(String sql) {
     String names = "SELECT REPLACE(LOWER(name), 'ordering_', '') FROM (" + sql + ") AS q (name)";
     return shop.jdbi.withHandle(handle -> handle.select(names).mapTo(String.class).list());

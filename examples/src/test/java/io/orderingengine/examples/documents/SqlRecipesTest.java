@@ -19,30 +19,30 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The queries of docs/recipes.md, as they stand there, and the snippets beside them. */
+/** Runs the SQL queries of docs/recipes.md verbatim, together with the related Java snippets. */
 final class SqlRecipesTest {
   private static final Pattern QUERY = Pattern.compile("(?ms)^```sql\n(.*?)^```$");
 
-  private final JdbiShop host = new JdbiShop();
-  private final Jdbi jdbi = host.jdbi;
-  private final OrderingEngine engine = host.engine;
-  private final ShopFixtures shop = host.fixtures;
+  private final JdbiShop application = new JdbiShop();
+  private final Jdbi jdbi = application.jdbi;
+  private final OrderingEngine engine = application.engine;
+  private final ShopFixtures shop = application.fixtures;
   private final User ada = shop.user("Ada", 100_000);
   private final ProductOption mug = shop.product("Mug", 4_000, 50);
 
   @AfterEach
   void close() {
-    host.close();
+    application.close();
   }
 
-  /** The rows that a query of the page returns. */
-  private List<String> rows(String first) throws IOException {
+  /** Runs the page's first query that contains {@code marker}, and returns its rows. */
+  private List<String> rows(String marker) throws IOException {
     String query =
         QUERY
             .matcher(Files.readString(Path.of("..", "docs", "recipes.md")))
             .results()
             .map(each -> each.group(1))
-            .filter(sql -> sql.contains(first))
+            .filter(sql -> sql.contains(marker))
             .findFirst()
             .orElseThrow();
     return jdbi.withHandle(
@@ -72,16 +72,17 @@ final class SqlRecipesTest {
   // end::approve[]
 
   @Test
-  void whatWasDeliveredCanComeBackOnce() throws IOException {
-    host.execute("CREATE TABLE parcel (order_id BIGINT PRIMARY KEY, delivered_at TIMESTAMP)");
-    host.execute("CREATE TABLE return_request (id BIGINT PRIMARY KEY, closed BOOLEAN)");
-    host.execute("INSERT INTO return_request VALUES (5, FALSE)");
+  void returnRequestIsRefundedOnce() throws IOException {
+    application.execute(
+        "CREATE TABLE parcel (order_id BIGINT PRIMARY KEY, delivered_at TIMESTAMP)");
+    application.execute("CREATE TABLE return_request (id BIGINT PRIMARY KEY, closed BOOLEAN)");
+    application.execute("INSERT INTO return_request VALUES (5, FALSE)");
     Order there = paid(Checkout.by(ada.id()).item(mug.id(), 2));
     Order underway = paid(Checkout.by(ada.id()).item(mug.id(), 2));
     paid(Checkout.by(ada.id()).item(mug.id(), 2));
     engine.orders().ship(there.id()).orElseThrow();
     engine.orders().ship(underway.id()).orElseThrow();
-    host.execute("INSERT INTO parcel VALUES (" + there.id() + ", CURRENT_TIMESTAMP)");
+    application.execute("INSERT INTO parcel VALUES (" + there.id() + ", CURRENT_TIMESTAMP)");
     assertThat(rows("parcel")).hasSize(1).first().asString().startsWith(underway.id() + " ");
 
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug.id(), 1));

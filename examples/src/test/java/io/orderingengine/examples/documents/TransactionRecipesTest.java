@@ -23,21 +23,21 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of docs/recipes.md whose commands share a transaction. */
+/** Runs the snippets of docs/recipes.md whose commands share a transaction. */
 final class TransactionRecipesTest {
   private static final String GIFT_CARDS =
       "CREATE TABLE gift_card (code VARCHAR(40) PRIMARY KEY, amount BIGINT, redeemed_by BIGINT)";
 
-  private final JdbiShop host = new JdbiShop();
-  private final Jdbi jdbi = host.jdbi;
-  private final OrderingEngine engine = host.engine;
-  private final ShopFixtures shop = host.fixtures;
+  private final JdbiShop application = new JdbiShop();
+  private final Jdbi jdbi = application.jdbi;
+  private final OrderingEngine engine = application.engine;
+  private final ShopFixtures shop = application.fixtures;
   private final User ada = shop.user("Ada", 10_000);
   private final User bob = shop.user("Bob", 10_000);
 
   @AfterEach
   void close() {
-    host.close();
+    application.close();
   }
 
   // tag::change[]
@@ -54,7 +54,7 @@ final class TransactionRecipesTest {
   // end::change[]
 
   @Test
-  void anOrderIsChangedOrStaysAsItWas() {
+  void orderChangeIsAtomic() {
     ProductOption mug = shop.product("Mug", 4_000, 2);
     ProductOption cup = shop.product("Cup", 3_000, 1);
     Checkout mugs = Checkout.by(ada.id()).item(mug.id(), 2);
@@ -82,7 +82,7 @@ final class TransactionRecipesTest {
   }
 
   @Test
-  void aPaidOrderIsNotRepricedWithoutConsent() {
+  void orderChangeIsRejectedIfPriceHasChanged() {
     ProductOption mug = shop.product("Mug", 4_000, 2);
     Order old = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 2)).orElseThrow();
     engine.catalog().compareAndSetPrice(mug.id(), Money.of(4_000), Money.of(5_000)).orElseThrow();
@@ -95,12 +95,12 @@ final class TransactionRecipesTest {
   }
 
   @Test
-  void twoClicksChangeAnOrderOnce() {
+  void doubleClickChangesOrderOnce() {
     ProductOption mug = shop.product("Mug", 100, 1);
     Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1);
     for (int changes = 1; changes <= 20; changes++) {
       OrderId old = engine.orders().checkout(cart).orElseThrow().id();
-      JdbiShop.atOnce(
+      JdbiShop.runConcurrently(
           () -> change(old, cart, Money.of(100)), () -> change(old, cart, Money.of(100)));
       OrderId changed = change(old, cart, Money.of(100)).id();
       assertThat(shop.balance(ada)).isEqualTo(9_900);
@@ -125,10 +125,10 @@ final class TransactionRecipesTest {
   // end::transfer[]
 
   @Test
-  void oppositeTransfersMoveAllOrNothing() {
+  void concurrentOppositeTransfersAreAtomic() {
     for (int i = 0; i < 30; i++) {
       String key = "t" + i;
-      JdbiShop.atOnce(
+      JdbiShop.runConcurrently(
           () -> transfer(ada.id(), bob.id(), Money.of(300), key),
           () -> transfer(bob.id(), ada.id(), Money.of(100), key));
     }
@@ -140,7 +140,7 @@ final class TransactionRecipesTest {
   }
 
   @Test
-  void aKeyThatIsUsedForAnotherCustomerMakesNoMoney() {
+  void keyReusedForAnotherRecipientCreatesNoMoney() {
     User eve = engine.users().register(NewUser.named("Eve")).orElseThrow();
     transfer(ada.id(), bob.id(), Money.of(300), "t");
     transfer(ada.id(), bob.id(), Money.of(300), "t");
@@ -175,21 +175,21 @@ final class TransactionRecipesTest {
   }
 
   @Test
-  void aGiftCardIsRedeemedOnce() {
-    host.execute(GIFT_CARDS);
+  void giftCardIsRedeemedOnce() {
+    application.execute(GIFT_CARDS);
     for (int card = 1; card <= 50; card++) {
       String code = "CARD" + card;
       addGiftCard(code);
-      JdbiShop.atOnce(() -> redeem(ada.id(), code), () -> redeem(bob.id(), code));
+      JdbiShop.runConcurrently(() -> redeem(ada.id(), code), () -> redeem(bob.id(), code));
       assertThat(redeemed()).isEqualTo(100L * card);
     }
   }
 
   @Test
-  void aGiftCardIsNotLostInACrash() {
-    host.execute(GIFT_CARDS);
+  void giftCardRemainsRedeemableAfterCrash() {
+    application.execute(GIFT_CARDS);
     addGiftCard("CARD");
-    host.before(
+    application.before(
         "SELECT amount",
         () -> {
           throw new IllegalStateException("the process dies");
@@ -227,13 +227,13 @@ final class TransactionRecipesTest {
 
   // end::afterwards[]
 
-  private List<Long> noted() {
+  private List<Long> storedOrderIds() {
     String orders = "SELECT order_id FROM cart WHERE order_id IS NOT NULL ORDER BY id";
     return jdbi.withHandle(handle -> handle.select(orders).mapTo(long.class).list());
   }
 
-  private void dieBeforeTheNote(long cart, Checkout items) {
-    host.before(
+  private void crashBeforeCartUpdate(long cart, Checkout items) {
+    application.before(
         "UPDATE cart",
         () -> {
           throw new IllegalStateException("the process dies");
@@ -242,18 +242,19 @@ final class TransactionRecipesTest {
   }
 
   @Test
-  void anOrderIsNotedThoughTheProcessDies() {
-    host.execute("CREATE TABLE cart (id BIGINT PRIMARY KEY, order_id BIGINT)");
-    host.execute("INSERT INTO cart (id) VALUES (7), (8), (9)");
+  void cartGetsOrderIdAfterCrash() {
+    application.execute("CREATE TABLE cart (id BIGINT PRIMARY KEY, order_id BIGINT)");
+    application.execute("INSERT INTO cart (id) VALUES (7), (8), (9)");
     ProductOption mug = shop.product("Mug", 100, 9);
     Checkout items = Checkout.by(ada.id()).item(mug.id(), 1);
-    dieBeforeTheNote(7, items);
+    crashBeforeCartUpdate(7, items);
     noteTheRest();
-    assertThat(noted()).hasSize(1);
+    assertThat(storedOrderIds()).hasSize(1);
 
-    dieBeforeTheNote(8, items);
-    JdbiShop.atOnce(() -> order(8, items), () -> order(8, items)); // the customer tries again
-    assertThat(noted()).containsExactly(order(7, items).id().value(), order(8, items).id().value());
+    crashBeforeCartUpdate(8, items);
+    JdbiShop.runConcurrently(() -> order(8, items), () -> order(8, items)); // the customer retries
+    assertThat(storedOrderIds())
+        .containsExactly(order(7, items).id().value(), order(8, items).id().value());
     assertThat(shop.stock(mug)).isEqualTo(7);
   }
 }

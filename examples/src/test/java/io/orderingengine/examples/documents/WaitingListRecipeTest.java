@@ -23,23 +23,24 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The waiting list of docs/recipes.md. */
+/** Runs the waiting list snippet of docs/recipes.md. */
 final class WaitingListRecipeTest {
-  private final JdbiShop host = new JdbiShop();
-  private final Jdbi jdbi = host.jdbi;
-  private final OrderingEngine engine = host.engine;
-  private final ShopFixtures shop = host.fixtures;
+  private final JdbiShop application = new JdbiShop();
+  private final Jdbi jdbi = application.jdbi;
+  private final OrderingEngine engine = application.engine;
+  private final ShopFixtures shop = application.fixtures;
   private final ProductOption mug = shop.product("Mug", 4_000, 0);
   private long places;
 
   @BeforeEach
   void open() {
-    host.execute("CREATE TABLE waiting (id BIGINT PRIMARY KEY, option_id BIGINT, user_id BIGINT)");
+    application.execute(
+        "CREATE TABLE waiting (id BIGINT PRIMARY KEY, option_id BIGINT, user_id BIGINT)");
   }
 
   @AfterEach
   void close() {
-    host.close();
+    application.close();
   }
 
   // tag::arrived[]
@@ -65,12 +66,12 @@ final class WaitingListRecipeTest {
   // end::arrived[]
 
   @Test
-  void thoseWhoWaitAreServedBeforeAllOthers() {
+  void waitingCustomersAreServedFirst() {
     List<User> waiting = waitFor(mug, "Ada", "Bob", "Eve");
     Checkout cart = Checkout.by(shop.user("Stranger", 10_000).id()).item(mug.id(), 1);
     List<Boolean> overtook = new ArrayList<>();
     Runnable overtaking = () -> overtook.add(engine.orders().checkout(cart).isAccepted());
-    host.before("FROM waiting", () -> CompletableFuture.runAsync(overtaking).join());
+    application.before("FROM waiting", () -> CompletableFuture.runAsync(overtaking).join());
     arrived(mug.id(), 2, "delivery-1");
     arrived(mug.id(), 2, "delivery-1");
     assertThat(overtook).containsExactly(false);
@@ -82,12 +83,12 @@ final class WaitingListRecipeTest {
   }
 
   @Test
-  void twoDeliveriesServeEachCustomerOnce() {
+  void concurrentDeliveriesServeEachCustomerOnce() {
     for (int round = 1; round <= 20; round++) {
       ProductOption cup = shop.product("Cup", 3_000, 0);
       List<User> waiting = waitFor(cup, "Ada", "Bob");
       String delivery = "delivery-" + round;
-      JdbiShop.atOnce(
+      JdbiShop.runConcurrently(
           () -> arrived(cup.id(), 2, delivery), () -> arrived(cup.id(), 2, delivery + "b"));
       assertThat(waiting.stream().map(this::orders)).containsExactly(1, 1);
       assertThat(shop.stock(cup)).isEqualTo(2);
@@ -98,7 +99,7 @@ final class WaitingListRecipeTest {
     List<User> users = Stream.of(names).map(name -> shop.user(name, 0)).toList();
     for (User user : users) {
       String row = "%d, %s, %s".formatted(++places, option.id(), user.id());
-      host.execute("INSERT INTO waiting VALUES (" + row + ")");
+      application.execute("INSERT INTO waiting VALUES (" + row + ")");
     }
     return users;
   }

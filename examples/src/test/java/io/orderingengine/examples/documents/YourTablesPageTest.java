@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The snippets of docs/your-tables.md. */
+/** Runs the snippets of docs/your-tables.md. */
 final class YourTablesPageTest {
   private final HikariDataSource database = pool();
   private final Jdbi jdbi = Jdbi.create(database);
@@ -69,9 +69,11 @@ final class YourTablesPageTest {
     private static final long serialVersionUID = 1;
   }
 
-  /** The service of a shop, before. */
+  /** A typical order service, written without the engine. */
   private final class OldService {
-    /** Two buyers at the same moment get the same unit, and a retry buys twice. */
+    /**
+     * Has two deliberate bugs: concurrent buyers can get the same unit, and a retry orders twice.
+     */
     void buy(long memberId, long optionId, long units) {
       jdbi.useTransaction(
           handle -> {
@@ -126,7 +128,7 @@ final class YourTablesPageTest {
   }
 
   @Test
-  void aServiceGetsShorterAndRight() {
+  void serviceUsingEngineIsIdempotentAndDoesNotOversell() {
     signUp("ada");
     addMug();
     engine.balances().topUp(UserId.of(1), Money.of(10_000)).orElseThrow();
@@ -157,7 +159,7 @@ final class YourTablesPageTest {
   }
 
   @Test
-  void anIdCanBeAText() {
+  void userIsFoundByExternalId() {
     // tag::text[]
     User ada = engine.users().register(NewUser.named("Ada").externalId("a3f1")).orElseThrow();
     long keptInYourRow = ada.id().value();
@@ -167,7 +169,7 @@ final class YourTablesPageTest {
   }
 
   @Test
-  void earlierMembersAreImported() {
+  void existingMembersAreImported() {
     addMug();
     jdbi.useHandle(handle -> handle.execute("INSERT INTO member (nickname) VALUES ('bob')"));
     // tag::members[]
@@ -180,7 +182,7 @@ final class YourTablesPageTest {
   }
 
   @Test
-  void testsEmptyTheTables() {
+  void deleteAllRowsEmptiesTables() {
     for (int test = 1; test <= 3; test++) {
       addMug();
       // tag::empty[]

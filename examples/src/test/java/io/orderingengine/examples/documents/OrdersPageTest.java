@@ -40,14 +40,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The snippets of docs/shop.md, docs/coupons.md and docs/stock.md. */
+/** Runs the snippets of docs/orders.md, docs/coupons.md and docs/stock.md. */
 @ExtendWith(OrderingEngineExtension.class)
-final class ShopPageTest {
+final class OrdersPageTest {
   private final OrderingEngine engine;
   private final TestShop shop;
   private final User ada;
 
-  ShopPageTest(TestShop shop) {
+  OrdersPageTest(TestShop shop) {
     this.shop = shop;
     engine = shop.engine();
     ada = shop.user("Ada", 1_000_000);
@@ -65,7 +65,7 @@ final class ShopPageTest {
   // end::page[]
 
   @Test
-  void couponsHaveTerms() {
+  void percentageCouponIsListedUntilStopped() {
     Instant newYear = shop.clock().instant().plus(Duration.ofDays(20));
     // tag::coupon[]
     NewCoupon winter =
@@ -88,7 +88,7 @@ final class ShopPageTest {
   }
 
   @Test
-  void aDropIsLimited() {
+  void purchaseLimitAppliesPerOptionOrPerGroup() {
     // tag::drop[]
     NewProductOption pair = NewProductOption.of("43", Money.of(180_000), 500).perCustomer(2);
     Product sneaker =
@@ -113,7 +113,7 @@ final class ShopPageTest {
   }
 
   @Test
-  void anOrderIsFoundAndCancelledAsItWasShown() {
+  void queriedOrderIsCancelledIfVersionMatches() {
     Checkout cart = Checkout.by(ada.id()).item(shop.product("Mug", 4_000, 5).id(), 1);
     Order shown = engine.orders().checkout(cart).orElseThrow();
     // tag::query[]
@@ -134,7 +134,7 @@ final class ShopPageTest {
   }
 
   @Test
-  void aStockIsCountedAndExplainsItself() {
+  void stockCountAndAdjustmentAppearInHistory() {
     ProductOption mug = shop.product("Mug", 4_000, 5);
     Checkout one = Checkout.by(ada.id()).item(mug.id(), 1);
     Order order = engine.orders().checkout(one).orElseThrow();
@@ -157,7 +157,7 @@ final class ShopPageTest {
   }
 
   @Test
-  void anOrderShipsInParcels() {
+  void refundingBackorderCompletesPartlyShippedOrder() {
     ProductOption mug = shop.product("Mug", 4_000, 5);
     Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 4)).orElseThrow();
     // tag::parcel[]
@@ -175,7 +175,7 @@ final class ShopPageTest {
   }
 
   @Test
-  void aLateCountAllowsForAShipment() {
+  void lateStockCountSubtractsUnitsShippedSince() {
     ProductOption mug = shop.product("Mug", 4_000, 9);
     Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 4)).orElseThrow();
     Instant countedAt = shop.clock().instant();
@@ -200,7 +200,7 @@ final class ShopPageTest {
   // end::history[]
 
   @Test
-  void theSupportDeskKnowsWhatWasBought() {
+  void orderSurvivesProductRenameAndUserErasure() {
     ProductOption mug = shop.product("Mug", 4_000, 5);
     Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1).addFee(Money.of(3_000));
     Order order = engine.orders().checkout(cart).orElseThrow();
