@@ -28,9 +28,11 @@ final class GroupInterceptingStore extends ForwardingStore {
   enum Step {
     /** The group is about to read its rows. */
     READ,
-    /** The group has read its rows, and is about to decide its commands. */
+    /** The group has read its rows, and is about to evaluate its commands. */
     DECIDE,
-    /** The engine has run out of ids while deciding, and is about to reserve more. */
+    /**
+     * The engine has run out of ids while evaluating the commands, and is about to reserve more.
+     */
     RESERVE,
     /** The group is about to commit. A group with nothing to write skips this step. */
     COMMIT,
@@ -38,7 +40,10 @@ final class GroupInterceptingStore extends ForwardingStore {
     END
   }
 
-  /** One run of a group, recorded when it reads. A retried group is recorded once per run. */
+  /**
+   * One attempt to run a group, recorded when the group reads its rows. A retry is recorded
+   * separately.
+   */
   static final class ObservedGroup {
     private final Thread thread = Thread.currentThread();
     private final RowKeys keys;
@@ -91,7 +96,7 @@ final class GroupInterceptingStore extends ForwardingStore {
   }
 
   /**
-   * Simulates another transaction's lock on these balances, so that commits that update them time
+   * Simulates another transaction's lock on these balances. A commit that updates one of them times
    * out.
    */
   void lockBalances(RowIds ids) {

@@ -37,7 +37,7 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   @Test
-  void commandsQueuedBehindBusyCommitThreadShareOneTransaction() {
+  void queuedCommandsAreCommittedInOneTransaction() {
     List<UserId> users = users(5);
     List<BackgroundCall<Outcome<?>>> calls = topUpTogether(users);
     assertThat(accepted(calls)).containsOnly(true);
@@ -57,7 +57,7 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   @Test
-  void commandsThatExceedTheRowLimitByOneAreNotGrouped() {
+  void commandsAreNotGroupedIfRowLimitWouldBeExceededByOne() {
     harness = open(Grouping.of(1, 2 * ROWS_PER_TOP_UP - 1), builder -> builder);
     List<UserId> users = users(2);
     assertThat(accepted(topUpTogether(users))).containsOnly(true);
@@ -81,7 +81,7 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   @Test
-  void twoCommitThreadsRunTwoGroupsWhileThirdWaits() {
+  void thirdGroupWaitsWhileBothCommitThreadsAreBusy() {
     harness = open(Grouping.of(2, 1_000), builder -> builder);
     List<UserId> users = users(3);
     CommitThreadGate gate = harness.blockAt(Step.READ);
@@ -99,7 +99,10 @@ public abstract class GroupsContract extends GroupContract {
     assertThat(harness.store().observedGroups()).hasSize(3);
   }
 
-  /** While commits are fast, a single command would normally not get a commit thread of its own. */
+  /**
+   * Normally, while commits are fast, the engine does not use an extra commit thread for a single
+   * command.
+   */
   @Test
   void idleCommitThreadTakesCommandWhileOtherThreadIsBlocked() {
     harness = open(Grouping.of(2, 1_000), builder -> builder);
@@ -139,7 +142,7 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   @Test
-  void noCallReturnsBeforeTheCommitEvenIfRejected() {
+  void acceptedAndRejectedCallsDoNotReturnBeforeGroupCommits() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 1);
     CommitThreadGate gate = harness.blockCommitThread();
@@ -165,7 +168,7 @@ public abstract class GroupsContract extends GroupContract {
   }
 
   @Test
-  void groupResultsAreDeliveredWhileNextGroupRuns() {
+  void resultsAreDeliveredWhileNextGroupIsRunning() {
     harness = open(Grouping.of(1, ROWS_PER_TOP_UP), builder -> builder);
     List<UserId> users = users(2);
     CommitThreadGate gate = harness.blockCommitThread();

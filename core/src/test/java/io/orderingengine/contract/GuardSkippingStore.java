@@ -16,16 +16,16 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 /**
- * Seeded bug: skips the guards, and so overwrites concurrent changes with values computed from a
- * stale row. This is the classic lost update.
+ * Seeded bug: skips the optimistic checks (guards), so that an update can overwrite a concurrent
+ * change. This is the classic lost update.
  */
 final class GuardSkippingStore extends SeededBugStore {
   private final Predicate<MutableColumn<?>> isSkipped;
   private final ReentrantLock commitLock = new ReentrantLock();
 
   /**
-   * The last value written to each time column, keyed by column and row id. Reads return this
-   * value, because the delegate keeps the later time and would hide the bug.
+   * The last value written to each timestamp column, keyed by column and row id. Reads use this map
+   * because the delegate always keeps the latest timestamp, which would hide the bug.
    */
   private final Map<List<Object>, Object> lastWrittenTimes = new ConcurrentHashMap<>();
 
@@ -40,10 +40,7 @@ final class GuardSkippingStore extends SeededBugStore {
     this.isSkipped = isSkipped;
   }
 
-  /**
-   * Serializes commits, so that no row changes between {@link #alterUpdate} reading it and the
-   * delegate updating it.
-   */
+  /** Serializes commits, so that a row cannot change after {@link #alterUpdate} has read it. */
   @Override
   public void commit(Changes changes) {
     awaitOtherCommit();
@@ -56,8 +53,8 @@ final class GuardSkippingStore extends SeededBugStore {
   }
 
   /**
-   * Returns the update with the row's current values as its expected values, so that the delegate's
-   * guards pass.
+   * Replaces the update's expected values with the row's current values, so that the delegate's
+   * optimistic checks pass.
    */
   @Override
   <R extends Row> Update<R> alterUpdate(Table<R> table, Update<R> update) {

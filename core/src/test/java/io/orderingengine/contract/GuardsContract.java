@@ -91,8 +91,8 @@ public abstract class GuardsContract extends StoreContract {
   }
 
   /**
-   * Asserts that the store guards the column as its {@link Kind} requires, using the table's first
-   * row.
+   * Asserts that the store handles stale updates of the column as the column's {@link Kind}
+   * requires. Uses the table's first row.
    */
   final <R extends Row> void assertGuarded(MutableColumn<R> column) {
     R seen = currentRow(column.table());
@@ -104,8 +104,8 @@ public abstract class GuardsContract extends StoreContract {
   }
 
   /**
-   * Asserts that the differences of stale updates accumulate, and that an update fails if the
-   * counter would become negative or overflow.
+   * Asserts that each update of a counter is applied as a delta, even if the row was stale. An
+   * update must fail if the counter would become negative or overflow.
    */
   private <R extends Row> void assertCounter(MutableColumn<R> column, R five) {
     Table<R> table = column.table();
@@ -136,8 +136,9 @@ public abstract class GuardsContract extends StoreContract {
   }
 
   /**
-   * Adjusts an order's other amount so that discount and payment amount still add up to the total,
-   * as the databases' constraints require. Returns other rows unchanged.
+   * Keeps an order's discount and payment amount adding up to its total, as the database
+   * constraints require. If one of the two has changed, adjusts the other. Returns any other row
+   * unchanged.
    */
   private static <R extends Row> R withConsistentAmounts(MutableColumn<R> changed, R row) {
     List<String> amounts = List.of("discount_amount", "payment_amount");
@@ -167,7 +168,10 @@ public abstract class GuardsContract extends StoreContract {
         .isEqualTo(START.plusSeconds(latest));
   }
 
-  /** Returns a different value for the column that still satisfies the databases' constraints. */
+  /**
+   * Returns a value that differs from the column's current value and satisfies the database
+   * constraints.
+   */
   private static <R> Object differentValue(TableColumn<R> column, R row) {
     Object value = column.get(row);
     if (column.type().isEnum()) {
@@ -211,8 +215,8 @@ public abstract class GuardsContract extends StoreContract {
   }
 
   /**
-   * The order's status does not change here, so only its version can stop two concurrent refunds
-   * from both committing.
+   * The updates leave the order's status unchanged, as refunds do. Only the version check can then
+   * stop two concurrent updates from both committing.
    */
   @Test
   void secondUpdateOfSameOrderVersionFails() {

@@ -64,8 +64,9 @@ public abstract class HistoryContract extends StoreContract {
   }
 
   /**
-   * Checks the history's sums against the order, and returns each entry as one line: type, amount,
-   * balance change/provider change, and any units, payment id, reference and reason.
+   * Asserts that the history adds up to the order's held amounts, and returns one line per entry.
+   * The format is {@code "<type> <amount> <balanceChange>/<providerChange>"}, followed by the
+   * units, payment id, reference and reason, if present.
    */
   private List<String> history() {
     List<OrderHistoryEntry> entries = engine.orders().history(order);
@@ -97,7 +98,7 @@ public abstract class HistoryContract extends StoreContract {
   }
 
   @Test
-  void checkoutRefundAndCancellationAppearWithoutOrderChangeRows() {
+  void historyOfBalancePaidOrderNeedsNoOrderChangeRows() {
     order = engine.orders().checkout(cart(ada, mug, 4)).orElseThrow().id();
     orders()
         .withReason("dented")
@@ -119,7 +120,7 @@ public abstract class HistoryContract extends StoreContract {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void cardOrderShowsEachStepInOrder(int minutes) {
+  void historyOfCardPaymentIsCompleteAndChronological(int minutes) {
     IssuedCouponId coupon = issued(ada, 20);
     place(cart(ada, mug, 4).fromBalance(Money.of(30)), minutes);
     orders().withReason("by phone").applyCoupon(order, coupon).orElseThrow();
@@ -155,7 +156,7 @@ public abstract class HistoryContract extends StoreContract {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void showsChargebackSettlementAndReinstatement(int minutes) {
+  void historyIncludesChargebackAndReinstatement(int minutes) {
     place(cart(ada, mug, 4), minutes);
     record(PaymentEvent.received("card", Money.of(100)));
     record(PaymentEvent.refunded("card", "re", Money.of(10)));
@@ -193,7 +194,7 @@ public abstract class HistoryContract extends StoreContract {
   }
 
   @Test
-  void sentAndFailedRefundEntriesShowZeroChange() {
+  void entriesForSentAndFailedRefundsHaveZeroNetAmount() {
     place(cart(ada, mug, 4), 1);
     record(PaymentEvent.received("card", Money.of(100)));
     orders().refund(order, Money.of(30)).orElseThrow();
@@ -221,7 +222,7 @@ public abstract class HistoryContract extends StoreContract {
   }
 
   @Test
-  void earlyChargebackIsListedAfterItsPayment() {
+  void chargebackIsListedAfterPaymentEvenIfItArrivedFirst() {
     place(cart(ada, mug, 4), 1);
     record(PaymentEvent.reversed("card", "dp", Money.of(100)));
     assertThat(history()).containsExactly("PLACED 100 0/0 4x");
@@ -232,7 +233,7 @@ public abstract class HistoryContract extends StoreContract {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void returnBeforePaymentLowersTheAmountDueFirst(int minutes) {
+  void returningItemsOfUnpaidOrderReducesAmountDueFirst(int minutes) {
     place(cart(ada, mug, 4).fromBalance(Money.of(50)), minutes);
     orders().payFromBalance(order, Money.of(40)).orElseThrow();
     orders().acceptUnpaid(order).orElseThrow();
@@ -248,7 +249,7 @@ public abstract class HistoryContract extends StoreContract {
   }
 
   @Test
-  void cancellationEntryRefundsTheHeldAmounts() {
+  void cancellationEntryIncludesBalanceAndCardRefunds() {
     place(cart(ada, mug, 4).fromBalance(Money.of(5)), 1);
     Order partlyPaid = receive(engine, order, "card", 5);
     assertThat(List.of(partlyPaid.heldFromBalance(), partlyPaid.heldFromProviders()))
@@ -259,7 +260,7 @@ public abstract class HistoryContract extends StoreContract {
   }
 
   @Test
-  void refundCommittedDuringHistoryReadAppearsCompletely() {
+  void historyIsConsistentWhenRefundCommitsDuringRead() {
     order = engine.orders().checkout(cart(ada, mug, 4)).orElseThrow().id();
     var interleaving = new InterleavingStore(store);
     interleaving.beforeNextQuery(

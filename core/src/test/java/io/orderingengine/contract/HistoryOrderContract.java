@@ -18,8 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the sequence of an order's history entries when the clock is frozen, or when each command
- * runs on a clock that is behind the previous command's.
+ * Tests the sequence of an order's history entries when the clock is frozen or moves backward
+ * between commands.
  */
 public abstract class HistoryOrderContract extends StoreContract {
   private UserId ada;
@@ -60,7 +60,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
-  void balanceCreditStaysOnRefundEntryWhenSentImmediately() {
+  void balanceCreditIsAttributedToRefundEntryWhenRefundIsSentImmediately() {
     receive(engine, order, "card", 60);
     engine.orders().refund(order, Money.of(70)).orElseThrow();
     sendRefunds();
@@ -69,7 +69,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
-  void balanceCreditStaysOnCancellationEntryDespiteDuplicatePayment() {
+  void balanceCreditIsAttributedToCancellationAfterDuplicatePayment() {
     engine.orders().pay(order).orElseThrow();
     clock.advance(Duration.ofMinutes(1));
     receive(engine, order, "card", 60);
@@ -79,7 +79,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
-  void loweredBalancePaymentIsListedSeparatelyFromCouponChange() {
+  void reductionOfBalancePaymentIsListedSeparatelyFromCouponChange() {
     engine.orders().applyCoupon(order, issued(ada, 10)).orElseThrow();
     engine.orders().payFromBalance(order, Money.of(15)).orElseThrow();
 
@@ -87,7 +87,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
-  void secondPaymentEntryRefundsBalanceUsedForChargeback() {
+  void balanceCreditIsAttributedToPaymentThatCoversChargeback() {
     receive(engine, order, "card", 60);
     engine
         .payments()
@@ -113,7 +113,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
-  void shipmentFollowsAcceptanceAndPrecedesItsVoid() {
+  void acceptanceShipmentAndVoidingAreListedInSequence() {
     behind().acceptUnpaid(order).orElseThrow();
     behind().ship(order).orElseThrow();
     behind().voidShipment(order, engine.orders().shipments(order).get(0).id()).orElseThrow();
@@ -122,7 +122,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
-  void couponChangePrecedesAcceptanceAndPayment() {
+  void couponChangeIsListedBeforeAcceptanceAndPayment() {
     behind().applyCoupon(order, issued(ada, 10)).orElseThrow();
     behind().acceptUnpaid(order).orElseThrow();
     behind().pay(order).orElseThrow();
@@ -131,7 +131,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
-  void couponChangesNeverShowANegativePrice() {
+  void priceInHistoryIsNeverNegativeAfterCouponChanges() {
     behind().applyCoupon(order, issued(ada, 55)).orElseThrow();
     clock.advance(Duration.ofMinutes(1));
     behind().removeCoupon(order).orElseThrow();

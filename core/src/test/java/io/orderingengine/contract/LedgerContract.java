@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 /** Tests how recorded payment events determine an order's amount due and pending refunds. */
 public abstract class LedgerContract extends AbstractLedgerContract {
   @Test
-  void partialPaymentsAddUpToPayOrder() {
+  void orderIsPaidWhenPartialPaymentsReachItsPrice() {
     assertThat(received("a", 300).toPay()).isEqualTo(Money.of(700));
     assertThat(received("a", 100).toPay()).isEqualTo(Money.of(700));
     Order paid = received("b", 900);
@@ -54,7 +54,7 @@ public abstract class LedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void partialReinstatementLeavesTheRestDue() {
+  void remainderIsStillDueAfterChargebackIsPartlyReinstated() {
     received("c", 1_000);
     refund(300);
     sendRefunds();
@@ -65,7 +65,7 @@ public abstract class LedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void returnAfterSecondChargebackLeavesNoRefundOrAmountDue() {
+  void nothingIsOwedWhenItemsAreReturnedAfterSecondChargeback() {
     received("c", 1_000);
     reversed("dp", 1_000);
     reinstated("dp", 1_000);
@@ -86,7 +86,7 @@ public abstract class LedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void dashboardRefundOfFirstPaymentSettlesDoublePayment() {
+  void duplicatePaymentIsNotRefundedIfFirstWasRefundedInDashboard() {
     received("a", 1_000);
     received("b", 1_000);
     provider.refund("a", 1_000);
@@ -97,7 +97,7 @@ public abstract class LedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void paymentOfAnotherOrderIsRejectedWithThatOrderId() {
+  void paymentIsRejectedIfItBelongsToAnotherOrder() {
     received("c", 1_000);
     OrderId other = place(0);
     assertRejected(
@@ -158,7 +158,7 @@ public abstract class LedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void defaultEngineInheritsRefundTrackingFromShop() {
+  void refundsAreTrackedByDefaultIfAnotherEngineTracksThem() {
     OrderId late = place(0);
     try (OrderingEngine second = anotherEngine().build()) {
       received("c", 1_000);
@@ -196,9 +196,9 @@ public abstract class LedgerContract extends AbstractLedgerContract {
   }
 
   /**
-   * The test computes the expected amounts by applying the ledger's formulas to the set of events.
-   * One input does depend on the sequence: with two payments, it determines whether the order was
-   * ever fully paid.
+   * The expected amounts come from the ledger's formulas, which ignore the sequence of events.
+   * There is one exception: if an order has two payments, the sequence determines whether the order
+   * was ever fully paid.
    */
   @Test
   void shuffledAndDuplicatedEventsGiveExpectedAmounts() {
@@ -256,8 +256,8 @@ public abstract class LedgerContract extends AbstractLedgerContract {
   }
 
   /**
-   * Sums {@code amount} over all payments that have a RECEIVED event. The function gets one
-   * payment's totals by event type.
+   * Sums {@code amount} over all payments that have a RECEIVED event. {@code amount} is applied to
+   * each payment's totals by event type.
    */
   private static long sum(
       List<PaymentEvent> events, ToLongFunction<Map<PaymentEvent.Type, Long>> amount) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Tests provider payments that are partial, excessive, duplicated, late or reversed. */
 public abstract class MoneyFromOutsideContract extends AbstractLedgerContract {
   @Test
-  void runningTotalsPayOrderAndStaleTotalIsIgnored() {
+  void paymentTotalsAreCumulativeAndStaleTotalIsIgnored() {
     Order part = received("t", 600);
     assertThat(List.of(part.status(), part.toPay()))
         .containsExactly(OrderStatus.PLACED, Money.of(400));
@@ -39,7 +39,7 @@ public abstract class MoneyFromOutsideContract extends AbstractLedgerContract {
   }
 
   @Test
-  void finalPaymentRacingWithExpiryPaysOrderOrIsRefunded() {
+  void paymentIsEitherAppliedOrRefundedWhenRacingWithExpiry() {
     for (int i = 0; i < 20; i++) {
       order = place(0);
       String first = "a" + i;
@@ -59,7 +59,7 @@ public abstract class MoneyFromOutsideContract extends AbstractLedgerContract {
   }
 
   @Test
-  void paymentRecordedConcurrentlyForTwoOrdersPaysOnlyOne() {
+  void onlyOneOrderIsPaidWhenTwoOrdersRaceForSamePayment() {
     for (int i = 0; i < 20; i++) {
       List<OrderId> both = List.of(place(0), place(0));
       String reference = "c" + i;
@@ -75,7 +75,7 @@ public abstract class MoneyFromOutsideContract extends AbstractLedgerContract {
   }
 
   @Test
-  void payingFromBalanceRefundsEarlierPartialPayment() {
+  void partialPaymentIsRefundedWhenOrderIsPaidFromBalance() {
     received("a", 600);
     engine.orders().pay(order).orElseThrow();
     assertThat(pendingRefunds()).containsExactly("a 600");
@@ -86,7 +86,7 @@ public abstract class MoneyFromOutsideContract extends AbstractLedgerContract {
   }
 
   @Test
-  void newPaymentSettlesReversedPayment() {
+  void nothingIsDueAfterNewPaymentReplacesReversedPayment() {
     received("c", 1_000);
     assertThat(reversed("r1", 1_000).toPay()).isEqualTo(Money.of(1_000));
     assertThat(received("transfer", 1_000).toPay()).isEqualTo(Money.ZERO);

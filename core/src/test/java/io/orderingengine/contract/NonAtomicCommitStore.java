@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Seeded bug: commits only the first product option update with the other changes, and the
- * remaining option updates in a second transaction.
+ * Seeded bug: splits a commit into two transactions. All product option updates except the first
+ * are deferred to the second transaction.
  */
 final class NonAtomicCommitStore extends SeededBugStore {
   private static final long DELAY_NANOS = 50_000;

@@ -97,7 +97,7 @@ public abstract class OpenPaymentsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void paymentFoundPaidAtExpiryPaysOrderBeforeItsWebhook() {
+  void orderIsPaidIfProviderConfirmsPaymentAtExpiry() {
     open("page");
 
     assertThat(stateAfter(UNPAID_FOR, PAID)).isEqualTo(OrderState.AWAITING_SHIPMENT);
@@ -109,7 +109,7 @@ public abstract class OpenPaymentsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void paymentInProgressKeepsExtendingOrderDeadline() {
+  void deadlineIsExtendedWhilePaymentIsInProgress() {
     open("c");
     stateAfter(UNPAID_FOR, CloseResult.inProgress(DAY));
 
@@ -174,7 +174,7 @@ public abstract class OpenPaymentsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void providerOutageDelaysOnlyAffectedOrderByOneDay() {
+  void expiryIsDelayedByOneDayIfOpenPaymentCannotBeClosed() {
     open("c");
     OrderId other = place(0);
     PaymentCloser down =
@@ -196,7 +196,7 @@ public abstract class OpenPaymentsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void providerIsAskedEvenIfMaintenanceResumesAfterTheGracePeriod() {
+  void orderIsPaidEvenIfMaintenanceFindsPaymentAfterGracePeriod() {
     open("c");
 
     assertThat(stateAfter(DAY.multipliedBy(2), PAID)).isEqualTo(OrderState.AWAITING_SHIPMENT);
@@ -221,7 +221,7 @@ public abstract class OpenPaymentsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void engineWithoutPaymentCloserExpiresOrderAfterGracePeriod() {
+  void orderExpiresAfterGracePeriodIfNoPaymentCloserIsConfigured() {
     open("c");
     try (OrderingEngine second =
         anotherEngine().openPaymentGracePeriod(Duration.ofHours(2)).build()) {
@@ -260,7 +260,7 @@ public abstract class OpenPaymentsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void paymentsOpenedConcurrentlyWithCancellationAreAllClosed() {
+  void allPaymentsAreClosedWhenOpeningRacesWithCancellation() {
     ConcurrentCallers.run(9, i -> i == 4 ? cancel() : open("pi_" + i));
 
     stateAfter(Duration.ZERO, CloseResult.cancelled());

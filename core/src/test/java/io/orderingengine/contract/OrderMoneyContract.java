@@ -182,7 +182,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void chargeOnMissingItemAndNegativeDiscountAreRejected() {
+  void invalidChargesAndDiscountsAreRejected() {
     assertThatThrownBy(() -> Checkout.by(ada).addCharge(shoes, Money.of(1)))
         .isInstanceOf(InvalidArgumentException.class)
         .hasMessageContaining("must be in the checkout first");
@@ -213,7 +213,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void refundByAmountReducesLaterItemRefund() {
+  void itemRefundIsReducedByEarlierGoodwillRefund() {
     Order order = engine.orders().checkout(Checkout.by(ada).item(socks, 4)).orElseThrow();
     Refund sorry = engine.orders().refund(order.id(), Money.of(700), "sorry").orElseThrow();
     assertThat(engine.orders().refund(order.id(), Money.of(700), "sorry").orElseThrow())
@@ -247,7 +247,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void cancellingOrExpiringUnpaidOrderRefundsBalancePayment() {
+  void balancePaymentIsRefundedWhenUnpaidOrderIsCancelledOrExpires() {
     assertThat(engine.orders().place(cart().fromBalance(Money.of(10_001))).rejection())
         .contains(new InsufficientBalance(ada, Money.of(10_001), Money.of(10_000)));
     engine.orders().place(cart().fromBalance(Money.of(4_000))).orElseThrow();
@@ -302,7 +302,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  void repeatedCommandsAndEventsAddNoPendingRefund() {
+  void repeatedCommandsAndEventsDoNotDuplicatePendingRefunds() {
     OrderId order = paidByCard(cart()).id();
     for (int i = 0; i < 2; i++) {
       engine.orders().refund(order, Money.of(412), "sorry").orElseThrow();

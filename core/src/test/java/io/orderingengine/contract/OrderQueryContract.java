@@ -57,8 +57,8 @@ public abstract class OrderQueryContract extends StoreContract {
   }
 
   /**
-   * Places an order for two units plus a fee. At random, the order has the same timestamp as the
-   * previous order or is one second later.
+   * Places an order for two units plus a fee. The order's timestamp is randomly either the same as
+   * the previous order's or one second later.
    */
   private OrderId place(OrderState finalState) {
     clock.advance(Duration.ofSeconds(random.nextInt(2)));
@@ -139,7 +139,7 @@ public abstract class OrderQueryContract extends StoreContract {
   }
 
   @Test
-  void batchReadsOfOrdersAndPaymentsMatchSingleReads() {
+  void batchReadsReturnSameResultsAsSingleReads() {
     OrderId paidTwice = paid(OrderState.AWAITING_SHIPMENT);
     engine.payments().record(paidTwice, PaymentEvent.received("again", Money.of(1))).orElseThrow();
     Checkout twoItems = cart(user(100_000), options.get(1), 1).item(options.get(0), 1);
@@ -268,7 +268,7 @@ public abstract class OrderQueryContract extends StoreContract {
   }
 
   @Test
-  void findOptionsKeepsRequestOrderAndSkipsUnknownIds() {
+  void optionsAreReturnedInRequestedOrderWithoutUnknownIds() {
     var ids = List.of(options.get(1), ProductOptionId.of(999_999), options.get(0), options.get(1));
     assertThat(engine.catalog().findOptions(ids).values())
         .containsExactly(
@@ -304,7 +304,7 @@ public abstract class OrderQueryContract extends StoreContract {
     }
   }
 
-  /** A store that inserts orders without {@code coupon_id}, as version 5 does. */
+  /** A store that inserts orders without {@code coupon_id}, as schema version 5 does. */
   private static final class OlderOrdersStore extends SeededBugStore {
     OlderOrdersStore(OrderingStore store) {
       super(store);

@@ -45,7 +45,7 @@ public abstract class OutsidePaymentsContract extends StoreContract {
 
   /** Payment providers may send the same webhook more than once. */
   @Test
-  void paymentIdPaysOnlyOneOrderOnce() {
+  void paymentIsAppliedOnceAndToOnlyOneOrder() {
     UserId ada = user(0);
     ProductOptionId red = option(10, 5);
     OrderId order = placed(ada, red, 1);
@@ -63,7 +63,7 @@ public abstract class OutsidePaymentsContract extends StoreContract {
   }
 
   @Test
-  void paymentAfterDeadlineIsAcceptedBeforeExpiryRuns() {
+  void latePaymentIsAcceptedIfExpiryTaskHasNotRunYet() {
     OrderId late = placed(user(0), option(10, 5), 1);
     clock.advance(UNPAID_FOR.multipliedBy(2));
     receive(engine, late, CARD, 10);

@@ -38,9 +38,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests commands that conflict with another command that commits between their read and their
- * commit. The slower command's guard fails, and it reads and decides again as if it had started
- * second.
+ * Tests commands whose rows are changed by another command between read and commit. The slower
+ * command must fail its optimistic check and run again, as if it had started second.
  */
 public abstract class OvertakenContract extends StoreContract {
   private InterleavingStore interleaving;
@@ -67,9 +66,9 @@ public abstract class OvertakenContract extends StoreContract {
     assertThat(balance(ada)).isEqualTo(100);
   }
 
-  /** Both callers set a stock of 5 to 12. The difference of 7 must be added only once. */
+  /** Both callers change the stock from 5 to 12. The difference of 7 must be added only once. */
   @Test
-  void concurrentSetStockCallsApplyDifferenceOnce() {
+  void stockIsAdjustedOnceWhenTwoCallersSetSameValue() {
     ProductOptionId red = option(10, 5);
     interleaving.beforeNextCommit(() -> engine.catalog().setStock(red, 12).orElseThrow());
     assertThat(slow.catalog().setStock(red, 12).orElseThrow().stock()).isEqualTo(12);
@@ -77,9 +76,9 @@ public abstract class OvertakenContract extends StoreContract {
     assertThat(stock(red)).isEqualTo(12);
   }
 
-  /** The order is treated as if it had been placed after the count. */
+  /** The order is treated as if it had been placed after the {@code setStock} call. */
   @Test
-  void checkoutDuringSetStockIsSubtractedFromNewStock() {
+  void concurrentlySoldUnitsAreSubtractedFromNewlySetStock() {
     ProductOptionId red = option(10, 5);
     UserId ada = user(100);
     interleaving.beforeNextCommit(() -> engine.orders().checkout(cart(ada, red, 2)).orElseThrow());
@@ -100,7 +99,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void expiryRefundsConcurrentPartialBalancePayment() {
+  void partialBalancePaymentIsRefundedWhenRacingWithExpiry() {
     UserId ada = user(100);
     OrderId order = engine.orders().place(cart(ada, option(10, 5), 2)).orElseThrow().id();
     clock.advance(UNPAID_FOR);
@@ -124,7 +123,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void cancellationRefundsConcurrentPayment() {
+  void paymentIsRefundedWhenItCommitsDuringCancellation() {
     UserId ada = user(100);
     OrderId order = engine.orders().place(cart(ada, option(10, 5), 1)).orElseThrow().id();
     interleaving.beforeNextCommit(() -> engine.orders().pay(order).orElseThrow());
@@ -136,7 +135,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void cancellationAfterConcurrentRefundReturnsOnlyRemainder() {
+  void onlyRemainderIsRefundedWhenCancellingAfterConcurrentRefund() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 3)).orElseThrow().id();
@@ -238,7 +237,7 @@ public abstract class OvertakenContract extends StoreContract {
    * the first commit.
    */
   @Test
-  void couponIsUnusableAfterFirstCommitOfStop() {
+  void couponIsUnusableWhileCampaignIsStillBeingStopped() {
     UserId ada = user(100);
     CouponId coupon = coupon(5, 2);
     IssuedCouponId mine = engine.coupons().issue(coupon, ada).orElseThrow().id();
@@ -253,7 +252,7 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   @Test
-  void issueIsRejectedAfterCouponIsConcurrentlyStopped() {
+  void couponIsNotIssuedIfCampaignIsStoppedConcurrently() {
     UserId ada = user(100);
     CouponId coupon = coupon(5, 2);
     interleaving.beforeNextCommit(() -> engine.coupons().stop(coupon).orElseThrow());
@@ -272,17 +271,18 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   /**
-   * The command's decision changes nothing, but its guard must still detect the concurrent change.
+   * The option is already for sale when the command reads it, so the command has nothing to change.
+   * Its optimistic check must still detect the concurrent change.
    */
   @Test
-  void redundantSetForSaleIsReappliedAfterConcurrentChange() {
+  void noOpCommandIsRetriedAfterConcurrentChange() {
     ProductOptionId red = option(10, 5);
     interleaving.beforeNextCommit(() -> engine.catalog().setForSale(red, false).orElseThrow());
     assertThat(slow.catalog().setForSale(red, true).orElseThrow().forSale()).isTrue();
     assertOneGuardFailure();
   }
 
-  /** Stock and balance are counters, so concurrent decrements do not fail each other's guards. */
+  /** Stock and balance are updated by deltas, so concurrent decrements do not conflict. */
   @Test
   void concurrentCheckoutsOfSameOptionDoNotConflict() {
     UserId ada = user(100);
@@ -295,7 +295,7 @@ public abstract class OvertakenContract extends StoreContract {
 
   /** The first attempt has stored both the external id and the key, so the retry is a replay. */
   @Test
-  void retryIsNotRejectedForItsOwnExternalId() {
+  void retryIsNotRejectedAsDuplicateExternalId() {
     NewCoupon coupon = NewCoupon.of(Money.of(1), 5).externalId("launch");
     interleaving.beforeNextCommit(() -> engine.coupons().create(coupon, "k").orElseThrow());
     Coupon retried = slow.coupons().create(coupon, "k").orElseThrow();
@@ -308,8 +308,8 @@ public abstract class OvertakenContract extends StoreContract {
   }
 
   /**
-   * Asserts that a retried checkout returns the original order if the first attempt buys the last
-   * unit while the retry is reading.
+   * Asserts that a retried checkout returns the original order. The first attempt buys the last
+   * unit while the retry is reading its rows.
    */
   private void assertRetryGetsTheOrder(boolean readsKeyFirst) {
     Checkout cart = cart(user(100), option(10, 1), 1);
@@ -330,7 +330,7 @@ public abstract class OvertakenContract extends StoreContract {
 
   /** Seeded bug: the store reads the idempotency key before the other rows. */
   @Test
-  void readingTheKeyTooEarlyRejectsTheRetryAsOutOfStock() {
+  void retryFailsAsOutOfStockIfStoreReadsIdempotencyKeyFirst() {
     assertThatThrownBy(() -> assertRetryGetsTheOrder(true))
         .isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("outcome of the retry", "OutOfStock");

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests payments and refunds that commit during or after another command's lookup of the order's
- * payments. That command must behave as if it had started second. The order has two units and costs
- * 1,000.
+ * Tests races in which a payment or refund commits after a slower command has started to read the
+ * order's payments. The slower command must behave as if it had started second. The order has two
+ * units and costs 1,000.
  */
 public abstract class OvertakenMoneyContract extends StoreContract {
   private final List<EndedCommand> ended = new CopyOnWriteArrayList<>();
@@ -74,7 +74,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   }
 
   @Test
-  void asyncPayRefundsConcurrentPartialPayment() {
+  void partialPaymentIsRefundedWhenRacingWithAsyncBalancePayment() {
     interleaving.beforeNextCommit(() -> pay("a", 600));
     Order paid =
         slow.orders().forUser(ada).payAsync(order, "k").toCompletableFuture().join().orElseThrow();
@@ -85,7 +85,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   }
 
   @Test
-  void retriedCommandIsReportedToListenerOnceAsAccepted() {
+  void listenerIsNotifiedOnceWhenCommandIsRetried() {
     interleaving.beforeNextCommit(() -> pay("a", 600));
     slow.orders().cancel(order).orElseThrow();
     assertThat(ended).extracting(EndedCommand::result).containsExactly("ACCEPTED");
@@ -93,7 +93,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   }
 
   @Test
-  void expiryRefundsConcurrentPartialPayment() {
+  void partialPaymentIsRefundedWhenRacingWithExpiry() {
     clock.advance(UNPAID_FOR);
     interleaving.beforeNextCommit(() -> pay("a", 600));
     assertThat(expire(slow)).as("expired orders").isOne();
@@ -101,10 +101,11 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   }
 
   /**
-   * The lookup reads the payments before the overpayment commits, and the pending refunds after it.
+   * The overpayment commits between two queries of the cancellation: after the query for payments,
+   * and before the query for pending refunds.
    */
   @Test
-  void overpaymentDuringCancellationLookupIsRefundedOnce() {
+  void overpaymentIsRefundedOnceWhenRacingWithCancellation() {
     pay("a", 600);
     pay("b", 400);
     interleaving.beforeNextQuery("repayments", () -> pay("a", 800));
@@ -113,7 +114,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   }
 
   @Test
-  void refundEventSettlesConcurrentOverpayment() {
+  void noRefundIsPendingWhenOverpaymentRacesWithItsRefundEvent() {
     pay("c", 1_000);
     interleaving.beforeNextCommit(() -> pay("c", 1_200));
     Order after =

@@ -48,7 +48,7 @@ public abstract class PaidLaterContract extends StoreContract {
   }
 
   @Test
-  void acceptedUnpaidOrderNeverExpiresAndShipsBeforePayment() {
+  void acceptedOrderCanBeShippedUnpaidAndDoesNotExpire() {
     UserId ada = user(0);
     OrderId order = placed(ada, option(10, 5), 2);
     Order accepted = engine.orders().acceptUnpaid(order).orElseThrow();
@@ -77,7 +77,7 @@ public abstract class PaidLaterContract extends StoreContract {
   }
 
   @Test
-  void returnUnpaidRestoresStockBalanceAndCoupon() {
+  void returningUnpaidOrderRestoresStockBalanceAndCoupon() {
     UserId ada = user(5);
     ProductOptionId red = option(10, 5);
     IssuedCouponId coupon = issued(ada, 3);
@@ -105,7 +105,7 @@ public abstract class PaidLaterContract extends StoreContract {
   }
 
   @Test
-  void acceptUnpaidLeavesPaidOrderUnchanged() {
+  void acceptingAlreadyPaidOrderHasNoEffect() {
     UserId ada = user(100);
     Order paid = engine.orders().checkout(cart(ada, option(10, 5), 1)).orElseThrow();
     assertThat(engine.orders().acceptUnpaid(paid.id()).orElseThrow()).isEqualTo(paid);
@@ -177,8 +177,8 @@ public abstract class PaidLaterContract extends StoreContract {
   }
 
   /**
-   * The card payment is both refunded and charged back. The balance must not pay for that double
-   * loss.
+   * The card payment is both refunded and charged back, so the shop loses the amount twice. The
+   * balance must still pay no more than the order's price.
    */
   @Test
   void balancePaymentIsCappedAtOrderPrice() {
@@ -199,7 +199,7 @@ public abstract class PaidLaterContract extends StoreContract {
 
   /** The refund of the first card payment fails, so that payment counts towards the order again. */
   @Test
-  void failedRefundCanCompletePaymentOfOrder() {
+  void orderBecomesPaidWhenRefundOfEarlierPaymentFails() {
     OrderId order = placed(user(0), option(100, 5), 1);
     receive(engine, order, "card 1", 60);
     engine
@@ -254,8 +254,8 @@ public abstract class PaidLaterContract extends StoreContract {
   }
 
   /**
-   * An earlier goodwill refund reduces what the last unit refunds. The amount that the shop kept
-   * stays with the shop.
+   * An earlier goodwill refund reduces the refund for the last unit. That last refund does not
+   * include the amount that the shop withheld for the first unit.
    */
   @Test
   void shopCanKeepPartOfItemRefundAfterGoodwillRefund() {

@@ -142,7 +142,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void concurrentParcelsShipEachUnitOnce() {
+  void eachUnitIsShippedOnceWhenParcelsAreShippedConcurrently() {
     List<Boolean> accepted =
         ConcurrentCallers.run(
             6, i -> engine.orders().ship(order, NewShipment.of(mug, 1), "k" + i).isAccepted());
@@ -153,7 +153,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void voidingShipmentMakesOrderAwaitShipmentAgain() {
+  void orderAwaitsShipmentAgainAfterShipmentIsVoided() {
     count(5);
     engine.orders().ship(order).orElseThrow();
     Shipment mistake = engine.orders().shipments(order).get(0);
@@ -174,7 +174,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void voidingShipmentAfterStockCountReservesItsUnitsAgain() {
+  void unitsAreReservedAgainWhenShipmentIsVoidedAfterStockCount() {
     Shipment mistake = ship(4, "k");
     count(5);
     assertLevel(5, 0, 5);
@@ -196,7 +196,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void refundOfPartlyShippedItemMustSpecifyShippedOrUnshipped() {
+  void ambiguousRefundOfPartlyShippedItemIsRejected() {
     ship(1, "k");
 
     assertRejected(
@@ -214,7 +214,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void refundingTheUnshippedRestCompletesTheOrder() {
+  void orderBecomesShippedWhenRemainingUnitsAreRefunded() {
     Shipment only = ship(1, "k");
 
     refund(ReturnedItem.discarded(mug, 3).neverShipped()).orElseThrow();
@@ -245,7 +245,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void lateStockCountSubtractsUnitsShippedSince() {
+  void backdatedStockCountIsReducedByLaterShipments() {
     Instant counted = later();
     later();
     engine.orders().ship(order).orElseThrow();
@@ -260,7 +260,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void lateStockCountAccountsForShipmentsReturnsAndAdjustments() {
+  void backdatedStockCountIsAdjustedForLaterStockMovements() {
     ship(1, "before");
     Instant counted = later();
     later();
@@ -277,7 +277,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void lateStockCountSubtractsLaterWriteOffOnce() {
+  void laterWriteOffIsSubtractedOnceFromBackdatedStockCount() {
     Instant counted = later();
     later();
     engine.orders().withoutRestocking().cancel(order).orElseThrow();
@@ -289,7 +289,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void lateStockCountSubtractsWriteOffDespiteShortage() {
+  void backdatedStockCountIsReducedByWriteOffEvenDuringShortage() {
     Instant counted = later();
     later();
     engine.orders().withoutRestocking().cancel(order).orElseThrow();
@@ -314,7 +314,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void stockCountThatIsTooOldOrInFutureIsRejected() {
+  void stockCountIsRejectedIfTooOldOrInFuture() {
     Instant counted = later();
     clock.advance(Duration.ofDays(7).plusSeconds(1));
 
@@ -331,14 +331,14 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   @Test
-  void stockCountRacingWithWriteOffSubtractsUnitsOnce() {
+  void writeOffIsSubtractedOnceWhenRacingWithStockCount() {
     countWhile(0, () -> engine.orders().withoutRestocking().cancel(order).orElseThrow());
 
     assertLevel(0, 0, 0);
   }
 
   @Test
-  void stockCountRacingWithVoidedShipmentAddsUnitsOnce() {
+  void unitsAreRestoredOnceWhenShipmentIsVoidedDuringStockCount() {
     Shipment mistake = ship(4, "k");
     later();
 

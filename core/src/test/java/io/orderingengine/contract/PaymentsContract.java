@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 public abstract class PaymentsContract extends StoreContract {
 
   @Test
-  void placeReservesStockAndCouponWithoutChargingBalance() {
+  void placingOrderReservesStockAndCouponWithoutChargingBalance() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     IssuedCouponId coupon = issued(ada, 3);
@@ -53,7 +53,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void payWithinOverridesDefaultPaymentDeadline() {
+  void customPaymentDeadlineOverridesDefault() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     Duration day = Duration.ofDays(1);
@@ -92,7 +92,7 @@ public abstract class PaymentsContract extends StoreContract {
    * still awaits payment.
    */
   @Test
-  void awaitsPaymentAndAwaitsShippingFollowOrderLifecycle() {
+  void paymentAndShippingFlagsReflectOrderState() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     Order order = engine.orders().place(cart(ada, red, 2), "cart").orElseThrow();
@@ -125,8 +125,8 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   /**
-   * Rows updated while the clock was ahead keep that future time, but new deadlines must not be
-   * calculated from it.
+   * A row that was updated while the clock was ahead keeps its future timestamp. New deadlines must
+   * not be calculated from that timestamp.
    */
   @Test
   void futureTimestampsInRowsDoNotExtendDeadlines() {
@@ -145,7 +145,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void payDebitsBalanceAndMarksOrderPaid() {
+  void payingDebitsBalanceAndMarksOrderAsPaid() {
     UserId ada = user(100);
     IssuedCouponId coupon = issued(ada, 3);
     Order order = engine.orders().place(cart(ada, option(10, 5), 2).coupon(coupon)).orElseThrow();
@@ -197,7 +197,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void keyedPayAndCancelApplyOnce() {
+  void paymentAndCancellationAreAppliedOncePerIdempotencyKey() {
     UserId ada = user(100);
     Order order = placed(ada, 10);
     String key = "k";
@@ -247,7 +247,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void cancelIsRejectedForUnknownForeignOrCancelledOrder() {
+  void cancellationIsRejectedIfOrderIsNotFoundOrAlreadyCancelled() {
     UserId ada = user(100);
     Order order = placed(ada, 10);
     OrderId unknown = OrderId.of(Long.MAX_VALUE);
@@ -333,7 +333,7 @@ public abstract class PaymentsContract extends StoreContract {
   }
 
   @Test
-  void payRacingWithConditionalCancelHasOneWinner() {
+  void onlyOneSucceedsWhenPaymentRacesWithConditionalCancellation() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 100);
     for (int i = 0; i < 20; i++) {

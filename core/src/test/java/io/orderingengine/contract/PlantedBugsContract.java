@@ -101,9 +101,9 @@ public abstract class PlantedBugsContract {
   }
 
   /**
-   * Returns a store that reads the idempotency key before the other rows. To force the bug, the
-   * first caller pauses until a second caller has also missed the key, and all later callers pause
-   * until the order exists.
+   * Returns a store with a seeded bug: it reads the idempotency key before the other rows. To
+   * trigger the bug, callers pause after reading the key. The first caller waits until a second
+   * caller has read the key, and the other callers wait until the order exists.
    */
   private static OrderingStore readingKeysFirst(OrderingStore store) {
     var keyReads = new CountDownLatch(2);
@@ -123,7 +123,7 @@ public abstract class PlantedBugsContract {
   }
 
   @Test
-  void detectsIdempotencyKeyReadBeforeOtherRows() {
+  void detectsStoreThatReadsIdempotencyKeyFirst() {
     assertDetected(
         PlantedBugsContract::readingKeysFirst,
         races -> races.sameKey(1),
@@ -137,7 +137,7 @@ public abstract class PlantedBugsContract {
   /** Also checks that the guards of the table's other columns still work. */
   @ParameterizedTest
   @MethodSource("mutableColumns")
-  <R extends Row> void detectsSkippedGuardOfEachColumn(MutableColumn<R> skipped) {
+  <R extends Row> void detectsSkippedOptimisticCheckOnEachColumn(MutableColumn<R> skipped) {
     try (StoreFixture good = newFixture()) {
       GuardsContract guards =
           new GuardsContract() {

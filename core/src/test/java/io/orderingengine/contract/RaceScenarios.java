@@ -258,8 +258,8 @@ final class RaceScenarios implements AutoCloseable {
   }
 
   /**
-   * Renames the product and orders it. Returns the expected item name followed by the actual one,
-   * so the list is unsorted if the order got an older name.
+   * Renames the product and orders it. Returns the expected item name, followed by the order's
+   * actual item name. Names sort from oldest to newest, so a stale name makes the list unsorted.
    */
   private List<String> renameAndOrder(ProductId mug, int number, UserId user, ProductOptionId sku) {
     String name = "Mug %06d".formatted(number);
@@ -400,9 +400,8 @@ final class RaceScenarios implements AutoCloseable {
   }
 
   /**
-   * Asserts that each returned value includes the caller's own increment. The nth increment must
-   * return at least n, so the sorted values must be at least 1, 2, 3 and so on, and must end with
-   * the final value.
+   * Asserts that each returned value includes the caller's own increment. After sorting, the nth
+   * value must be at least n, and the largest value must equal {@code last}.
    */
   private static void assertIncludesOwnIncrement(List<Long> results, long last) {
     List<Long> ascending = results.stream().sorted().toList();
@@ -416,8 +415,7 @@ final class RaceScenarios implements AutoCloseable {
   }
 
   /**
-   * Runs 32 callers that pay an order against 32 callers that cancel it, for each of 16 orders in
-   * turn.
+   * Races 32 payments against 32 cancellations of the same order. Repeats the race for 16 orders.
    */
   void cancelAgainstPay() {
     UserId ada = user(1_000);
@@ -509,9 +507,9 @@ final class RaceScenarios implements AutoCloseable {
   }
 
   /**
-   * Runs two readers that look for partial commits, while four writers buy two options in equal
-   * quantities and pay and cancel the orders. The writers continue until each reader has seen the
-   * stock change.
+   * Runs two readers that look for partial commits while four writers place, pay and cancel orders.
+   * Each order has equal quantities of two options. The writers continue until each reader has seen
+   * the stock change.
    */
   void readersAmongWriters() {
     List<ProductOptionId> pair = options(2, 1_000_000);

@@ -40,7 +40,7 @@ public abstract class RacesContract {
   }
 
   @Test
-  void couponStoppedDuringUseIsUnusableForAllHolders() {
+  void couponIsUnusableForAllHoldersAfterConcurrentStop() {
     race(RaceScenarios::stoppedCoupon);
   }
 
@@ -55,7 +55,7 @@ public abstract class RacesContract {
   }
 
   @Test
-  void concurrentRequestsIssueExactlyTheCouponQuantity() {
+  void exactlyTheAvailableCouponsAreIssuedToConcurrentCallers() {
     race(races -> races.firstComeFirstServed(people()));
   }
 
@@ -65,17 +65,17 @@ public abstract class RacesContract {
   }
 
   @Test
-  void concurrentRetriesForLastUnitAllReturnSameOrder() {
+  void concurrentRetriesGetSameOrderEvenIfOnlyOneUnitIsInStock() {
     race(races -> races.sameKey(1));
   }
 
   @Test
-  void returnedCounterIncludesCallersOwnIncrement() {
+  void returnedBalanceAndStockIncludeTheCallersIncrement() {
     race(RaceScenarios::returnedCounters);
   }
 
   @Test
-  void cancellationsRacingWithPaymentsCancelOrderOnce() {
+  void orderIsCancelledOnceWhenCancellationsRaceWithPayments() {
     race(RaceScenarios::cancelAgainstPay);
   }
 

@@ -44,7 +44,7 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   }
 
   @Test
-  void twoEqualRefundsWithALostResponseAreBothSent() {
+  void equalRefundsAreEachSentOnceWhenResponseIsLost() {
     for (boolean forgets : List.of(false, true)) {
       refund(200);
       provider.responsesToLose = 1;
@@ -73,7 +73,7 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   }
 
   @Test
-  void concurrentSendersSendOnce() {
+  void refundIsSentOnceByConcurrentSenders() {
     refund(300);
     cancel();
     provider.beforeResponse = refund -> provider.expireKeys();
@@ -83,7 +83,7 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   }
 
   @Test
-  void failedAttemptIsReplacedAfterDashboardRefundLowersAmount() {
+  void retriedRefundIsReducedAfterPartialRefundInDashboard() {
     refund(500);
     provider.isDown = true;
     sendRefunds();
@@ -105,7 +105,7 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   }
 
   @Test
-  void expiredKeyNeedsOperatorIfProviderCannotListRefunds() {
+  void refundNeedsOperatorIfKeyHasExpiredAndProviderCannotListRefunds() {
     provider.supportsListing = false;
     provider.isDown = true;
     refund(300);
@@ -123,7 +123,7 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   }
 
   @Test
-  void operatorRetryDoesNotClearLaterUnknownOutcome() {
+  void retryingOneRefundDoesNotResendAnotherWithUnknownOutcome() {
     provider.supportsListing = false;
     provider.isDown = true;
     refund(300);
@@ -145,7 +145,7 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   }
 
   @Test
-  void operatorRetryWaitsForLeaseOfPreviousAttempt() {
+  void manualRetryIsDelayedUntilPreviousLeaseExpires() {
     provider.isDown = true;
     refund(300);
     sendRefunds();
@@ -158,7 +158,7 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   }
 
   @Test
-  void unresolvedWithdrawnAttemptBlocksNextRefundUntilItsWebhook() {
+  void nextRefundIsBlockedUntilWebhookResolvesEarlierAttempt() {
     provider.supportsListing = false;
     provider.responsesToLose = 1;
     refund(500);
@@ -206,7 +206,7 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   }
 
   @Test
-  void noRefundIsSentIfProviderListingFails() {
+  void noRefundIsSentIfListingProviderEventsFails() {
     refund(300);
     RefundHandler listingFails =
         new RefundHandler() {
@@ -241,7 +241,7 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   }
 
   @Test
-  void listedProviderRefundsAreMatchedToUntrackedRefunds() {
+  void untrackedRefundIsNotResentIfProviderHasAlreadyMadeIt() {
     try (OrderingEngine old = anotherEngine().repayments(false).build()) {
       old.orders().refund(order, Money.of(500)).orElseThrow();
     }

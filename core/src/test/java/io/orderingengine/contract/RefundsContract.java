@@ -36,7 +36,7 @@ public abstract class RefundsContract extends StoreContract {
   }
 
   @Test
-  void itemRefundReturnsDiscountedPriceOfUnits() {
+  void itemsAreRefundedAtTheirDiscountedPrice() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     IssuedCouponId coupon = issued(ada, 10);
@@ -71,7 +71,7 @@ public abstract class RefundsContract extends StoreContract {
   }
 
   @Test
-  void cancellationAfterPartialRefundReturnsRemainder() {
+  void onlyRemainderIsRefundedWhenCancellingAfterPartialRefund() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     ProductOptionId blue = option(1, 5);
@@ -127,7 +127,7 @@ public abstract class RefundsContract extends StoreContract {
   }
 
   @Test
-  void sameKeyRefundsOnce() {
+  void refundIsAppliedOncePerIdempotencyKey() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 3)).orElseThrow().id();
@@ -144,7 +144,7 @@ public abstract class RefundsContract extends StoreContract {
 
   /** Ten callers each try to refund one of the order's five units. */
   @Test
-  void concurrentRefundsRefundEachUnitOnce() {
+  void eachUnitIsRefundedOnceByConcurrentCallers() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 5)).orElseThrow().id();
@@ -156,7 +156,7 @@ public abstract class RefundsContract extends StoreContract {
   }
 
   @Test
-  void cancellationRacingWithRefundsReturnsExactlyTheRemainder() {
+  void exactPriceIsRefundedWhenCancellationRacesWithRefunds() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 5)).orElseThrow().id();

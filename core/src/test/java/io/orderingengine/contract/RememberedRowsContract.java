@@ -28,8 +28,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that an engine that serves a single caller from its row cache still uses current prices,
- * names, availability and coupons when another process changes them.
+ * Tests that an engine does not act on stale rows in its cache after another process has changed
+ * prices, names, availability or coupons. The engine has a single caller.
  */
 public abstract class RememberedRowsContract extends StoreContract {
   private static final int ORDERS = 50;
@@ -76,18 +76,18 @@ public abstract class RememberedRowsContract extends StoreContract {
   }
 
   @Test
-  void detectsStoreThatSkipsPriceGuard() {
+  void detectsStoreThatSkipsOptimisticCheckOnPrice() {
     assertThatThrownBy(() -> buyWhilePricesChange(skippingGuardOf("price")))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(CURRENT_PRICE);
   }
 
   /**
-   * The cached stock lacks the other process's sale, so it must not be used to calculate the
-   * adjustment.
+   * The cached stock does not reflect the other process's sale, so {@code setStock} must not
+   * calculate its adjustment from the cache.
    */
   @Test
-  void setStockUsesCurrentStockDespiteCachedRow() {
+  void settingStockIgnoresStaleCachedRow() {
     ProductOptionId red = option(1, 10);
     UserId ada = user(10);
     try (OrderingEngine counting = cachingEngine(fixture.open())) {
@@ -127,13 +127,13 @@ public abstract class RememberedRowsContract extends StoreContract {
   }
 
   @Test
-  void checkoutSeesRenameAndStoppedCouponDespiteCachedRows() {
+  void checkoutDoesNotUseStaleProductNameOrStoppedCoupon() {
     buyAfterARename(fixture.open());
     useAStoppedCoupon(fixture.open());
   }
 
   @Test
-  void detectsStoreThatSkipsNameOrExpiryGuard() {
+  void detectsStoreThatSkipsOptimisticCheckOnNameOrCouponExpiry() {
     assertThatThrownBy(() -> buyAfterARename(skippingGuardOf("item_name")))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(CURRENT_NAME);
@@ -148,7 +148,7 @@ public abstract class RememberedRowsContract extends StoreContract {
   }
 
   @Test
-  void checkoutSeesCurrentKeysAvailabilityCouponsAndBalance() {
+  void checkoutIsValidatedAgainstCurrentDataDespiteCachedRows() {
     UserId ada = user(10);
     ProductOptionId red = option(1, 5);
     try (OrderingEngine buying = cachingEngine(fixture.open())) {
@@ -200,7 +200,7 @@ public abstract class RememberedRowsContract extends StoreContract {
   }
 
   @Test
-  void checkoutOfCachedOptionNeedsNoRead() {
+  void checkoutDoesNotReadStoreWhenRowsAreCached() {
     UserId ada = user(100);
     ProductOptionId red = option(1, 50);
     var counting = new CountingStore(fixture.open());
@@ -216,7 +216,7 @@ public abstract class RememberedRowsContract extends StoreContract {
   }
 
   @Test
-  void checkoutAfterBrowsingProductAndCouponsNeedsNoRead() {
+  void checkoutDoesNotReadStoreAfterProductAndCouponsWereViewed() {
     UserId ada = user(100);
     ProductOptionId red = option(1, 50);
     ProductId mug = engine.catalog().findOption(red).orElseThrow().productId();
@@ -233,7 +233,7 @@ public abstract class RememberedRowsContract extends StoreContract {
   }
 
   @Test
-  void commandAfterStoreFailureBypassesCache() {
+  void cacheIsBypassedAfterStoreFailure() {
     UserId ada = user(100);
     ProductOptionId red = option(1, 50);
     var counting = new CountingStore(fixture.open());

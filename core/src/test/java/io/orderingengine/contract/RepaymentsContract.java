@@ -20,7 +20,7 @@ public abstract class RepaymentsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void refundUsesLargestPaymentFirst() {
+  void largestPaymentIsRefundedFirst() {
     order = place(500);
     received("a", 400);
     assertThat(received("b", 100).status()).isEqualTo(OrderStatus.PAID);
@@ -33,7 +33,7 @@ public abstract class RepaymentsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void disputeWonAfterCancellationCreatesPendingRefund() {
+  void paymentIsRefundedIfDisputeIsWonAfterCancellation() {
     received("c", 1_000);
     Order disputed = reversed("d1", 1_000);
     assertThat(disputed.toPay()).isEqualTo(Money.of(1_000));
@@ -45,7 +45,7 @@ public abstract class RepaymentsContract extends AbstractLedgerContract {
   }
 
   @Test
-  void earlierDashboardRefundOffsetsLaterRefund() {
+  void refundIsNotSentIfAlreadyMadeInDashboard() {
     received("c", 1_000);
     refundInDashboard(100);
     refund(100);
@@ -55,8 +55,8 @@ public abstract class RepaymentsContract extends AbstractLedgerContract {
   }
 
   /**
-   * The oldest pending refund may already be in flight. Replacing it would give it a new key, and
-   * it would be sent twice.
+   * The oldest pending refund may already be in flight. A replacement would get a new idempotency
+   * key, so the provider would make the refund twice.
    */
   @Test
   void dashboardRefundReducesNewestPendingRefund() {

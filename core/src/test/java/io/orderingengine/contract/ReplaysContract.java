@@ -52,14 +52,14 @@ public abstract class ReplaysContract extends StoreContract {
   }
 
   @Test
-  void keyedCommandsOfUsersAndBalancesReportReplays() {
+  void repeatedUserAndBalanceCommandsAreMarkedAsReplayed() {
     assertOnlySecondCallIsReplayed(() -> engine.users().register(NewUser.named("Bob"), "k"));
     assertOnlySecondCallIsReplayed(() -> engine.balances().topUp(ada, TEN, "k"));
     assertOnlySecondCallIsReplayed(() -> engine.balances().withReason("r").withdraw(ada, TEN, "k"));
   }
 
   @Test
-  void keyedCommandsOfTheCatalogReportReplays() {
+  void repeatedCatalogCommandsAreMarkedAsReplayed() {
     Catalog catalog = engine.catalog();
     NewProduct cup = NewProduct.of("Acme", "Cup").option("red", TEN, 1);
     ProductId product = catalog.findOption(mug).orElseThrow().productId();
@@ -73,7 +73,7 @@ public abstract class ReplaysContract extends StoreContract {
   }
 
   @Test
-  void keyedCommandsOfCouponsReportReplays() {
+  void repeatedCouponCommandsAreMarkedAsReplayed() {
     Coupons coupons = engine.coupons();
     CouponId one = coupon(1, 5);
     CouponId other = coupon(1, 5);
@@ -85,7 +85,7 @@ public abstract class ReplaysContract extends StoreContract {
   }
 
   @Test
-  void keyedCommandsOfOrdersReportReplays() {
+  void repeatedOrderCommandsAreMarkedAsReplayed() {
     Orders orders = engine.orders();
     Checkout cart = cart(ada, mug, 1);
     OrderId order = placed();
@@ -120,7 +120,7 @@ public abstract class ReplaysContract extends StoreContract {
   }
 
   @Test
-  void replayEqualsTheFirstOutcomeAndSurvivesMap() {
+  void replayedOutcomeEqualsOriginalAndKeepsFlagWhenMapped() {
     Outcome<Order> first = engine.orders().checkout(cart(ada, mug, 1), "k");
     reopen();
     Outcome<Order> again = engine.orders().checkout(cart(ada, mug, 1), "k");
@@ -132,7 +132,7 @@ public abstract class ReplaysContract extends StoreContract {
   }
 
   @Test
-  void concurrentCallsWithSameKeyAreReplaysExceptOne() {
+  void allButOneCallAreReplayedWhenSameKeyIsUsedConcurrently() {
     List<Outcome<Order>> outcomes =
         ConcurrentCallers.run(16, caller -> engine.orders().checkout(cart(ada, mug, 1), "k"));
 

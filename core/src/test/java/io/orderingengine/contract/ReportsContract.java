@@ -84,7 +84,7 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
-  void salesCountOnTheDayOfPaymentInTheShopsZone() {
+  void salesAreAttributedToPaymentDayInShopTimeZone() {
     Instant midnight = FIRST.plusDays(1).atStartOfDay(SEOUL).toInstant();
     clock.set(midnight.minusNanos(1_000));
     engine
@@ -114,7 +114,7 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
-  void refundsAndChargebacksCountOnTheirOwnDays() {
+  void refundsAndChargebacksAreAttributedToTheDayTheyOccur() {
     OrderId split = receive(engine, place(30), "split", 70).id();
     OrderId disputed = payByCard("card");
     clock.advance(Duration.ofDays(1));
@@ -195,7 +195,7 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
-  void reversedOrdersListsOnlyOrdersWithAmountDueEvenIfCancelled() {
+  void orderIsListedAsReversedOnlyWhileAmountIsDue() {
     List<OrderId> orders = Stream.of("a", "b", "c", "d", "e").map(this::payByCard).toList();
     engine.orders().cancel(orders.get(1)).orElseThrow();
     engine
@@ -219,7 +219,7 @@ public abstract class ReportsContract extends StoreContract {
   }
 
   @Test
-  void reversedOrdersOmitsOrderCancelledAfterChargeback() {
+  void orderIsNotListedAsReversedIfCancelledAfterChargeback() {
     OrderId order = payByCard("card");
     chargeBack(order, "card");
     engine.orders().cancel(order).orElseThrow();

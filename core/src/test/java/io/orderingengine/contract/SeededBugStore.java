@@ -19,10 +19,16 @@ import java.util.concurrent.TimeoutException;
 abstract class SeededBugStore extends ForwardingStore {
   private static final int RENDEZVOUS_MILLIS = 20;
 
-  /** The longer timeout of the first rendezvous, which must succeed even on a busy machine. */
+  /**
+   * The timeout for the first wait for another commit. It is longer than the later timeouts,
+   * because the first two commits must overlap even on a busy machine.
+   */
   private static final int FIRST_RENDEZVOUS_MILLIS = 2_000;
 
-  /** A group's row limit, which allows only a few commands per group. */
+  /**
+   * The maximum number of rows per group commit. It is small, so that a group holds only a few
+   * commands.
+   */
   private static final int MAX_GROUP_ROWS = 64;
 
   private final Thread testThread = Thread.currentThread();
@@ -34,8 +40,9 @@ abstract class SeededBugStore extends ForwardingStore {
   }
 
   /**
-   * Returns two commit threads with small groups, unless the delegate does not group at all. Small
-   * groups keep the first group from taking all callers, so that two commits can overlap.
+   * Returns a grouping with two commit threads and small groups, unless the delegate disables
+   * grouping. Small groups spread the callers over several commits, so that two commits can
+   * overlap.
    */
   @Override
   public Grouping grouping() {

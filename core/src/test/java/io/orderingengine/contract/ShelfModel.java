@@ -12,20 +12,21 @@ import java.util.List;
  * A model of the physical units of one product option, with the invariants that the engine's stock
  * level must satisfy. Not thread-safe.
  *
- * <p>The "last count" is the most recent stock count that the engine has received. A "mistake" is a
- * shipment that was recorded although its units stayed on the shelf. These invariants hold after
- * every command:
+ * <p>The "last count" is the most recent stock count that the engine has received. A "false
+ * shipment" was recorded by mistake and has not been voided, so its units are still on the shelf.
+ * These invariants hold after every command:
  *
  * <ol>
- *   <li>The available stock never exceeds the unreserved units on the shelf. The only exceptions
- *       are unrecorded losses since the last count, and unvoided mistakes from before the last
- *       count.
- *   <li>The stock on hand equals the units on the shelf, apart from unrecorded losses, unrecorded
- *       finds and unvoided mistakes since the last count.
- *   <li>A write-off since the last count adds its quantity as a tolerance to the second invariant,
- *       if the engine cannot determine whether the units were missing or were discarded. The first
- *       invariant still holds.
+ *   <li>The available stock does not exceed the unreserved units on the shelf. The only allowed
+ *       excess comes from unrecorded losses after the last count, and from false shipments before
+ *       that count.
+ *   <li>The stock on hand equals the units on the shelf. The only allowed differences come from
+ *       unrecorded losses, unrecorded finds and false shipments after the last count.
  * </ol>
+ *
+ * <p>The engine cannot always determine whether written-off units were already missing or were
+ * discarded. After such a write-off, the stock on hand may be off by the written-off quantity until
+ * the next count. The first invariant still holds.
  */
 final class ShelfModel {
   /** A stock count: the number of units that were on the shelf at a given time. */

@@ -23,8 +23,8 @@ final class SplitReadStore extends SeededBugStore {
   }
 
   /**
-   * Returns two commit threads with one command per group, so that two commands can always read
-   * concurrently.
+   * Returns a grouping with two commit threads and one command per group, so that two commands can
+   * always read concurrently.
    */
   @Override
   public Grouping grouping() {

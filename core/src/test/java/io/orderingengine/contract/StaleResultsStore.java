@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Seeded bug: queries return the row that the last command computed, instead of the stored row,
- * which also includes concurrent changes.
+ * Seeded bug: queries return a row as the last command computed it, instead of reading it from the
+ * store. The result therefore misses concurrent changes.
  */
 final class StaleResultsStore extends SeededBugStore {
   /**

@@ -54,7 +54,7 @@ public abstract class StatementsContract extends StoreContract {
   }
 
   @Test
-  void laterPagesOfOldEntriesNeedNoSumQuery() {
+  void balanceIsNotSummedAgainForLaterPagesOfOldEntries() {
     clock.advance(Duration.ofHours(1));
     PageRequest second = second(PageRequest.newestFirst(2));
     engine.balances().topUp(ada, Money.of(1)).orElseThrow();
@@ -72,7 +72,7 @@ public abstract class StatementsContract extends StoreContract {
   }
 
   @Test
-  void lateCommittedEntryIsIncludedInLaterPages() {
+  void backdatedEntryIsIncludedInLaterPages() {
     PageRequest second = second(PageRequest.newestFirst(2));
     clock.set(START.plusMillis(1));
     engine.balances().topUp(ada, Money.of(1)).orElseThrow();
@@ -81,7 +81,7 @@ public abstract class StatementsContract extends StoreContract {
   }
 
   @Test
-  void pageRequestFromOtherListOrUserGivesCorrectBalances() {
+  void balancesAreCorrectWhenCursorComesFromAnotherListOrUser() {
     UserId bob = user(7);
     clock.advance(Duration.ofHours(1));
     PageRequest ofHistory =

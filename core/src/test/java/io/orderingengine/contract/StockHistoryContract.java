@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests the orders and reasons recorded in stock and balance histories, and {@code setStock}. */
+/**
+ * Tests {@code setStock}, and the order ids and reasons that stock and balance histories record.
+ */
 public abstract class StockHistoryContract extends StoreContract {
   private List<StockEntry> history(ProductOptionId option) {
     return Page.stream(
@@ -30,7 +32,7 @@ public abstract class StockHistoryContract extends StoreContract {
   }
 
   @Test
-  void stockHistoryRecordsOrdersAndReasons() {
+  void stockHistoryIncludesOrderIdsAndReasons() {
     UserId ada = user(1_000);
     ProductOptionId red = option(10, 5);
     option(10, 9);
@@ -73,7 +75,7 @@ public abstract class StockHistoryContract extends StoreContract {
   }
 
   @Test
-  void balanceHistoryRecordsReasons() {
+  void balanceHistoryIncludesReasons() {
     UserId ada = user(10);
     engine.balances().withReason("ticket 4711").topUp(ada, Money.of(5), "key").orElseThrow();
     engine.balances().withReason("said twice").topUp(ada, Money.of(5), "key").orElseThrow();
@@ -88,7 +90,7 @@ public abstract class StockHistoryContract extends StoreContract {
   }
 
   @Test
-  void setStockRecordsDifferenceInHistory() {
+  void differenceIsRecordedInHistoryWhenStockIsSet() {
     ProductOptionId red = option(10, 5);
     Catalog catalog = engine.catalog();
     assertThat(catalog.setStock(red, 12).orElseThrow().stock()).isEqualTo(12);

@@ -58,7 +58,7 @@ public abstract class StockOnHandContract extends StoreContract {
   }
 
   @Test
-  void countIncludesReservedUnits() {
+  void stockCountIncludesReservedUnits() {
     assertLevel(5, 3, 2, 0);
     assertThat(count(4)).isEqualTo(new StockLevel(mug, 4, 3, 1, 0));
     List<?> rows = rows();
@@ -74,7 +74,7 @@ public abstract class StockOnHandContract extends StoreContract {
   }
 
   @Test
-  void releasedAndDeliveredUnitsCoverShortageFirst() {
+  void shortageIsCoveredBeforeNewUnitsBecomeAvailable() {
     assertThat(count(0)).isEqualTo(new StockLevel(mug, 0, 3, 0, 3));
     clock.advance(UNPAID_FOR);
     assertThat(expire(engine)).isEqualTo(1);
@@ -87,7 +87,7 @@ public abstract class StockOnHandContract extends StoreContract {
   }
 
   @Test
-  void shippingUncountedUnitsMakesStockOnHandNegative() {
+  void stockOnHandIsNegativeAfterShippingMoreThanWasCounted() {
     count(0);
     engine.orders().ship(paid).orElseThrow();
     assertLevel(-1, 2, 0, 3);
@@ -128,7 +128,7 @@ public abstract class StockOnHandContract extends StoreContract {
   }
 
   @Test
-  void concurrentCountsOrdersAndCancellationsDoNotOversell() {
+  void stockIsNotOversoldWhenCountedDuringOrdersAndCancellations() {
     count(12);
     ConcurrentCallers.run(
         10,

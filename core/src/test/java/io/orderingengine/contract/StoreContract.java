@@ -137,7 +137,10 @@ public abstract class StoreContract {
     return engine.maintenance().runOnce(MaintenanceTask.KEY_PURGE).orElseThrow().purgedKeys();
   }
 
-  /** Fails one delivery of all waiting events, so that their next delivery is delayed. */
+  /**
+   * Makes one attempt to deliver the pending events fail, so that the engine delays their next
+   * delivery.
+   */
   final void delayEvents() {
     Delivery failing =
         Delivery.to(
@@ -148,8 +151,8 @@ public abstract class StoreContract {
   }
 
   /**
-   * Inserts an unusable provider payment and its pending refund, as an engine with refund tracking
-   * would.
+   * Inserts a provider payment that the order cannot use, and a pending refund of that payment. An
+   * engine with refund tracking would write the same rows.
    */
   final void insertPendingRefund(OrderId order) {
     long id = store.reserveIds(2);

@@ -28,7 +28,7 @@ public final class StoreInvariants {
 
   private StoreInvariants() {}
 
-  /** Asserts that the audit finds no drift, and that no order event is missing. */
+  /** Asserts that the audit finds no inconsistency, and that no order event is missing. */
   public static void assertHolds(OrderingStore store) {
     assertThat(OrderingEngine.builder().store(store).build().audit().drifts())
         .as("inconsistent rows")
@@ -54,8 +54,8 @@ public final class StoreInvariants {
    *
    * <p>There are three exceptions. The oldest events may have been delivered and deleted. An engine
    * with events disabled writes none. An order with provider refunds or open payments may have
-   * versions without an event, because a change to its pending refunds or its deadline need not
-   * write one.
+   * gaps, because the engine can change its pending refunds or its deadline without writing an
+   * event.
    */
   private static void assertEvents(StoreQueries queries) {
     List<EventRow> events = rows(queries, Table.EVENTS);

@@ -73,7 +73,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void sameKeyRegistersOneUser() {
+  void userIsRegisteredOncePerIdempotencyKey() {
     NewUser user = NewUser.named("Ada");
     User first = engine.users().register(user, "form-1").orElseThrow();
     reopen();
@@ -83,7 +83,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   @Test
-  void keyedRegistrationWithExistingExternalIdReturnsExistingUser() {
+  void existingUserIsReturnedForKnownExternalIdEvenWithNewKey() {
     User first = engine.users().register(NewUser.named("Ada").externalId("u-1")).orElseThrow();
     NewUser retried = NewUser.named("Ada").externalId("u-1");
     assertThat(engine.users().register(retried, "form-2").orElseThrow()).isEqualTo(first);

@@ -116,8 +116,8 @@ final class WarehouseSimulation {
   }
 
   /**
-   * Runs a command that moves no physical units. A count without a timestamp may be applied before
-   * or after a concurrent command, so it is only reliable while no units move.
+   * Runs a command that moves no physical units. Only such a command can safely race with a stock
+   * count that has no timestamp, because the engine may apply the two in either order.
    */
   private void runCommandThatMovesNoUnits() {
     if (random.nextBoolean()) {

@@ -9,7 +9,8 @@ public enum ApiVersion {
   /** Schema version 6 with the payment ledger. */
   LEDGER,
   /**
-   * Schema version 6 with the deprecated repayments API, whose refunds lack either a type or an id.
+   * Schema version 6 with the deprecated repayments API. In that API, a refund has either no type
+   * or no id.
    */
   REPAYMENTS,
   /** Schema version 6 without refund tracking. */

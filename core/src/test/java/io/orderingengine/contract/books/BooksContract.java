@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs a few days of random shop activity, and compares the engine's histories, totals and
- * statements with independently kept books. {@code -Dbooks.seeds=N} sets the number of seeds, and
- * {@code -Dbooks.from=SEED} sets the first seed.
+ * statements with independently computed values (the "books"). {@code -Dbooks.seeds=N} sets the
+ * number of seeds, and {@code -Dbooks.from=SEED} sets the first seed.
  */
 public abstract class BooksContract {
   private static final int STEPS = 150;

@@ -76,8 +76,8 @@ public final class BooksVerifier {
   }
 
   /**
-   * Returns the entries as sorted strings, without the fields that depend on the order of entries.
-   * If a refund has failed, the balance changes are among those fields.
+   * Returns the entries as sorted strings, omitting the fields that depend on the sequence of
+   * entries. If a refund has failed, the balance changes are omitted too.
    */
   private static List<String> inAnyOrder(List<OrderHistoryEntry> entries) {
     boolean hasFailure =

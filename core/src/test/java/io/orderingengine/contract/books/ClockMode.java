@@ -6,6 +6,9 @@ public enum ClockMode {
   TICKING,
   /** The clock rarely advances, as in an application's unit tests. */
   STANDING,
-  /** The calls go to two engines whose clock skew exceeds the time between most calls. */
+  /**
+   * The calls go to two engines with different clocks. The skew is larger than the usual time
+   * between calls.
+   */
   SKEWED
 }

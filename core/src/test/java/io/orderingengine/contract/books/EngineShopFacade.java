@@ -186,8 +186,9 @@ public class EngineShopFacade implements ShopFacade {
   }
 
   /**
-   * Creates the exception in a separate class, so that the bytecode verifier does not load it. The
-   * release with schema version 6 lacks the exception's class.
+   * Creates a {@code RefundRefusedException}, which does not exist in the release with schema
+   * version 6. This code is in a separate class so that verifying the outer class's bytecode does
+   * not load the exception class.
    */
   private static final class Refusal {
     static RuntimeException create() {

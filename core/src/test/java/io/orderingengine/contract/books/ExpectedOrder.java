@@ -176,8 +176,8 @@ final class ExpectedOrder {
   }
 
   /**
-   * Records a payment's receipt, followed by any events that arrived before the receipt. Their
-   * combined effect on the balance is recorded once, in the receipt's entry.
+   * Records that a payment was received, and then applies the payment's events that arrived too
+   * early. The history entry for the payment shows their combined effect on the balance.
    */
   private void receive(ExpectedPayment payment, long total) {
     long more = total - payment.received;

@@ -25,7 +25,9 @@ final class ExpectedOrderAmounts {
   /** The amount paid from the balance to cover chargebacks. */
   long settled;
 
-  /** The refunds that lowered the amount due before the order was paid. */
+  /**
+   * The total of the refunds that only lowered the amount due, because the order was still unpaid.
+   */
   long deducted;
 
   ExpectedOrderAmounts(ExpectedInvoice invoice, boolean sharesRefunds, ApiVersion api) {
@@ -39,9 +41,14 @@ final class ExpectedOrderAmounts {
   }
 
   /**
-   * Returns whether the books can predict a call's effect. They cannot for three kinds of event: an
-   * event before its payment in schema version 6, an event that the deprecated API matches by
-   * amount, and a refund event for a refund that was first recorded without a type.
+   * Returns whether this model can predict a call's effect. It cannot predict three kinds of
+   * payment event:
+   *
+   * <ul>
+   *   <li>in schema version 6, an event that arrives before its payment;
+   *   <li>an event that the deprecated API matches to a refund by amount;
+   *   <li>a refund event for a refund that was first recorded without a type.
+   * </ul>
    */
   boolean canBook(Call call) {
     if (call.payment() == null || call.verb() == Operation.RECEIVED) {
@@ -93,8 +100,8 @@ final class ExpectedOrderAmounts {
   }
 
   /**
-   * Returns the amount due. In schema version 6, a refund in the provider's dashboard also made an
-   * amount due.
+   * Returns the amount due. In schema version 6, a refund made in the provider's dashboard also
+   * increases the amount due.
    */
   long due() {
     long shortfall = Math.max(0, expected() - netPayments());
@@ -103,7 +110,9 @@ final class ExpectedOrderAmounts {
         : shortfall;
   }
 
-  /** Returns money to the balance if it was paid to cover a chargeback and is no longer needed. */
+  /**
+   * Returns money to the user's balance once that money is no longer needed to cover a chargeback.
+   */
   void release() {
     long beyondChargebacks = api == ApiVersion.CURRENT ? settled - chargebacks() : 0;
     settled -= Math.min(settled, Math.max(owed(), beyondChargebacks));

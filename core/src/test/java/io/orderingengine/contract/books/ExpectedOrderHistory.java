@@ -24,8 +24,8 @@ final class ExpectedOrderHistory {
   boolean isApproximate;
 
   /**
-   * Whether schema version 6 did not store when each part of a payment was received, so that the
-   * engine may attribute an amount to a different day.
+   * Whether a payment was received in several parts under schema version 6. That version did not
+   * store the time of each part, so the engine may attribute an amount to a different day.
    */
   boolean hasLostReceipts;
 
@@ -38,7 +38,10 @@ final class ExpectedOrderHistory {
   /** A change to the shop's totals at a given time. */
   record Posting(Instant time, Totals totals) {}
 
-  /** The fields of a history entry, other than its time, reason and changes to the held amounts. */
+  /**
+   * The fields of a history entry, except for the time, the reason, the balance change and the
+   * provider change.
+   */
   record Step(OrderHistoryType type, long amount, long units, String payment, String reference) {}
 
   /** Sets the time and reason for the next call. Only the call's first entry gets the reason. */
@@ -48,8 +51,8 @@ final class ExpectedOrderHistory {
   }
 
   /**
-   * Removes the placeholder entry of an event that arrived before its payment, and moves the
-   * event's reason to the next entry.
+   * Removes the placeholder entry for an event that arrived before its payment. The next entry that
+   * is added gets the event's reason.
    */
   void reveal(String eventReason) {
     entries.removeIf(entry -> eventReason != null && eventReason.equals(entry.reason()));
@@ -103,7 +106,10 @@ final class ExpectedOrderHistory {
     return held;
   }
 
-  /** Adds a history entry. {@code newHeld} is the order's held amounts after the entry. */
+  /**
+   * Adds a history entry. {@code newHeld} is the money that the shop holds for the order after this
+   * entry.
+   */
   void add(Step step, Amounts newHeld) {
     Amounts change = newHeld.minus(held);
     entries.add(

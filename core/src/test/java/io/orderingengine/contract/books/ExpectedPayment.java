@@ -13,13 +13,16 @@ final class ExpectedPayment {
   final String id;
   long received;
 
-  /** The events that have taken effect, except for receipts. */
+  /** The events that have taken effect, except for {@code RECEIVED} events. */
   final List<Call> events = new ArrayList<>();
 
-  /** The events that arrived before the payment's receipt, and take effect when it arrives. */
+  /**
+   * The events that arrived before the payment's {@code RECEIVED} event. They take effect when that
+   * event arrives.
+   */
   final List<Call> early = new ArrayList<>();
 
-  /** The amount of refunds that were sent without an id and that no webhook has matched yet. */
+  /** The total of the refunds that were sent without an id and are not yet matched to a webhook. */
   long sentWithoutId;
 
   /** The ids of the refunds that were reported without a type, and so may be chargebacks. */
@@ -70,7 +73,10 @@ final class ExpectedPayment {
     return Math.max(0, sum(Operation.REVERSED) - sum(Operation.REINSTATED));
   }
 
-  /** Returns whether more was reversed than reinstated, even if the receipt is still missing. */
+  /**
+   * Returns whether the payment's reversals exceed its reinstatements, even if its {@code RECEIVED}
+   * event has not arrived yet.
+   */
   boolean hasChargeback() {
     return chargebacks() > 0 || sum(early, Operation.REVERSED) > sum(early, Operation.REINSTATED);
   }

@@ -85,7 +85,7 @@ final class OrderCallGenerator {
     return 1 + random.nextLong(Math.max(1, max));
   }
 
-  /** Returns a random number from 1 to {@code max} one time in three, and zero otherwise. */
+  /** Returns zero with probability 2/3, and otherwise a random number from 1 to {@code max}. */
   long sometimes(long max) {
     return oneIn(3) ? upTo(max) : 0;
   }
@@ -108,8 +108,8 @@ final class OrderCallGenerator {
   }
 
   /**
-   * Returns a call with random arguments, or null if the order has nothing that the operation can
-   * apply to. Does not handle operations that need an id from the engine.
+   * Returns a call with random arguments, or null if the operation does not apply to the order.
+   * Does not support operations that need an id from the engine.
    */
   Call call(Operation verb, ExpectedOrder order, Instant now) {
     long price = order.invoice.amount();

@@ -29,8 +29,8 @@ public final class OrderHistoryInvariants {
   private OrderHistoryInvariants() {}
 
   /**
-   * Asserts that the entries are in a valid sequence, and that they add up to the order's held
-   * amounts.
+   * Asserts that the entries are in a valid sequence, and that they add up to the money that the
+   * shop holds for the order.
    */
   public static void assertPlausible(Order order, List<OrderHistoryEntry> history) {
     Supplier<String> what = () -> "history of order=%s,%s".formatted(order.id(), text(history));

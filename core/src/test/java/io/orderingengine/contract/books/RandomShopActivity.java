@@ -33,8 +33,8 @@ public final class RandomShopActivity {
   private static final int ACTIVE_ORDERS = 3;
 
   /**
-   * Start dates shortly before a day of 23 hours, of 25 hours, of 24.5 hours, and a day that skips
-   * midnight.
+   * The start dates. Each is shortly before an unusual day: one that lasts 23, 25 or 24.5 hours, or
+   * one that has no midnight.
    */
   private static final List<Start> STARTS =
       List.of(
@@ -229,8 +229,8 @@ public final class RandomShopActivity {
   }
 
   /**
-   * Checks the total of an order's pending refunds, and records a random one as paid manually. The
-   * books predict only the total, because the engine chooses each refund's payment and id.
+   * Checks the total of an order's pending refunds, and records a random refund as paid manually.
+   * Only the total is predictable, because the engine chooses each refund's payment and id.
    */
   private void refundManually(ExpectedOrder order) {
     List<OwedRefund> pending = shop.pendingRefunds(order.id);

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A facade for an engine that uses none of the engine's types, so that tests can drive an older
- * release in another class loader.
+ * A facade for an engine. Its signatures use none of the engine's types, so that tests can drive an
+ * older release in another class loader.
  */
 public interface ShopFacade {
   /** The operation of a {@link Call}. The first five constants are the types of payment event. */
@@ -97,7 +97,8 @@ public interface ShopFacade {
   List<OwedRefund> pendingRefunds(long order);
 
   /**
-   * Sends the pending refunds to {@code provider}, which returns a refund id, or null to refuse.
+   * Sends the pending refunds to {@code provider}. The provider returns a refund id, or null to
+   * refuse the refund.
    */
   void sendRefunds(Function<OwedRefund, String> provider);
 }

@@ -167,8 +167,8 @@ sealed interface Call {
   }
 
   /**
-   * Installs a payment closer that returns {@code response}. {@code total} is the amount received
-   * if the response is {@code PAID}.
+   * Installs a {@code PaymentCloser} that returns {@code response}. If the response is {@code
+   * PAID}, {@code total} is the amount received.
    */
   record UseCloser(CloseResponse response, long total) implements OnUnpaid {}
 
@@ -204,8 +204,8 @@ sealed interface Call {
   }
 
   /**
-   * Configures the engine, for the whole sequence, with a refund handler and no explicit refund
-   * tracking setting.
+   * Configures the engine with a refund handler and leaves refund tracking at its default. Applies
+   * to the whole call sequence.
    */
   record HandleRefunds(boolean listsEvents) implements OnSending {}
 
@@ -249,7 +249,7 @@ sealed interface Call {
   /** Configures the engine with {@code repayments(true)} for the whole sequence. */
   record EnableRefundTracking() implements Call {}
 
-  /** Configures the engine without an explicit refund tracking setting for the whole sequence. */
+  /** Leaves the engine's refund tracking at its default. Applies to the whole call sequence. */
   record UseAutoTracking() implements Call {}
 
   /** Queries the pending refunds of all orders. */

@@ -33,9 +33,14 @@ final class CallDependencies {
   private CallDependencies() {}
 
   /**
-   * Returns whether a call must run outside a group. That applies to queries, to commands that
-   * start with a query that earlier calls could affect, to commands that are evaluated twice (such
-   * as an order for a limited option), and to commands that free a unique key.
+   * Returns whether a call must run outside a group commit. These calls run alone:
+   *
+   * <ul>
+   *   <li>queries;
+   *   <li>commands that begin with a query, if earlier calls could affect its result;
+   *   <li>commands that are evaluated twice, such as an order for an option with a purchase limit;
+   *   <li>commands that free a unique key.
+   * </ul>
    */
   static boolean mustRunAlone(Call call, EntityNumbers numbers) {
     return call instanceof Expire
@@ -56,8 +61,8 @@ final class CallDependencies {
   }
 
   /**
-   * Returns whether every entity that a call refers to was created by a call that has already
-   * returned.
+   * Returns whether all entities that the call refers to have already been created by completed
+   * calls.
    */
   static boolean referencesExist(Call call, EntityNumbers numbers) {
     if (call instanceof TopUp c) {

@@ -240,8 +240,8 @@ final class CallSequenceGenerator {
   }
 
   /**
-   * Returns one of {@code amounts} about once in {@code seldom} calls, very rarely a negative or
-   * huge amount, and zero otherwise.
+   * Returns one of {@code amounts} about once in {@code oneIn} calls, and zero otherwise. Very
+   * rarely returns a negative or huge amount instead.
    */
   private long occasionalAmount(int oneIn, long... amounts) {
     if (random.nextInt(200) == 0) {
@@ -251,8 +251,8 @@ final class CallSequenceGenerator {
   }
 
   /**
-   * Returns a call that places an order that is usually accepted, and often has charges, discounts,
-   * a fee and a partial balance payment.
+   * Returns a call that places an order. The order is usually valid, and often has charges,
+   * discounts, a fee and a partial balance payment.
    */
   private Call placed() {
     List<Line> lines =
@@ -366,7 +366,10 @@ final class CallSequenceGenerator {
         price, isEdgeCase(0, 1) ? edgeValue : oneOf(4, 9, 20), externalId(), perCustomer);
   }
 
-  /** Returns an option number up to {@code most}, or occasionally a number that may not exist. */
+  /**
+   * Returns an option number up to {@code max}, or occasionally the number of an option that may
+   * not exist.
+   */
   private long option(int max) {
     return 1L + random.nextInt(isEdgeCase() ? 9 : max);
   }

@@ -117,8 +117,8 @@ final class CartRules {
   }
 
   /**
-   * Checks the purchase limits. If several options share a counter, the rejection names the option
-   * with the lowest limit.
+   * Checks the purchase limits. If several options count towards a shared limit, the rejection
+   * identifies the option with the lowest limit.
    */
   private String checkLimits(Map<Long, MergedLine> cart, User user) {
     for (Long number : cart.keySet()) {

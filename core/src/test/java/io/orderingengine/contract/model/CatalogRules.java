@@ -110,9 +110,9 @@ final class CatalogRules {
   }
 
   /**
-   * Sets or removes a purchase limit. Looks for missing options from the highest number down,
-   * because a missing option's id is {@code Long.MAX_VALUE} minus its number, and the engine
-   * reports the lowest id.
+   * Sets or removes a purchase limit. If several options are missing, the engine reports the lowest
+   * id. The model therefore reports the highest number, because a missing option's id is {@code
+   * Long.MAX_VALUE} minus its number.
    */
   String limit(Limit c) {
     List<Long> numbers = c.options().stream().distinct().sorted().toList();

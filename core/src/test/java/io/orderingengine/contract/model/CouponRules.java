@@ -69,8 +69,9 @@ final class CouponRules {
   }
 
   /**
-   * If a coupon's validity follows its end date, sets the validity to the campaign's length. Makes
-   * the validity unlimited if the end date is before the coupon's creation.
+   * Recalculates the validity period of a coupon that is valid until its end date. The period runs
+   * from the coupon's creation to the end date, or is unlimited if the end date is before the
+   * creation.
    */
   private static void followEnd(Coupon coupon) {
     if (coupon.followsEnd) {
@@ -138,8 +139,9 @@ final class CouponRules {
   }
 
   /**
-   * Restores an issued coupon's full validity if the old end date had shortened it, and then caps
-   * the validity at the new end date.
+   * Updates an issued coupon's expiry after the campaign's end date has changed. If the old end
+   * date had shortened the validity, restores the full validity first. The expiry never exceeds the
+   * new end date.
    */
   private void change(Issued issued, Instant old) {
     Instant whole = issued.created.plusSeconds(issued.coupon.validSeconds);

@@ -199,7 +199,8 @@ final class EngineDriver {
     }
   }
 
-  // Result formatting. Each returned value must equal a fresh lookup by its id.
+  // Result formatting. An entity that the engine returns must equal the result of looking it up
+  // again by id.
 
   private <T> String verified(String answer, T returned, Supplier<Optional<T>> find) {
     if (!verifiesResults) {

@@ -75,7 +75,10 @@ final class EntityNumbers {
         - skipped.getOrDefault(orderId, Set.of()).stream().filter(each -> each <= version).count();
   }
 
-  /** Returns the number for an id. For an unknown id, reverses the fallback of {@link #id}. */
+  /**
+   * Returns the number for an id. An unknown id maps to {@code Long.MAX_VALUE - id}, which is the
+   * inverse of {@link #id}.
+   */
   long number(Kind kind, long id) {
     return numbers.get(kind).getOrDefault(id, Long.MAX_VALUE - id);
   }

@@ -51,8 +51,8 @@ record GroupedCallRunner(
   }
 
   /**
-   * Returns whether a call would leave its group to reread an order's ledger, which happens if an
-   * earlier call in the group changes that order.
+   * Returns whether a call would have to leave its group commit to reread an order's payments. This
+   * happens if an earlier call in the group changes the same order.
    */
   private boolean rereadsLedger(Call call, List<Call> earlier) {
     trackLedger(call);

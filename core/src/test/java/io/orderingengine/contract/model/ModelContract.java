@@ -147,7 +147,10 @@ public abstract class ModelContract {
     }
   }
 
-  /** Runs fewer sequences, because each grouped call needs its own thread. */
+  /**
+   * Runs fewer sequences than the ungrouped test, because each call in a group needs its own
+   * thread.
+   */
   @Test
   void groupedCommandsMatchModel() {
     var comparison = new ModelComparison(this::newFixture, ReferenceModel::new, answer -> {});
@@ -160,7 +163,7 @@ public abstract class ModelContract {
   }
 
   @Test
-  void auditIsCleanAfterRandomCalls() {
+  void auditFindsNoInconsistencyAfterRandomCalls() {
     var comparison = new ModelComparison(this::newFixture, ReferenceModel::new, answer -> {});
     long from = Long.getLong("model.from", 1);
     LongStream.range(from, from + Math.max(20, sequences() / 20))
@@ -172,8 +175,8 @@ public abstract class ModelContract {
   }
 
   /**
-   * Seeds a bug: an option appears sold out the second time that its row is read. Guards cannot
-   * catch this bug, because a rejected command commits nothing.
+   * Seeds a bug: an option appears sold out the second time that its row is read. Optimistic checks
+   * cannot catch this bug, because a rejected command commits nothing.
    */
   private static Rows soldOutWhenSeenAgain(Rows rows) {
     Set<Object> seen = new HashSet<>();

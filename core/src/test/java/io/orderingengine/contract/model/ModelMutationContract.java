@@ -30,7 +30,10 @@ public abstract class ModelMutationContract {
         bug -> assertDetected(bug.name(), bug.factory(), bug.expectedText()));
   }
 
-  /** These sequences shrink less than the others, because ten refund attempts take twenty calls. */
+  /**
+   * The shrunk call sequences are longer than in the other tests, because ten refund attempts take
+   * twenty calls.
+   */
   @Test
   void refundSendingMutantsAreDetected() {
     RefundSendingMutants.ALL.forEach(
@@ -49,8 +52,9 @@ public abstract class ModelMutationContract {
   }
 
   /**
-   * Asserts that some sequence detects a mutant. Searches and shrinks against the correct model,
-   * which is fast, and then confirms the difference against the engine.
+   * Asserts that some call sequence detects the mutant. For speed, the sequence is found and shrunk
+   * by comparing the mutant with the correct model. The difference is then confirmed against the
+   * engine.
    */
   private void assertDetected(
       String name, BasicRuleMutants.MutantFactory factory, String expectedText, Topic topic) {

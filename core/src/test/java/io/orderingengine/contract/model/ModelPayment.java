@@ -23,8 +23,8 @@ final class ModelPayment {
   long received;
 
   /**
-   * The amount of refunds that were marked as sent without an id and that no webhook has matched
-   * yet.
+   * The total of the refunds that were marked as sent without an id and are not yet matched to a
+   * webhook.
    */
   long sentWithoutId;
 
@@ -49,7 +49,10 @@ final class ModelPayment {
     return events.containsKey(new Identity(type, id));
   }
 
-  /** Returns an event's recorded amount, or null. A refund and its failure share one amount. */
+  /**
+   * Returns an event's recorded amount, or null. A refund event and the matching failure event have
+   * the same amount.
+   */
   Long amountOf(Identity event) {
     return isRefund(event.type())
         ? events.getOrDefault(

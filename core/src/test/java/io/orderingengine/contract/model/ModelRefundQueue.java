@@ -22,10 +22,16 @@ final class ModelRefundQueue {
    */
   Pending unknown;
 
-  /** The start time of the first attempt that left the outcome of {@link #unknown} open. */
+  /**
+   * The start time of the first attempt to send the {@link #unknown} refund that ended without a
+   * definite result.
+   */
   Instant unknownSince;
 
-  /** The refund whose failed attempt last took the order's lease, or null. */
+  /**
+   * The refund that most recently took the order's lease and kept it after a failed attempt, or
+   * null.
+   */
   Pending leased;
 
   Instant leasedUntil = Instant.MIN;
@@ -35,8 +41,8 @@ final class ModelRefundQueue {
     final long amount;
 
     /**
-     * The number of the idempotency key, counted per order by first use, or zero before the first
-     * attempt.
+     * The sequence number of the refund's idempotency key, or zero before the first attempt. An
+     * order's keys are numbered as they are first used.
      */
     int key;
 
@@ -56,9 +62,9 @@ final class ModelRefundQueue {
   }
 
   /**
-   * Adjusts the pending refunds so that they add up to {@code owed}, and returns the added refund,
-   * or null. Removes the newest refunds first, but keeps a refund that may have been sent for as
-   * long as possible.
+   * Adds or removes pending refunds so that they add up to {@code owed}. Removes the newest refunds
+   * first, except that a refund that may already have been sent is removed last. Returns the added
+   * refund, or null.
    */
   Pending adjustTo(long owed, Instant now) {
     List<Pending> kept = new ArrayList<>(all);

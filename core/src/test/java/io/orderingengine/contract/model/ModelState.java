@@ -17,7 +17,10 @@ final class ModelState {
   final Map<Long, Product> products = new LinkedHashMap<>();
   final Map<Long, Option> options = new LinkedHashMap<>();
 
-  /** The purchase limit that applied to each user's latest order, per purchase counter. */
+  /**
+   * The purchase limit that was in force at a user's latest order, keyed by user and purchase
+   * counter.
+   */
   final Map<LimitKey, Long> limits = new HashMap<>();
 
   final Map<Long, Coupon> coupons = new LinkedHashMap<>();
@@ -68,7 +71,8 @@ final class ModelState {
     Long perCustomer;
 
     /**
-     * The option that holds this option's purchase counter, or null if there is no purchase limit.
+     * The option under which purchases of this option are counted, or null if there is no purchase
+     * limit. Options with a shared limit are counted under the same option.
      */
     Option counter;
 
@@ -106,7 +110,10 @@ final class ModelState {
     Instant created;
   }
 
-  /** An order item. {@code counter} is the option's purchase counter at the time of the order. */
+  /**
+   * An order item. {@code counter} is the option under which the item counts towards a purchase
+   * limit, as of the time of the order.
+   */
   record Item(
       Option option,
       Option counter,
@@ -165,7 +172,10 @@ final class ModelState {
     Instant shippedAt;
     Instant couponReturnedAt;
 
-    /** The time of the last change to the order row, which can be later than the payment row's. */
+    /**
+     * The time of the last change to the order row. It can be later than the last change to the
+     * payment row.
+     */
     Instant rowModified;
 
     long version = 1;
@@ -183,7 +193,10 @@ final class ModelState {
 
     boolean isExpired;
 
-    /** The part of the price paid from the balance while the rest was still due, or null. */
+    /**
+     * The partial payment from the balance, or null. It was made while the rest of the price was
+     * still due.
+     */
     Long prepaid;
 
     /** The amount refunded without returned items, or null. */
@@ -286,12 +299,12 @@ final class ModelState {
     }
   }
 
-  /** Identifies one user's purchases of the options that share a purchase counter. */
+  /** Identifies one user's purchases of the options that share a purchase limit. */
   record LimitKey(User user, Option counter) {}
 
   /**
-   * Returns an order's version, or zero if there is a refund handler, because the number of
-   * versions per refund attempt is unspecified.
+   * Returns an order's version. Returns zero if there is a refund handler, because it is
+   * unspecified how often a refund attempt increments the version.
    */
   long version(Order order) {
     return hasHandler ? 0 : order.version;
