@@ -27,7 +27,7 @@ class ChangesTest {
         .containsExactly(1L, 3L, 7L, 9L);
   }
 
-  /** The second update may be based on the first update's result or on the original row. */
+  /** The second update may start from the original row or from the already updated row. */
   @Test
   void updatesOfSameRowAreMerged() {
     ProductOptionRow seen = option(9);
@@ -46,7 +46,7 @@ class ChangesTest {
   }
 
   @Test
-  void contradictoryUpdatesOfSameRowThrow() {
+  void contradictoryUpdatesOfSameRowAreRejected() {
     var order =
         new OrderRow(
             3, 1, null, EARLIER, OrderStatus.PLACED, 5, 0, 5, null, LATER, 1, EARLIER, EARLIER);
@@ -59,7 +59,7 @@ class ChangesTest {
   }
 
   @Test
-  void addCopiesAllInsertsAndUpdates() {
+  void allInsertsAndUpdatesAreCopiedIntoBuilder() {
     var adjustment = new StockAdjustmentRow(1, 2, 3, EARLIER);
     var key = new CommandKeyRow(1, "order", "k", "", 5, EARLIER);
     ProductOptionRow row = option(2);
@@ -86,7 +86,7 @@ class ChangesTest {
   }
 
   @Test
-  void withLeavesOriginalUnchanged() {
+  void addingRowDoesNotModifyOriginal() {
     var first = new StockAdjustmentRow(1, 2, 3, EARLIER);
     var second = new StockAdjustmentRow(2, 2, 4, EARLIER);
     Changes one = Changes.none().with(Table.STOCK_ADJUSTMENTS, first);
@@ -97,7 +97,7 @@ class ChangesTest {
   }
 
   @Test
-  void changesWithOnlyAGuardAreNotEmpty() {
+  void noOpUpdateIsNotTreatedAsEmpty() {
     ProductOptionRow row = option(1);
     assertThat(Changes.builder().build().isEmpty()).isTrue();
     assertThat(Changes.builder().update(Table.PRODUCT_OPTIONS, row, row).build().isEmpty())

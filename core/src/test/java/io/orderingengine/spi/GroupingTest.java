@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class GroupingTest {
   @Test
-  void commitThreadAndRowLimitsAreValidated() {
+  void outOfRangeLimitsAreRejected() {
     assertThat(Grouping.of(1, 1).rows()).isEqualTo(1);
     assertThat(Grouping.of(64, 100_000).lanes()).isEqualTo(64);
     assertRejected(0, 1, "lanes must be from 1 to 64, but was 0");
@@ -23,7 +23,7 @@ class GroupingTest {
   }
 
   @Test
-  void noneDiffersFromGroupSizeOne() {
+  void disabledGroupingIsDifferentFromGroupsOfOne() {
     assertThat(Grouping.none().isNone()).isTrue();
     assertThat(Grouping.of(1, 1).isNone()).isFalse();
     assertThat(Grouping.none()).hasToString("Grouping[none]");

@@ -18,7 +18,7 @@ class RowIdsTest {
   }
 
   @Test
-  void indexOfReturnsPositionOrNegativeValue() {
+  void indexIsNegativeOnlyWhenIdIsMissing() {
     RowIds ids = RowIds.of(10, 20);
     assertThat(ids.indexOf(10)).isZero();
     assertThat(ids.indexOf(20)).isEqualTo(1);

@@ -30,7 +30,7 @@ class RowKeysTest {
   }
 
   @Test
-  void unionKeepsOrderOfUniqueKeys() {
+  void unionKeepsUniqueKeysInOriginalOrder() {
     RowKeys first = RowKeys.builder().row(KEY).build();
     RowKeys second = RowKeys.builder().row(NAME).row(KEY).build();
     assertThat(RowKeys.union(List.of(first, second)).uniqueKeys()).containsExactly(KEY, NAME);
@@ -43,7 +43,7 @@ class RowKeysTest {
   }
 
   @Test
-  void withAddsKeyAndLeavesOriginalUnchanged() {
+  void addingKeyDoesNotModifyOriginal() {
     RowKeys keys = RowKeys.builder().row(Table.BALANCES, 1).build();
     assertThat(keys.with(KEY).uniqueKeys()).containsExactly(KEY);
     assertThat(keys.with(KEY).size()).isEqualTo(2);

@@ -17,7 +17,7 @@ class TableTest {
       new ProductOptionRow(7, 1, "red", 10, 5, true, null, EARLIER, EARLIER);
 
   @Test
-  void tablesAreListedInOrderOfTheirOrdinals() {
+  void tablesAreSortedByOrdinal() {
     for (int i = 0; i < Table.ALL.size(); i++) {
       assertThat(Table.ALL.get(i).ordinal()).isEqualTo(i);
     }
@@ -36,16 +36,16 @@ class TableTest {
   }
 
   @Test
-  void correctableFixedColumnIsTreatedAsStateColumn() {
+  void couponExpiryColumnIsTreatedAsMutableState() {
     assertThat(Table.ISSUED_COUPONS.columns())
         .filteredOn(column -> column.treatment() != column.kind())
         .extracting(column -> column + " " + column.treatment())
         .containsExactly("expired_at STATE");
   }
 
-  /** A GraalVM native image allows reflection only on the classes listed in that file. */
+  /** A GraalVM native image allows reflection only on the classes in reflect-config.json. */
   @Test
-  void reflectConfigListsEveryRowType() throws IOException {
+  void reflectionConfigContainsEveryRowType() throws IOException {
     String listed;
     try (InputStream file =
         Table.class.getResourceAsStream(
@@ -63,7 +63,7 @@ class TableTest {
   }
 
   @Test
-  void keyOfReturnsUniqueKeyOrNull() {
+  void uniqueKeyIsExtractedFromRowIfPresent() {
     var held = new IssuedCouponRow(5, 1, 2, IssuedCouponStatus.ISSUED, null, LATER, EARLIER);
     assertThat(Table.ISSUED_COUPONS.keyOf(held)).isEqualTo(Table.ISSUED_COUPONS.key(1L, 2L));
     assertThat(Table.PRODUCT_OPTIONS.keyOf(AS_READ)).as("a row without external id").isNull();
@@ -75,7 +75,7 @@ class TableTest {
   }
 
   @Test
-  void updateMergesWithConcurrentCounterChange() {
+  void updateIsMergedWithConcurrentCounterChange() {
     ProductOptionRow current = AS_READ.plus(-2, LATER);
     assertThat(updated(current, AS_READ.plus(-3, EARLIER))).isEqualTo(AS_READ.plus(-5, LATER));
     assertThat(updated(current, AS_READ.withPrice(11, EARLIER)))

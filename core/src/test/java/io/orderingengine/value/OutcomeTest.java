@@ -22,7 +22,10 @@ class OutcomeTest {
         .isEqualTo("AMOUNT_OUT_OF_RANGE");
   }
 
-  /** Kotlin rejects {@code fold({ it }, { null })} unless the bound is nullable. */
+  /**
+   * Kotlin rejects {@code fold({ it }, { null })} unless the type parameter of {@code fold} has a
+   * nullable bound.
+   */
   @Test
   void foldMayReturnNull() throws NoSuchMethodException {
     assertThat(rejected.<@Nullable Integer>fold(value -> value, reason -> null)).isNull();
@@ -32,7 +35,7 @@ class OutcomeTest {
   }
 
   @Test
-  void mapTransformsValueAndKeepsRejection() {
+  void mappingTransformsOnlyAcceptedOutcome() {
     assertThat(accepted.map(value -> value + 1)).isEqualTo(Outcome.accepted(8));
     assertThat(rejected.map(value -> value + 1)).isEqualTo(rejected);
   }
@@ -44,18 +47,18 @@ class OutcomeTest {
   }
 
   @Test
-  void orElseThrowReportsReasonAndCallerStackTrace() {
+  void thrownRejectionHasReasonAndStackTrace() {
     assertThat(accepted.orElseThrow()).isEqualTo(7);
     RejectedException thrown = catchThrowableOfType(RejectedException.class, rejected::orElseThrow);
     assertThat(thrown.reason()).isEqualTo(REASON);
     assertThat(thrown).hasMessageContaining(REASON.code()).hasMessageContaining(REASON.message());
     assertThat(thrown.getStackTrace())
         .extracting(StackTraceElement::getMethodName)
-        .contains("orElseThrowReportsReasonAndCallerStackTrace");
+        .contains("thrownRejectionHasReasonAndStackTrace");
   }
 
   @Test
-  void nullValueOrReasonThrows() {
+  void nullValueOrReasonIsNotAllowed() {
     assertThatThrownBy(() -> Outcome.accepted(null)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> Outcome.rejected(null)).isInstanceOf(IllegalArgumentException.class);
   }

@@ -58,7 +58,7 @@ class ParsersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"money", "user", "order", "option", "page"})
-  void mutatedInputRoundTripsOrIsRejected(String parser) {
+  void fuzzedInputIsEitherParsedExactlyOrRejected(String parser) {
     var random = new Random(parser.hashCode());
     int read = 0;
     for (int i = 0; i < TEXTS; i++) {

@@ -52,8 +52,8 @@ public final class CardPaymentMain {
 
       for (int run = 0; run < 3; run++) {
         System.out.println("the job runs");
-        engine.maintenance().runOnce(); // a real shop calls start() once
-        clock.advance(provider.lease()); // a failed attempt blocks retries until its lease ends
+        engine.maintenance().runOnce(); // a real shop would call start() instead
+        clock.advance(provider.lease()); // a failed refund is retried only after its lease expires
       }
     }
   }

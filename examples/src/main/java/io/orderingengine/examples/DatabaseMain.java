@@ -30,7 +30,7 @@ public final class DatabaseMain {
       }
     }
 
-    // The pool and the engine are closed, so the following reads can only come from the file.
+    // Reopen the pool and the engine, to show that the data was saved in the file.
     try (HikariDataSource pool = pool();
         OrderingEngine engine = open(pool)) {
       UserId ada = engine.users().findByExternalId("u-17").orElseThrow().id();
@@ -46,8 +46,8 @@ public final class DatabaseMain {
    */
   private static HikariDataSource pool() {
     var config = new HikariConfig();
-    // WRITE_DELAY=0 writes each commit before it is acknowledged. With async:, an interrupted
-    // thread does not close the file.
+    // WRITE_DELAY=0 makes H2 write each commit before acknowledging it. The "async:" prefix keeps a
+    // thread interrupt from closing the database file.
     config.setJdbcUrl("jdbc:h2:async:./target/first-shop;WRITE_DELAY=0");
     return new HikariDataSource(config);
   }

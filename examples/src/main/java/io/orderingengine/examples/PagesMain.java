@@ -38,8 +38,8 @@ public final class PagesMain {
   }
 
   /**
-   * Prints one page of orders, like a web request that receives a page token, and returns the next
-   * token.
+   * Simulates a web request: prints the page of orders for {@code token}, and returns the next
+   * page's token.
    */
   private static Optional<String> printOrders(OrderingEngine engine, UserId user, String token) {
     Page<Order> page = engine.orders().page(OrderQuery.all().ofUser(user), PageRequest.of(token));
@@ -47,7 +47,7 @@ public final class PagesMain {
     return page.next().map(PageRequest::token);
   }
 
-  /** Registers a user and places {@code times} orders, for one pen, two pens, and so on. */
+  /** Registers a user and places {@code times} orders. The nth order is for n pens. */
   private static UserId shopped(OrderingEngine engine, int times) {
     NewUser rich = NewUser.named("Ada").openingBalance(Money.of(10_000));
     UserId ada = engine.users().register(rich).orElseThrow().id();

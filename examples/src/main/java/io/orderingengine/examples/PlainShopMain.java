@@ -63,7 +63,7 @@ public final class PlainShopMain {
         }
         System.out.println("the warehouse ships the order");
         engine.orders().cancel(order).orElseThrow();
-        engine.maintenance().runOnce().orElseThrow(); // scheduled maintenance could take a minute
+        engine.maintenance().runOnce().orElseThrow(); // avoids waiting a minute for the next run
       }
     }
   }

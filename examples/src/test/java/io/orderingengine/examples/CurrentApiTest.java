@@ -27,7 +27,7 @@ final class CurrentApiTest {
 
   private static final String CONSOLE = "integrations/console/src";
 
-  /** The folders whose main code and projects in {@code src/it} are checked. */
+  /** The source folders to check. Only their main code and {@code src/it} projects are scanned. */
   private static final List<String> PROGRAMS =
       List.of(
           "examples/src",
@@ -44,8 +44,8 @@ final class CurrentApiTest {
       List.of("examples/src/test", "in-memory-store/src/test", "integrations/stripe/src");
 
   /**
-   * The compatibility adapters, which may use the deprecated API because they support applications
-   * that still depend on it.
+   * The backward-compatibility adapters. They may use the deprecated API, because they exist to
+   * support it.
    */
   private static final Set<String> ADAPTERS =
       Stream.concat(
@@ -55,8 +55,8 @@ final class CurrentApiTest {
           .collect(toSet());
 
   /**
-   * The classes that wire up the adapters. The only deprecated names that they may use are {@link
-   * #WIRING_NAMES}.
+   * The classes that configure the compatibility adapters. They may use only the deprecated names
+   * in {@link #WIRING_NAMES}.
    */
   private static final Set<String> WIRING =
       inStarter("OrderingEngineAutoConfiguration", "PendingRefundMetrics", "MaintenanceLifecycle");
@@ -122,7 +122,7 @@ final class CurrentApiTest {
   }
 
   @Test
-  void scannerFindsSuppressedAndUnresolvedUses() {
+  void deprecatedUsesAreFoundEvenIfSuppressedOrUnresolved() {
     String code =
         """
         import io.orderingengine.jdbi.Schema;
@@ -191,8 +191,8 @@ final class CurrentApiTest {
   }
 
   /**
-   * Returns the complete classes in a page's code blocks. Each is padded with blank lines, so that
-   * its line numbers match the page.
+   * Returns the complete Java classes in a documentation page's code blocks. Each class is padded
+   * with blank lines, so that its line numbers match the page.
    */
   private static Stream<Source> classesOf(Source page) {
     List<Source> classes = new ArrayList<>();

@@ -43,8 +43,8 @@ import javax.tools.ToolProvider;
  * Finds uses of the engine's deprecated API in Java source. It resolves names with the compiler API
  * instead of reading warnings, so {@code @SuppressWarnings} has no effect.
  *
- * <p>Spring, Quarkus and the other frameworks are not on the class path. A call that the compiler
- * therefore cannot resolve is matched by its name and argument count.
+ * <p>Some calls cannot be resolved, because frameworks such as Spring and Quarkus are not on the
+ * class path. These calls are matched by name and argument count.
  */
 final class DeprecatedUseScanner {
   private static final List<String> OPTIONS =
@@ -67,7 +67,7 @@ final class DeprecatedUseScanner {
   private static final Set<String> DEPRECATED_CALLS =
       onlyDeprecated(method -> method.getName() + "/" + method.getParameterCount());
 
-  /** The method names in the user API for which every method is deprecated. */
+  /** The method names that are used only by deprecated methods of the public API. */
   static final Set<String> DEPRECATED_NAMES = onlyDeprecated(Method::getName);
 
   /** A Java file, or a class from a document's code block. */
@@ -112,9 +112,11 @@ final class DeprecatedUseScanner {
   }
 
   /**
-   * Returns the deprecated API uses in files with distinct names. The compiler can crash on
-   * unresolved types, as JDK 17 does in a switch expression. The rest of that file is then matched
-   * by name only, and a new compiler task analyzes the remaining files.
+   * Returns the deprecated API uses in the given files, whose names must be distinct.
+   *
+   * <p>The compiler can crash on unresolved types (JDK 17 does so in switch expressions). After a
+   * crash, the rest of the current file is searched by name only, and a new compiler task analyzes
+   * the remaining files.
    */
   private static Stream<Use> analyze(List<File> files) {
     var task =
@@ -134,8 +136,8 @@ final class DeprecatedUseScanner {
   }
 
   /**
-   * Resolves the names in the task's files. Returns all files, or after a compiler crash only the
-   * files whose analysis had started.
+   * Resolves the names in the task's files, and returns the files. If the compiler crashes, returns
+   * only the files that it had started to analyze.
    */
   private static Iterable<? extends CompilationUnitTree> attribute(JavacTask task) {
     Set<CompilationUnitTree> reached = new LinkedHashSet<>();

@@ -19,7 +19,7 @@ final class ExampleProgramsTest {
   }
 
   @Test
-  void databaseExamplePersistsOrderAndIsIdempotent() throws Exception {
+  void databaseExampleKeepsOrderAcrossRuns() throws Exception {
     List<String> lines = OutputCapture.linesOf(out -> DatabaseMain.main(NO_ARGS));
 
     assertThat(lines).hasSize(3);
@@ -30,7 +30,7 @@ final class ExampleProgramsTest {
   }
 
   @Test
-  void transactionExampleCommitsOrRollsBackBothWrites() throws Exception {
+  void transactionExampleWritesOrderAndParcelAtomically() throws Exception {
     List<String> lines = OutputCapture.linesOf(out -> HostTransactionMain.main(NO_ARGS));
 
     assertThat(lines).hasSize(2);
@@ -52,7 +52,7 @@ final class ExampleProgramsTest {
   }
 
   @Test
-  void cardExampleIgnoresDuplicatesAndRefundsLatePaymentOnce() throws Exception {
+  void latePaymentIsRefundedOnceInCardExample() throws Exception {
     assertThat(OutputCapture.linesOf(out -> CardPaymentMain.main(NO_ARGS)))
         .containsExactly(
             "reported:     PAID",
@@ -92,7 +92,7 @@ final class ExampleProgramsTest {
   }
 
   @Test
-  void payLaterExamplePaysCancelsAndExpiresOrders() throws Exception {
+  void payLaterExamplePrintsExpectedOutput() throws Exception {
     List<String> lines = OutputCapture.linesOf(out -> PayLaterMain.main(NO_ARGS));
 
     assertThat(lines).hasSize(5);
@@ -117,14 +117,14 @@ final class ExampleProgramsTest {
   }
 
   @Test
-  void nightlyJobExampleAdjustsStockOnceInTwoRuns() throws Exception {
+  void nightlyJobExampleIsIdempotent() throws Exception {
     assertThat(OutputCapture.linesOf(out -> NightlyJobMain.main(NO_ARGS)))
         .containsExactly(
             "in stock: 103 MUG-R", "order more: MUG-B", "in stock: 103 MUG-R", "order more: MUG-B");
   }
 
   @Test
-  void paginationExampleListsEachRowOnce() throws Exception {
+  void paginationExamplePrintsEachRowOnce() throws Exception {
     assertThat(OutputCapture.linesOf(out -> PagesMain.main(NO_ARGS)))
         .containsExactly(
             "orders: [700, 600, 500]",

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares the public API with the snapshots in {@code docs/api}, so that API changes show up in
- * code review. There is one file for each module's user API, one for the store SPI, and one for all
- * deprecated API. To accept a change, run this test with {@code -Dapi.accept}, and commit the
+ * code review. Each module has its own snapshot file. The store SPI and the deprecated API have
+ * separate files. To accept a change, run this test with {@code -Dapi.accept}, and commit the
  * files.
  */
 final class PublicApiTest {

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The public types in the packages that the engine's Java modules export. */
+/** The public types in the exported packages of the engine's Java modules. */
 final class PublishedTypes {
   private PublishedTypes() {}
 
@@ -36,7 +36,10 @@ final class PublishedTypes {
     return types;
   }
 
-  /** Returns whether a type or a member is deprecated, or the type that declares the member. */
+  /**
+   * Returns whether a type or member is deprecated. Members of a deprecated type count as
+   * deprecated.
+   */
   static boolean isDeprecated(AnnotatedElement element) {
     return element.isAnnotationPresent(Deprecated.class)
         || (element instanceof Member member && isDeprecated(member.getDeclaringClass()));

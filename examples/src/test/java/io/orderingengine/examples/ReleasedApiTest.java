@@ -129,7 +129,8 @@ final class ReleasedApiTest {
   }
 
   /**
-   * Strips the {@code default} modifier, because giving a method a default is a compatible change.
+   * Strips the {@code default} modifier, because adding a default implementation is a compatible
+   * change.
    */
   private static String name(String member) {
     return member.replaceFirst("^default ", "");

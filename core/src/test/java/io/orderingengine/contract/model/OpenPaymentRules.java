@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The model's rules for open payments and for how they delay an order's expiry. */
+/** The model's rules for open (unfinished) provider payments, which can delay an order's expiry. */
 final class OpenPaymentRules {
   private final ReferenceModel model;
   private final OrderRules orders;
@@ -23,7 +23,7 @@ final class OpenPaymentRules {
     String reference;
     boolean isOpen = true;
 
-    /** When to check the payment again, if it is in progress but its order no longer needs it. */
+    /** The time of the next status check. Used only if the order no longer needs this payment. */
     Instant checkAt = Instant.MIN;
   }
 
@@ -72,8 +72,8 @@ final class OpenPaymentRules {
   }
 
   /**
-   * Closes each open payment that was received for a fully paid order, and clears the next check
-   * time for orders that still need payment.
+   * Updates the open payments to match their orders. A received payment is closed once its order is
+   * fully paid. A payment's next check time is cleared while its order still has an amount due.
    */
   void syncWithOrders() {
     for (OpenedPayment payment : opened.values()) {
@@ -92,8 +92,8 @@ final class OpenPaymentRules {
   }
 
   /**
-   * Expires overdue orders as maintenance does if {@code max} is null. Otherwise expires up to
-   * {@code max} orders without waiting for their open payments.
+   * Expires overdue orders. If {@code max} is null, simulates maintenance, which waits for open
+   * payments. Otherwise, expires up to {@code max} orders and ignores open payments.
    */
   String expire(Integer max) {
     if (max != null) {

@@ -36,7 +36,7 @@ final class OrderDriver {
         : EngineDriver.keyed(c.key(), () -> orders.place(cart), key -> orders.place(cart, key));
   }
 
-  @SuppressWarnings("deprecation") // the model also covers expectTotal
+  @SuppressWarnings("deprecation") // the model also tests the deprecated expectTotal()
   private Checkout cart(Call.Order c) {
     Checkout cart = Checkout.by(user(c.user()));
     for (Call.Line line : c.lines()) {

@@ -31,9 +31,7 @@ final class OrderRules {
         : ResultFormat.rejection("NOT_PAYABLE", order.id, order.status, 0);
   }
 
-  /**
-   * Sets the part of an order's price that is paid from the balance, replacing the previous part.
-   */
+  /** Sets how much of an order's price is paid from the balance. Replaces any earlier amount. */
   String pay(Order order, long part) {
     long due = payments.due(order);
     if (order.is("PAID") && due > 0) {
@@ -55,7 +53,7 @@ final class OrderRules {
     return more == 0 ? ResultFormat.line("order", order.id) : take(order, more);
   }
 
-  /** Raises or lowers the part of an unpaid order's price that is paid from the balance. */
+  /** Pays {@code more} from the balance for an unpaid order. A negative amount is refunded. */
   private String take(Order order, long more) {
     if (order.user.balance < more) {
       return ResultFormat.rejection(
@@ -76,7 +74,7 @@ final class OrderRules {
     return payments.isCovered(order) ? payments.paid(order, null) : moneyChanged(order);
   }
 
-  /** Pays the amount due after a chargeback from the balance. */
+  /** Uses the balance to pay the amount that a chargeback left due. */
   private String settle(Order order) {
     long due = payments.due(order);
     if (order.user.balance < due) {

@@ -50,8 +50,8 @@ final class PaymentDriver {
   }
 
   /**
-   * Marks all pending refunds of an order as sent. Marks none if the order has several accepted
-   * payments, because the model does not specify which payment a refund belongs to.
+   * Marks all pending refunds of an order as sent. Skips an order with several accepted payments,
+   * because the model does not assign refunds to individual payments.
    */
   String repaid(Call.MarkRefundsSent c, RejectionFormatter rejections) {
     OrderId order = id(c.order());

@@ -24,7 +24,7 @@ final class PaymentEventGenerator {
     this.random = random;
   }
 
-  /** Returns a payment reference: usually the order's own, and sometimes a random one. */
+  /** Returns the order's default payment reference, or sometimes a random reference. */
   String reference(long order) {
     int any = random.nextInt(REFERENCES.size());
     return REFERENCES.get(random.nextInt(3) == 0 ? any : (int) (order % REFERENCES.size()));

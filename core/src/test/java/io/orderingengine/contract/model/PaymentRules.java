@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * The model's rules for provider payments. The model stores only payment events, and derives each
- * order's net payments, amount due and pending refunds from them. It does not specify which payment
- * a refund belongs to.
+ * The model's rules for provider payments. The model stores only payment events. From these events,
+ * it derives each order's net payments, amount due and pending refunds. It does not assign refunds
+ * to individual payments.
  */
 final class PaymentRules {
   private final ReferenceModel model;
@@ -61,8 +61,8 @@ final class PaymentRules {
   }
 
   /**
-   * Returns the rejection for an event that was rolled back after an overflow. Also removes the
-   * payment if that event created it.
+   * Returns the rejection for a payment event that caused an overflow. Also removes the payment if
+   * it has no other events.
    */
   private String outOfRange(ModelPayment payment) {
     if (payment.received == 0 && payment.events.isEmpty()) {
@@ -73,8 +73,8 @@ final class PaymentRules {
   }
 
   /**
-   * Returns the amount of provider payments that the shop is entitled to, minus the chargebacks
-   * that were paid from the balance.
+   * Returns how much of the order's provider payments the shop may keep. Any amount that the
+   * customer paid from the balance to cover a chargeback is subtracted.
    */
   long entitled(Order order) {
     long returned = model.providerShare(order, model.totalRefunds(order));
@@ -89,15 +89,15 @@ final class PaymentRules {
   }
 
   /**
-   * Returns the amount of provider payments that remains once the order's pending refunds are sent.
+   * Returns how much provider money the shop will hold after the order's pending refunds are sent.
    */
   private long kept(Order order) {
     return Math.min(held(order), entitled(order));
   }
 
   /**
-   * Returns whether all units or the whole price were refunded, in the engine or in the provider's
-   * dashboard.
+   * Returns whether the order is fully refunded, by units or by amount. Refunds made in the
+   * provider's dashboard are included.
    */
   boolean isRefunded(Order order) {
     long returned = model.totalRefunds(order);
@@ -114,7 +114,7 @@ final class PaymentRules {
   }
 
   /**
-   * Returns the sum of an order's pending refunds, which can overflow a {@code long} if several
+   * Returns the sum of an order's pending refunds. The sum can exceed a {@code long} if several
    * payments were rejected.
    */
   BigInteger owed(Order order) {
@@ -124,26 +124,23 @@ final class PaymentRules {
         .reduce(BigInteger.valueOf(model.owed(order, surplus(order))), BigInteger::add);
   }
 
-  /**
-   * Returns how much of a balance payment that covered a chargeback can now be returned to the
-   * balance.
-   */
+  /** Returns the amount to credit back to a customer who covered a chargeback from the balance. */
   long releasable(Order order) {
     long beyondReversals = order.settled - Math.max(0, netReversals(order));
     return model.released(order, Math.max(surplus(order), beyondReversals));
   }
 
   /**
-   * Returns how much of the balance payments that covered chargebacks a cancellation returns. The
-   * amount is reduced if the order's net provider payments are negative.
+   * Returns the amount that a cancellation credits back to a customer who covered a chargeback from
+   * the balance. The amount is reduced if the order's net provider payments are negative.
    */
   long releasableOnCancel(Order order) {
     return Math.max(0, order.settled + Math.min(0, held(order)));
   }
 
   /**
-   * Marks an order's refunds as sent if refunds are not tracked, because the application must then
-   * send them immediately.
+   * Marks an order's refunds as sent if refund tracking is off. Without tracking, the application
+   * must send refunds immediately.
    */
   void sendUntracked(Order order) {
     if (!model.tracksRefunds) {
@@ -205,7 +202,7 @@ final class PaymentRules {
     if (c.type() == PaymentEvent.Type.REFUNDED
         && payment.has(PaymentEvent.Type.REFUND_FAILED, c.id())) {
       return ResultFormat.line(
-          "order", order.id); // the recorded failure already implied this refund
+          "order", order.id); // a REFUND_FAILED event has already recorded this refund
     }
     return changed(order, payment, true, true);
   }
@@ -271,7 +268,7 @@ final class PaymentRules {
     payment.modified = model.modified(payment.modified);
     if (order.is("PLACED") && before == 0 && !payment.isRefused && total >= due) {
       sendUntracked(order);
-      return paid(order, payment); // earlier events of the payment take effect after this
+      return paid(order, payment); // refunds and reversals that arrived early apply afterwards
     }
     return changed(order, payment, kept(order) != kept || releasable(order) > 0, true);
   }
@@ -328,7 +325,7 @@ final class PaymentRules {
     return ResultFormat.line("order", order.id);
   }
 
-  /** Returns a line with the total pending refunds of each order that has any. */
+  /** Returns one text line per order with pending refunds. The line shows their total. */
   List<String> owed() {
     return model.rows.orders.values().stream()
         .filter(order -> owed(order).signum() > 0)

@@ -42,7 +42,7 @@ class ReferenceModel {
   /** Whether the engine was built with {@code repayments(true)}. */
   boolean hasRepaymentsEnabled;
 
-  /** Whether the engine was built without a setting for refund tracking. */
+  /** Whether refund tracking is automatic, because the engine was built without configuring it. */
   boolean autoTracking;
 
   /** Whether provider refunds stay pending until they are recorded as sent. */
@@ -197,8 +197,8 @@ class ReferenceModel {
   }
 
   /**
-   * Runs a command on an order. Another user's order is reported as not found, before the
-   * idempotency key is checked.
+   * Runs a command on an order. If the order belongs to another user, rejects the call as "not
+   * found" before checking the idempotency key.
    */
   private String onOrder(
       String kind, Long caller, long id, String key, Function<Order, String> command) {
@@ -251,7 +251,10 @@ class ReferenceModel {
     return Stream.concat(rows.lines().stream(), paymentRules.owed().stream()).sorted().toList();
   }
 
-  /** Returns the value that the deprecated {@code toReturn()} methods report for an amount. */
+  /**
+   * Returns the expected result of the deprecated {@code toReturn()} methods: the given amount, or
+   * zero if refunds are tracked automatically.
+   */
   final long toReturn(long amount) {
     return autoTracking && tracksRefunds ? 0 : amount;
   }
@@ -304,7 +307,7 @@ class ReferenceModel {
     move(order.user, -amount, "USE", issued, order.id);
   }
 
-  // Rules that mutants override.
+  // Mutant subclasses override the methods below to introduce deliberate bugs.
 
   boolean hasLeft(Coupon coupon) {
     return coupon.quantity > 0;
@@ -319,12 +322,12 @@ class ReferenceModel {
     return option.stock >= quantity;
   }
 
-  /** Returns how many more units of a limited option the user can buy. */
+  /** Returns how many more units the user can buy under the option's purchase limit. */
   long remainingAllowance(User user, Option option) {
     return Math.max(0, option.perCustomer - rows.bought(user, option.counter));
   }
 
-  /** Returns the option that holds the purchase counter for options that share a limit. */
+  /** Returns the product option that stores the purchase count for a group with a shared limit. */
   Option counter(List<Option> options) {
     return options.get(0);
   }
@@ -368,7 +371,8 @@ class ReferenceModel {
   }
 
   /**
-   * Returns an order's total refunds, for items and for plain amounts, capped at the order's price.
+   * Returns the sum of an order's item refunds and amount-only refunds, capped at the order's
+   * price.
    */
   long totalRefunds(Order order) {
     BigInteger all =
@@ -379,9 +383,9 @@ class ReferenceModel {
   }
 
   /**
-   * Returns the provider's share of an order's total refunds; the rest goes to the balance. With
-   * shared refunds, only the part that did not lower the amount due is split, and the provider's
-   * share is rounded down.
+   * Returns how much of an order's total refunds goes through the provider. The rest is credited to
+   * the balance. If {@code sharesRefunds} is set, refunds are split proportionally and the
+   * provider's share is rounded down. Refunds that only lowered the amount due are not split.
    */
   long providerShare(Order order, long returned) {
     if (!sharesRefunds || returned <= order.deducted) {
@@ -394,17 +398,20 @@ class ReferenceModel {
     return order.deducted + share.longValueExact();
   }
 
-  /** Returns the total that was already reported as received for a payment. */
+  /** Returns the amount received so far for a payment. */
   long alreadyReceived(ModelPayment payment) {
     return payment.received;
   }
 
-  /** Returns whether a payment's refunds and reversals take effect, which requires its receipt. */
+  /**
+   * Returns whether the payment has been received. Until then, its refunds and reversals are
+   * ignored.
+   */
   boolean hasEffect(ModelPayment payment) {
     return payment.received > 0;
   }
 
-  /** Returns the amount due for an order that was already paid once. */
+  /** Returns the amount due on a paid order. Only a chargeback can make an amount due again. */
   long dueAgain(long shortfall, long unsettledReversals) {
     return Math.min(shortfall, unsettledReversals);
   }
@@ -418,7 +425,7 @@ class ReferenceModel {
         0, payment.sum(PaymentEvent.Type.REVERSED) - payment.sum(PaymentEvent.Type.REINSTATED));
   }
 
-  /** Returns the part of a reported refund that matches refunds marked as sent without an id. */
+  /** Returns how much of a reported refund was already marked as sent without a refund id. */
   long matchedAmount(ModelPayment payment, long amount) {
     return Math.min(payment.sentWithoutId, amount);
   }
@@ -428,8 +435,8 @@ class ReferenceModel {
   }
 
   /**
-   * Returns the part of a surplus that goes back to the balance, because the balance covered a
-   * chargeback.
+   * Returns how much of an overpayment is credited to the balance. The limit is the amount that the
+   * customer paid from the balance to cover chargebacks.
    */
   long released(Order order, long surplus) {
     return Math.min(order.settled, surplus);
@@ -444,7 +451,7 @@ class ReferenceModel {
     return order.accepted != null;
   }
 
-  /** Returns the application's discount, which is kept when the order's coupon changes. */
+  /** Returns the discount that the application added. Changing the coupon does not affect it. */
   long ownDiscount(Order order) {
     return order.ownDiscount;
   }
@@ -482,7 +489,7 @@ class ReferenceModel {
         .isBefore(firstAttempt.plus(ScriptedProvider.KEY_LIFETIME));
   }
 
-  /** Returns whether the attempt after a definite refusal needs a new idempotency key. */
+  /** Returns whether a new idempotency key is needed after the provider refuses a refund. */
   boolean endsKey(boolean hasUnknownOutcome) {
     return !hasUnknownOutcome;
   }

@@ -138,8 +138,9 @@ final class RefundRules {
   }
 
   /**
-   * Returns the amount to credit to the balance after the order's total refunds have grown from
-   * {@code before}.
+   * Returns how much of the latest refund is credited to the balance.
+   *
+   * @param before the order's total refunds before the latest refund
    */
   private long toBalance(Order order, long before) {
     return balanceShare(order, model.totalRefunds(order))
@@ -147,7 +148,7 @@ final class RefundRules {
         + payments.releasable(order);
   }
 
-  /** Returns the balance's share of an order's total refunds. */
+  /** Returns how much of an order's total refunds is credited to the balance. */
   private long balanceShare(Order order, long returned) {
     return returned - model.providerShare(order, returned);
   }
@@ -164,8 +165,10 @@ final class RefundRules {
   }
 
   /**
-   * Applies the effects of a refund. {@code before} and {@code owed} are the order's total refunds
-   * and pending refunds before this refund.
+   * Applies the effects of a refund.
+   *
+   * @param before the order's total refunds before this refund
+   * @param owed the order's pending refunds before this refund
    */
   private String grant(Order order, long before, long owed, long deducted) {
     long amount = model.totalRefunds(order) - before;
@@ -190,8 +193,8 @@ final class RefundRules {
   }
 
   /**
-   * Credits a refund to the balance. An order that was paid only from the balance gets a history
-   * entry even if the amount is zero.
+   * Credits a refund to the balance. If the order was paid entirely from the balance, even a refund
+   * of zero writes a history entry.
    */
   void creditBalance(Order order, long toBalance) {
     if (toBalance > 0 || (order.is("PAID") && order.reference == null)) {

@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongFunction;
 
-/** Executes the calls for sending refunds on the real engine. */
+/** Executes refund-sending calls on the real engine. */
 final class RefundSendingDriver {
   private final OrderingEngine engine;
   private final EntityNumbers numbers;
@@ -71,9 +71,7 @@ final class RefundSendingDriver {
     return numbers.number(Kind.ORDER, request.orderId().value());
   }
 
-  /**
-   * Returns the number of a request's idempotency key. Each order's keys are numbered by first use.
-   */
+  /** Returns 1 if the request uses its order's first idempotency key, 2 for the second key, etc. */
   private int key(RefundRequest request) {
     return 1
         + provider.requests.stream()

@@ -49,7 +49,10 @@ final class RefundSendingRules {
     return webhook((Call.RefundWebhook) call);
   }
 
-  /** Adjusts every order's pending refunds to the amount owed. Runs after each call. */
+  /**
+   * Updates each order's pending refunds so that they add up to the amount owed. Runs after each
+   * call.
+   */
   void updatePending() {
     if (model.rows.hasHandler) {
       model.rows.orders.values().forEach(this::updatePending);
@@ -103,7 +106,7 @@ final class RefundSendingRules {
     return refund.attempts >= model.maxAttempts();
   }
 
-  /** Records a failure to list the provider's events, which counts as a failed refund attempt. */
+  /** Counts a failed refund attempt when the provider's payment events cannot be fetched. */
   private void failListing(Pending refund) {
     refund.attempts++;
     failures++;
@@ -112,7 +115,7 @@ final class RefundSendingRules {
 
   /**
    * Returns whether a refund can be sent now. A refund with an unknown outcome blocks the order's
-   * other refunds, and can be retried only until its idempotency key expires.
+   * other refunds. That refund can be retried only until its idempotency key expires.
    */
   private boolean maySend(Order order, Pending refund) {
     Pending unknown = order.pending.unknown;
@@ -174,8 +177,8 @@ final class RefundSendingRules {
   }
 
   /**
-   * Records a provider's refund or its failure. After a failure, the replacement refund continues
-   * the previous backoff.
+   * Records that a refund succeeded or failed at the provider. A failed refund is queued again and
+   * keeps its attempt count, so the backoff keeps growing.
    */
   private void record(Order order, ProviderRefund made, PaymentEvent.Type type) {
     Pending refund = made.refund();
@@ -218,8 +221,8 @@ final class RefundSendingRules {
   }
 
   /**
-   * Applies an operator's retry. If the refund needed an operator, assumes that the operator has
-   * checked the unknown outcome with the provider.
+   * Applies an operator's retry. If automatic retries had stopped, also clears any unknown outcome,
+   * because the operator is assumed to have checked with the provider.
    */
   private void retry(Order order, Pending refund) {
     if (needsOperator(refund) && !order.pending.isLeased(model.now)) {

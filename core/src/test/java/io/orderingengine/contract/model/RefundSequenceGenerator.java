@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Generates a random sequence in which maintenance and an operator process the refunds of two
- * orders.
+ * Generates a random sequence of calls that process the refunds of two orders. The calls simulate
+ * maintenance runs and operator actions.
  */
 final class RefundSequenceGenerator {
   private static final int MAX_STEPS = 24;

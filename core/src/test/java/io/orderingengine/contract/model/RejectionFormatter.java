@@ -17,8 +17,8 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 
 /**
- * Formats the engine's rejections as the model does: the code and the fields, with entity numbers
- * in place of ids.
+ * Formats the engine's rejections in the model's text format: the code, followed by the fields. Ids
+ * are replaced with the model's entity numbers.
  */
 final class RejectionFormatter {
   private final EntityNumbers numbers;
@@ -28,8 +28,8 @@ final class RejectionFormatter {
   }
 
   /**
-   * Formats a rejection. Omits the id in {@link ExternalIdTaken}, because it is a plain {@code
-   * long} whose entity kind is unknown here.
+   * Formats a rejection. Omits the id in {@link ExternalIdTaken}, because the id is a plain {@code
+   * long} that could belong to any entity type.
    */
   String text(Rejection reason) {
     if (reason instanceof ExternalIdTaken taken) {
@@ -38,7 +38,7 @@ final class RejectionFormatter {
     if (reason instanceof AmountOutOfRange range
         && range.field().equals(ResultFormat.ORDER_MONEY)) {
       return ResultFormat.rejection(
-          reason.code(), range.field()); // omits the amount, which is only the limit
+          reason.code(), range.field()); // omits the amount, which is just the maximum value
     }
     if (reason instanceof ConflictingPaymentEvent conflict) {
       PaymentEvent event = conflict.event();

@@ -3,7 +3,7 @@ package io.orderingengine.contract.model;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** The text format in which the results and rows of the model and the engine are compared. */
+/** The text format used to compare the model's results and rows with the engine's. */
 final class ResultFormat {
   static final String INVALID_ARGUMENT = "bad argument";
   static final String NOT_TRACKED = "off";

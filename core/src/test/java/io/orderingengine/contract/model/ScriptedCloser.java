@@ -21,8 +21,8 @@ final class ScriptedCloser implements PaymentCloser {
   static final Duration CHECK_AGAIN = Duration.ofHours(4);
 
   /**
-   * The time that the test skips after each run that can fail, because the exact backoff is
-   * unspecified.
+   * How far the test advances the clock after a maintenance run that may have failed. The test
+   * skips the longest backoff, because the exact backoff is unspecified.
    */
   static final Duration LONGEST_BACKOFF = Duration.ofHours(1);
 
@@ -37,16 +37,17 @@ final class ScriptedCloser implements PaymentCloser {
   }
 
   /**
-   * Returns whether closing a payment can fail. A {@code PAID} response counts, because the engine
-   * may be unable to record the payment.
+   * Returns whether closing a payment can fail. This includes a {@code PAID} response, because the
+   * engine may be unable to record the payment.
    */
   static boolean canFail(Call.UseCloser script) {
     return script.response() == CloseResponse.FAILS || script.response() == CloseResponse.PAID;
   }
 
   /**
-   * Returns the response for an order's payments. If the order has several open payments, returns
-   * only responses that do not depend on the closing order, which is unspecified.
+   * Returns the response to a request to close a payment. If the order has several open payments,
+   * the engine may close them in any sequence. The response is then limited to {@code FAILS} or
+   * {@code CANCELLED}, for which the sequence does not matter.
    */
   static CloseResponse response(Call.UseCloser script, int openPayments) {
     boolean isScripted = openPayments == 1 || script.response() == CloseResponse.FAILS;

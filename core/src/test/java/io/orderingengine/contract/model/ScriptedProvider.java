@@ -32,7 +32,7 @@ final class ScriptedProvider implements RefundHandler {
   private final Map<RefundRequest, PaymentEvent> refunds = new LinkedHashMap<>();
 
   /**
-   * An outage exception without a stack trace, because the engine logs thousands of these failures.
+   * Simulates an outage. Has no stack trace, because the engine logs thousands of these exceptions.
    */
   private static final class Unavailable extends IOException {
     private static final long serialVersionUID = 1;

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Shrinks a failing sequence by removing runs of calls, longest first, as long as the sequence
- * still fails. This is delta debugging (Zeller and Hildebrandt, 2002) in a simplified form.
+ * Shrinks a failing call sequence. It removes blocks of consecutive calls, largest first, as long
+ * as the sequence still fails. This is a simplified form of delta debugging (Zeller and
+ * Hildebrandt, 2002).
  */
 final class SequenceShrinker {
   private SequenceShrinker() {}

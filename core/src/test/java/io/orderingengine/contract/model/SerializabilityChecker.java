@@ -34,9 +34,10 @@ import java.util.stream.Stream;
 /**
  * Generates calls for concurrent clients of several engines, and checks that the results are
  * serializable. Each call has its own idempotency key, so the stored keys reveal the commit order.
- * The model must accept the committed calls in that order, or in an order that callers cannot
- * distinguish from it, and must end with the same rows. For each rejected call, the model must
- * return the same rejection at some point during the call.
+ *
+ * <p>The committed calls are replayed on the model, in commit order or an equivalent order. The
+ * model must accept them all and end with the same rows as the store. Each rejection must be valid
+ * in some state that existed while the rejected call was running.
  *
  * <p>Not thread-safe: only one client may run at a time.
  */
@@ -49,14 +50,19 @@ public final class SerializabilityChecker {
   private final EntityNumbers numbers = new EntityNumbers();
   private final Map<String, Call> calls = new HashMap<>();
 
-  /** The number of commits at the time of each call's first attempt, by idempotency key. */
+  /** Maps each call's idempotency key to the number of commits that preceded its first attempt. */
   private final Map<String, Integer> commitsAtStart = new HashMap<>();
 
   private final List<RejectedCall> rejected = new ArrayList<>();
   private final List<String> accepted = new ArrayList<>();
   private int keys;
 
-  /** A rejected call, with the number of commits and the time at its start and at its end. */
+  /**
+   * A rejected call.
+   *
+   * @param from the number of commits when the call began
+   * @param until the number of commits when the call ended
+   */
   private record RejectedCall(
       String key, Call call, String reason, int from, int until, Instant begun, Instant ended) {}
 
@@ -198,10 +204,12 @@ public final class SerializabilityChecker {
   }
 
   /**
-   * Reorders the commits so that the model accepts them, if possible. A group that both takes and
-   * returns a unit can commit even though the stock sold out after its read, which is equivalent to
-   * running before those sales. A group is never moved before a commit that finished before one of
-   * the group's calls began.
+   * Reorders the commits so that the model accepts them, if possible.
+   *
+   * <p>A group commit may buy one unit and restock another, leaving the stock unchanged. Such a
+   * group succeeds even if other commits have sold out the stock since the group read it. The
+   * result is the same as if the group had run first, so the group is moved earlier. A call is
+   * never moved ahead of a commit that finished before the call began.
    */
   private List<CommandKeyRow> reordered(List<CommandKeyRow> commits) {
     List<CommandKeyRow> order = new ArrayList<>();
@@ -230,7 +238,8 @@ public final class SerializabilityChecker {
   }
 
   /**
-   * Returns whether the model rejects the call with the same code at some point during the call.
+   * Returns whether the model gives the same rejection in some state that existed while the call
+   * was running.
    */
   private boolean isJustified(RejectedCall call, List<CommandKeyRow> commits) {
     return IntStream.rangeClosed(call.from(), call.until())
@@ -240,9 +249,9 @@ public final class SerializabilityChecker {
   }
 
   /**
-   * Returns whether the rejection is explained by a snapshot plus the earlier commands of the
-   * call's group. Commits between the group's read and its commit are treated as if they came
-   * afterwards.
+   * Returns whether the rejection is valid within a group commit. A call in a group sees the first
+   * {@code read} commits, plus the earlier commands of its own group. Other concurrent commits are
+   * treated as if they came after the group.
    */
   private boolean isJustifiedInGroup(RejectedCall call, List<CommandKeyRow> commits, int read) {
     for (int first = read + 1; first < call.until(); first++) {
@@ -315,8 +324,8 @@ public final class SerializabilityChecker {
     }
 
     /**
-     * Translates a call's entity numbers from response order, which the clients use, to commit
-     * order, which the model uses.
+     * Converts a call's entity numbers from the clients' numbering to the model's. Clients number
+     * entities as responses arrive, but the model numbers them in commit order.
      */
     Call renumbered(Call call) {
       if (call instanceof Pay c) {

@@ -64,7 +64,7 @@ final class StoreRowFormatter {
   /**
    * Returns whether a row is a write-off that changed no stock. The stock history omits such rows.
    */
-  private static boolean onlyServesLaterCounts(Row row) {
+  private static boolean isZeroUnitWriteOff(Row row) {
     return row instanceof StockAdjustmentRow entry && entry.units() == 0 && entry.orderId() != null;
   }
 
@@ -74,7 +74,7 @@ final class StoreRowFormatter {
     do {
       chunk = queries.chunk(table, after, CHUNK);
       chunk.stream()
-          .filter(row -> !onlyServesLaterCounts(row))
+          .filter(row -> !isZeroUnitWriteOff(row))
           .forEach(row -> lines.add(line.apply(row)));
       after = chunk.isEmpty() ? after : chunk.get(chunk.size() - 1).id();
     } while (chunk.size() == CHUNK);
@@ -256,8 +256,8 @@ final class StoreRowFormatter {
   }
 
   /**
-   * Adds a line with each order's total pending refunds, and an error line for each pending refund
-   * that its payment cannot cover.
+   * Adds a line with each order's total pending refunds. Also adds an error line if a payment's
+   * refunds exceed the amount received.
    */
   private void readRepayments() {
     Map<String, Long> left = new HashMap<>();

@@ -54,8 +54,9 @@ final class UnpaidOrderRules {
   }
 
   /**
-   * Returns whether the order already has the requested coupon state. Applying the same coupon
-   * again succeeds even on a paid order, because the coupon itself may have completed the payment.
+   * Returns whether the requested coupon change has already been made. Applying the same coupon
+   * again succeeds even on a paid order, because the discount may have covered the remaining amount
+   * due.
    */
   private static boolean isRepeat(Order order, Long coupon) {
     return coupon == null

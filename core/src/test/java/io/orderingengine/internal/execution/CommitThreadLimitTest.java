@@ -25,8 +25,8 @@ class CommitThreadLimitTest {
   /**
    * Simulates constant load for the given time.
    *
-   * @param cores maps the number of commit threads to the number of groups that the server can
-   *     process in parallel
+   * @param cores returns how many commits the server can process in parallel, given the thread
+   *     count
    */
   private void run(Duration time, IntUnaryOperator cores) {
     double end = now + time.toNanos() / 1e3;

@@ -16,8 +16,8 @@ class RetryPolicyTest {
   private final AtomicInteger runs = new AtomicInteger();
 
   /**
-   * Throws a conflict on every attempt before the given one. Unparks the thread to skip the
-   * backoff, which would add up to seconds over 100 attempts.
+   * Throws a conflict until attempt number {@code run}. Unparks the thread to skip the backoff,
+   * because 100 backoffs would take seconds.
    */
   private String conflictUntil(int run) {
     if (runs.incrementAndGet() < run) {
@@ -34,7 +34,7 @@ class RetryPolicyTest {
   }
 
   @Test
-  void lastConflictHasEarlierConflictsAsSuppressed() {
+  void earlierConflictsAreAttachedAsSuppressedExceptions() {
     var retry = new RetryPolicy(Duration.ofSeconds(10));
     StoreConflictException last =
         catchThrowableOfType(
@@ -47,7 +47,10 @@ class RetryPolicyTest {
         .contains("conflict 1", "conflict 99");
   }
 
-  /** A restarting server refuses connections immediately, so an outage can exceed 100 attempts. */
+  /**
+   * A restarting server refuses connections immediately, so a short outage can cause more than 100
+   * failed attempts.
+   */
   @Test
   void outageDoesNotCountAgainstAttemptLimit() {
     String result =

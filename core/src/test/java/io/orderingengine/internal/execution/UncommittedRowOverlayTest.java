@@ -39,7 +39,7 @@ class UncommittedRowOverlayTest {
   }
 
   @Test
-  void updatesAreVisibleToLaterReadsAndMerged() {
+  void laterReadsSeeMergedUpdates() {
     read.add(Table.BALANCES, BALANCE);
     topUp(5);
     topUp(-3);
@@ -50,7 +50,7 @@ class UncommittedRowOverlayTest {
   }
 
   @Test
-  void emptyChangesLeaveNothingToWrite() {
+  void nothingIsWrittenWhenChangesAreEmpty() {
     read.add(Table.BALANCES, BALANCE);
     rows.apply(Changes.none());
     assertThat(rows.changes().isEmpty()).isTrue();
@@ -75,7 +75,7 @@ class UncommittedRowOverlayTest {
   }
 
   @Test
-  void findingUnrequestedRowThrows() {
+  void findThrowsIfRowWasNotLoaded() {
     assertThatThrownBy(() -> rows.find(Table.BALANCES, 2))
         .isInstanceOf(IllegalStateException.class);
   }

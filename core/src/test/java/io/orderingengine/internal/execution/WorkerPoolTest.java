@@ -100,7 +100,7 @@ class WorkerPoolTest {
     assertThat(threeCalls.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
   }
 
-  /** Includes a checked exception, because Kotlin code can throw one without declaring it. */
+  /** Also tests a checked exception, because Kotlin code can throw one without declaring it. */
   @Test
   void eachKindOfFailureIsLoggedOnce() {
     var exception = new IllegalStateException("planted");
@@ -133,7 +133,7 @@ class WorkerPoolTest {
   }
 
   @Test
-  void taskRejectedByExecutorIsLoggedAndStillRuns() {
+  void taskStillRunsWhenExecutorRejectsIt() {
     var rejection = new RejectedExecutionException("planted");
     var executor =
         new ReliableExecutor(
@@ -149,7 +149,7 @@ class WorkerPoolTest {
   }
 
   @Test
-  void closeStopsIdleThreadsButLaterWorkStillRuns() throws InterruptedException {
+  void idleThreadsAreStoppedWhenPoolIsClosed() throws InterruptedException {
     var threads = new LinkedBlockingQueue<Thread>();
     var workers =
         new WorkerPool(

@@ -28,7 +28,7 @@ class SalesTallyTest {
   }
 
   @Test
-  void topRanksProductsByUnitsSold() {
+  void bestSellersAreRankedByUnitsSold() {
     assertThat(read(List.of("9:5 4:9 3:-7 8:5", "1:1 2:0")).top(3))
         .containsExactly(Map.entry(4L, 9L), Map.entry(8L, 5L), Map.entry(9L, 5L));
   }
@@ -49,7 +49,7 @@ class SalesTallyTest {
   }
 
   @Test
-  void serializedTotalsFitColumnAndRoundTrip() {
+  void totalsSurviveSerializationRoundTrip() {
     var random = new SplittableRandom(7);
     for (int products = 0; products < 200; products++) {
       var tally = new SalesTally();

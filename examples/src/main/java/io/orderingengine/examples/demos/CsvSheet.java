@@ -16,8 +16,8 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 
 /**
- * The data rows of an invoice CSV file. The delimiter is detected, and extra columns and any rows
- * above the header are ignored.
+ * The data rows of an invoice CSV file. The delimiter is detected automatically. Extra columns and
+ * rows above the header are ignored.
  *
  * @param columns the column index of each field
  */
@@ -26,8 +26,8 @@ record CsvSheet(Map<Field, Integer> columns, List<CSVRecord> rows) {
   private static final Pattern DECLARED = Pattern.compile("(?i)\\A\"?sep=(.)\"?\\r?\\n");
 
   /**
-   * A value that is wrapped in a formula to keep spreadsheets from reformatting it, such as {@code
-   * ="0123"}.
+   * Matches a value such as {@code ="0123"}, a formula that keeps spreadsheets from reformatting
+   * the text.
    */
   private static final Pattern PROTECTED = Pattern.compile("=\"(.*)\"");
 
@@ -55,7 +55,9 @@ record CsvSheet(Map<Field, Integer> columns, List<CSVRecord> rows) {
       this.other = other;
     }
 
-    /** Returns whether a header names this field, ignoring case, spaces and punctuation. */
+    /**
+     * Returns whether a column header matches this field, ignoring case, spaces and punctuation.
+     */
     private boolean isNamed(String header) {
       return plain(header).equals(plain(name)) || plain(header).equals(plain(other));
     }

@@ -33,8 +33,8 @@ interface Demo {
   }
 
   /**
-   * Prints {@code proof} if there are no problems, and otherwise the first five problems. Returns
-   * true if there are none.
+   * Prints the first five problems, or the success message {@code proof} if there are none. Returns
+   * true if there are no problems.
    */
   static boolean verdict(List<String> problems, String proof, PrintStream out) {
     out.println();

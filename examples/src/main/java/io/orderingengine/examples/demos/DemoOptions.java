@@ -20,7 +20,7 @@ record DemoOptions(Properties properties) {
         return number;
       }
     } catch (NumberFormatException notANumber) {
-      // Reported below, like a number out of range.
+      // Falls through to the exception below.
     }
     throw new BadOptionException(
         name, "must be a whole number from 1 to %,d, but is '%s'.".formatted(limit, text));

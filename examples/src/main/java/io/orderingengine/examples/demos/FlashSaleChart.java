@@ -54,8 +54,8 @@ final class FlashSaleChart {
   }
 
   /**
-   * Returns a running count that starts at {@code begin}, and changes by {@code step} for each
-   * matching result.
+   * Returns a running total over the results. It starts at {@code begin}, and adds {@code step} for
+   * each matching result.
    */
   private static long[] count(
       List<ShopperResult> visits, long begin, int step, Predicate<ShopperResult> matches) {
@@ -69,8 +69,8 @@ final class FlashSaleChart {
 
   private static void draw(XYChart chart, String name, Color color, long[] counts) {
     int last = counts.length - 1;
-    // XChart puts axis labels at round numbers only if the points are unevenly spaced, so the last
-    // interval is made to differ.
+    // A multiple of 7 usually leaves a shorter last interval. XChart puts axis labels at
+    // round numbers only if the points are unevenly spaced.
     int distance = 7 * (1 + last / (7 * MAX_POINTS));
     double[] x =
         IntStream.concat(

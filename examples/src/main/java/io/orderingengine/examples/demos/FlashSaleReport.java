@@ -48,8 +48,8 @@ record FlashSaleReport(List<ShopperResult> visits, FlashSaleSnapshot rows, Print
   }
 
   /**
-   * Prints the rate of accepted orders, up to the last accepted order. Rejections are excluded,
-   * because they are cheap and would inflate the rate.
+   * Prints the number of accepted orders per second, measured until the last order was accepted.
+   * Rejections are excluded, because they are cheap and would inflate the rate.
    */
   private void throughput(OptionalLong bareUpdates) {
     long nanos =

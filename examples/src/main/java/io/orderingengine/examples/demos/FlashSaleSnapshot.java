@@ -38,8 +38,8 @@ record FlashSaleSnapshot(Product product, Coupon coupon, List<Order> orders, Aud
   }
 
   /**
-   * Returns the audit's findings, and each difference between the stored rows and the results that
-   * the shoppers received.
+   * Returns the audit's findings, plus any mismatches between the stored rows and the shoppers'
+   * results.
    */
   List<String> problems(List<ShopperResult> visits) {
     List<String> problems = new ArrayList<>();

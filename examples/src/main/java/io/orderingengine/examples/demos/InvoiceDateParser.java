@@ -12,12 +12,11 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the dates of an invoice file. A date may start with the year, use a month name, and be
- * followed by a time.
+ * Parses the dates of an invoice file. Supports year-first dates, month names and a trailing time.
  *
  * @param dayFirst whether 1/12/2010 means 1 December
- * @param isCertain false if {@code dayFirst} is a guess, because no date such as 13/12/2010 settles
- *     the order
+ * @param isCertain false if {@code dayFirst} is a guess, because the file has no unambiguous date
+ *     such as 13/12/2010
  */
 record InvoiceDateParser(boolean dayFirst, boolean isCertain) {
   private static final Pattern DATE =
@@ -32,10 +31,10 @@ record InvoiceDateParser(boolean dayFirst, boolean isCertain) {
   private static final int MONTHS = 12;
 
   /**
-   * Detects whether the day or the month comes first. If all dates are ambiguous, picks the order
-   * in which they span the shorter period.
+   * Detects whether the day or the month comes first. If all dates are ambiguous, picks the format
+   * that gives the shorter date range.
    *
-   * @param wanted the value of the {@code dates} option, or null to detect the order
+   * @param wanted the value of the {@code dates} option, or null to detect the format
    */
   static InvoiceDateParser of(List<String> dates, @Nullable String wanted) {
     if (wanted != null) {
@@ -69,8 +68,8 @@ record InvoiceDateParser(boolean dayFirst, boolean isCertain) {
   }
 
   /**
-   * Returns the first date whose number in regex group {@code group} is too large for a month, or
-   * null.
+   * Returns the first date in which the given regex group is greater than 12, or null if there is
+   * none.
    */
   private static @Nullable String first(List<String> dates, int group) {
     for (String each : dates) {

@@ -79,12 +79,12 @@ record InvoiceLine(
     return invoice.startsWith("C") || invoice.startsWith("c");
   }
 
-  /** Returns the customer id. Each guest invoice gets its own id. */
+  /** Returns the customer id. Each invoice without a customer gets its own guest id. */
   String buyer() {
     return customer.isEmpty() ? "guest " + invoice : customer;
   }
 
-  /** Returns the product name. The same stock code at a different price is a separate product. */
+  /** Returns the product name. Each combination of stock code and price is a separate product. */
   String product() {
     return stockCode + " at " + price.stripTrailingZeros().toPlainString();
   }

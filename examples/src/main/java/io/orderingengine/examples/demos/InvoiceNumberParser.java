@@ -18,8 +18,8 @@ record InvoiceNumberParser(char decimal) {
   private static final String GROUPED = "-?\\d{1,3}(%s\\d{3})+(%s\\d+)?";
 
   /**
-   * Detects the decimal separator. A number is conclusive if it contains both separators, or if its
-   * only separator is not followed by exactly three digits.
+   * Detects whether the decimal separator is a point or a comma. Numbers such as 1,234.5 or 1,23
+   * reveal the separator, but 1,234 is ambiguous.
    */
   static InvoiceNumberParser of(List<String> numbers) {
     boolean commas = numbers.stream().anyMatch(number -> isDecimal(number, ',', '.'));

@@ -24,7 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /**
- * The replay demo, which runs a file of retail invoices through the engine and compares the file's
+ * The replay demo. It runs a file of retail invoices through the engine, and compares the file's
  * totals with the stored orders.
  */
 record InvoiceReplay(InvoiceFile file, int callers, PrintStream out) {
@@ -65,8 +65,8 @@ record InvoiceReplay(InvoiceFile file, int callers, PrintStream out) {
   }
 
   /**
-   * Replays the file, and returns its lines grouped by result: sold, refunded, or left out for a
-   * reason.
+   * Replays the file, and returns its lines grouped by result: sold, refunded, or skipped (one
+   * group per reason).
    */
   private Map<String, List<InvoiceLine>> replay(OrderingEngine engine) {
     List<InvoiceLine> lines =

@@ -1,8 +1,8 @@
 package io.orderingengine.examples.demos;
 
 /**
- * The replay of a file of retail invoices, run by {@code mvn -q -P replay -Dfile=PATH}: sales
- * become checkouts, and credit notes become refunds.
+ * Replays a file of retail invoices. Sales become checkouts, and credit notes become refunds. Run
+ * it with {@code mvn -q -P replay -Dfile=PATH}.
  */
 public final class ReplayMain {
   private ReplayMain() {}

@@ -8,7 +8,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Outcome;
 
-/** The example application service that docs/testing.md tests. */
+/** The example service under test in docs/testing.md. */
 final class BasketService {
   private final OrderingEngine engine;
 

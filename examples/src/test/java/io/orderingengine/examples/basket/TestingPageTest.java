@@ -47,7 +47,7 @@ final class TestingPageTest {
   }
 
   @Test
-  void testShopWorksWithoutExtension() {
+  void shopCanBeOpenedWithoutJUnitExtension() {
     try (TestShop shop = TestShop.open()) {
       User ada = shop.user("Ada", 10_000);
       IssuedCoupon coupon = shop.coupon(ada, 500); // the discount
@@ -56,7 +56,7 @@ final class TestingPageTest {
   }
 
   @Test
-  void advancingClockExpiresUnpaidOrder() {
+  void unpaidOrderExpiresWhenClockIsAdvanced() {
     // tag::clock[]
     Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1);
     shop.engine().orders().place(cart).orElseThrow();
@@ -66,10 +66,10 @@ final class TestingPageTest {
   }
 
   @Test
-  void rewindingClockCreatesExpiredCoupon() {
+  void expiredCouponCanBeCreatedByRewindingClock() {
     Instant today = shop.clock().instant();
     shop.clock().set(today.minus(Duration.ofDays(30)));
-    service.buy(ada, mug, "request-1").orElseThrow(); // a sale of last month
+    service.buy(ada, mug, "request-1").orElseThrow(); // an order placed 30 days ago
     NewCoupon forAWeek = NewCoupon.of(Money.of(500), 1).validFor(Duration.ofDays(7));
     IssuedCoupon expired = shop.coupon(ada, forAWeek);
     shop.clock().set(today);

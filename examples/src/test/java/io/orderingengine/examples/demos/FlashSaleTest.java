@@ -42,7 +42,7 @@ final class FlashSaleTest {
   /** Takes about ten seconds, mostly to measure the plain UPDATE baseline. */
   @Test
   @Tag("everything")
-  void jdbcRunPrintsBaselineComparisonAndDropsItsTables() throws Exception {
+  void throughputIsComparedWithBaselineWhenUsingJdbc() throws Exception {
     String url = "jdbc:h2:mem:sale;DB_CLOSE_DELAY=-1";
 
     DemoRun run = DemoRun.of(FlashSale::run, "shoppers=100", "callers=4", "jdbc.url=" + url);
@@ -87,7 +87,7 @@ final class FlashSaleTest {
   }
 
   @Test
-  void verificationDetectsDuplicateOrderWhenKeysAreDropped() throws Exception {
+  void verificationDetectsDuplicateOrder() throws Exception {
     assertProblem(
         SeededBugStore.forgettingKeys(InMemoryStore.create()), "- user \\d+ has two orders");
   }

@@ -90,7 +90,7 @@ final class InvoiceFileTest {
 
   @ParameterizedTest
   @MethodSource("savedByPeople")
-  void spreadsheetVariantsParseToSameValues(Map.Entry<String, UnaryOperator<String>> saved)
+  void allSpreadsheetFormatsGiveSameValues(Map.Entry<String, UnaryOperator<String>> saved)
       throws Exception {
     List<List<Object>> clean = parsedValues(read(CLEAN, StandardCharsets.UTF_8, null));
     assertThat(clean).hasSize(3);
@@ -103,7 +103,7 @@ final class InvoiceFileTest {
 
   @ParameterizedTest
   @CsvSource({"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
-  void commonEncodingsParseToSameValues(String encoding) throws Exception {
+  void allCommonEncodingsGiveSameValues(String encoding) throws Exception {
     assertThat(parsedValues(read(CLEAN, Charset.forName(encoding), null)))
         .isEqualTo(parsedValues(read(CLEAN, StandardCharsets.UTF_8, null)));
   }
@@ -115,7 +115,7 @@ final class InvoiceFileTest {
     "1/12/2010, 2/12/2010, month-first, 2010-01-12,",
     "1/12/2010, 13/12/2010, , 2010-12-01,",
   })
-  void dayMonthOrderIsInferredFromWholeColumn(
+  void dateFormatIsInferredFromWholeColumn(
       String first, String second, String wanted, LocalDate date, String other) throws Exception {
     String text = CLEAN.replaceFirst("2010-12-13 08:26:00", first);
     InvoiceFile file =

@@ -33,7 +33,7 @@ final class BankStatementPageTest {
   /**
    * A line of a bank statement.
    *
-   * @param original the id of the line that this line reverses
+   * @param original for a reversal, the id of the reversed line
    */
   private record BankLine(String id, long amount, OrderId order, String original) {}
 
@@ -62,7 +62,7 @@ final class BankStatementPageTest {
   }
 
   @Test
-  void statementRecordsPartialTransfersAndReversedDebit() {
+  void partialTransfersAndReversalsAreRecorded() {
     bank(new BankLine("line-1", 600, order, ""));
     assertThat(found().toPay()).isEqualTo(Money.of(400));
     bank(new BankLine("line-2", 400, order, ""));

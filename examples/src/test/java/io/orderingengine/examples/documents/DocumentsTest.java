@@ -23,8 +23,8 @@ final class DocumentsTest {
   private static final Pattern LINK = Pattern.compile("\\]\\(((?!http)[^)#]+)[^)]*\\)");
 
   /**
-   * Pages that this test skips, because the projects in src/it test their snippets, or because they
-   * quote the engine's source.
+   * The pages to skip. Their snippets are either tested in src/it or quoted from the engine's
+   * source.
    */
   private static final List<Path> SKIPPED_PAGES =
       List.of(

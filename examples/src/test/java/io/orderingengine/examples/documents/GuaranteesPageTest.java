@@ -36,7 +36,7 @@ final class GuaranteesPageTest {
   }
 
   @Test
-  void foldMapsAcceptedOutcome() {
+  void acceptedOutcomeIsFoldedIntoMessage() {
     // tag::result[]
     Outcome<Order> outcome = engine.orders().checkout(cart);
     String message =

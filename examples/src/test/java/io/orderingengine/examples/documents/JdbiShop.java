@@ -17,7 +17,9 @@ import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.statement.SqlLogger;
 import org.jdbi.v3.core.statement.StatementContext;
 
-/** An application on H2 that has its own tables, and an engine that joins its JDBI transactions. */
+/**
+ * A test application with its own H2 tables. Its engine joins the application's JDBI transactions.
+ */
 final class JdbiShop implements AutoCloseable {
   final SettableClock clock = SettableClock.at(TestShop.START);
   final Jdbi jdbi;

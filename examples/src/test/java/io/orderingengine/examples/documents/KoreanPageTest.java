@@ -33,7 +33,7 @@ final class KoreanPageTest {
   }
 
   @Test
-  void orderCouponAndRaceSnippetsWork(TestShop shop) {
+  void quickStartSnippetsRunSuccessfully(TestShop shop) {
     OrderingEngine engine = shop.engine();
     // tag::order[]
     User ada = engine.users().register(NewUser.named("김에이다")).orElseThrow();

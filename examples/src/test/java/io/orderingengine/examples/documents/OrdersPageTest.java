@@ -113,7 +113,7 @@ final class OrdersPageTest {
   }
 
   @Test
-  void queriedOrderIsCancelledIfVersionMatches() {
+  void orderIsCancelledIfVersionMatches() {
     Checkout cart = Checkout.by(ada.id()).item(shop.product("Mug", 4_000, 5).id(), 1);
     Order shown = engine.orders().checkout(cart).orElseThrow();
     // tag::query[]
@@ -134,7 +134,7 @@ final class OrdersPageTest {
   }
 
   @Test
-  void stockCountAndAdjustmentAppearInHistory() {
+  void stockChangesAreShownInHistory() {
     ProductOption mug = shop.product("Mug", 4_000, 5);
     Checkout one = Checkout.by(ada.id()).item(mug.id(), 1);
     Order order = engine.orders().checkout(one).orElseThrow();
@@ -157,7 +157,7 @@ final class OrdersPageTest {
   }
 
   @Test
-  void refundingBackorderCompletesPartlyShippedOrder() {
+  void orderBecomesShippedWhenUnshippedUnitsAreRefunded() {
     ProductOption mug = shop.product("Mug", 4_000, 5);
     Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 4)).orElseThrow();
     // tag::parcel[]
@@ -175,7 +175,7 @@ final class OrdersPageTest {
   }
 
   @Test
-  void lateStockCountSubtractsUnitsShippedSince() {
+  void unitsShippedAfterStocktakeAreSubtracted() {
     ProductOption mug = shop.product("Mug", 4_000, 9);
     Order order = engine.orders().checkout(Checkout.by(ada.id()).item(mug.id(), 4)).orElseThrow();
     Instant countedAt = shop.clock().instant();

@@ -132,7 +132,7 @@ final class PaymentsPageTest {
   }
 
   @Test
-  void balanceAmountCanBeChangedAfterPlacing() {
+  void placedOrderCanBePartlyPaidFromBalance() {
     Order order = placeOrder();
     // tag::points[]
     Order chosen = engine.orders().payFromBalance(order.id(), Money.of(500)).orElseThrow();
@@ -177,7 +177,7 @@ final class PaymentsPageTest {
   }
 
   @Test
-  void slowPaymentPreventsExpiryAndIsRecordedWithoutWebhook() {
+  void orderDoesNotExpireWhilePaymentIsInProgress() {
     OrderId order = placeOrderWithOpenPayment();
     gateway.status = Status.PROCESSING;
     assertEquals(OrderState.AWAITING_PAYMENT, stateAfterADay(order));
@@ -194,7 +194,7 @@ final class PaymentsPageTest {
   }
 
   @Test
-  void cancellingOrderReleasesCardAuthorization() {
+  void cardAuthorizationIsReleasedWhenOrderIsCancelled() {
     OrderId order = placeOrderWithOpenPayment();
     gateway.status = Status.AUTHORIZED;
     engine.orders().cancel(order).orElseThrow();
@@ -203,7 +203,7 @@ final class PaymentsPageTest {
   }
 
   @Test
-  void couponCanBeAppliedAfterPlacing() {
+  void couponCanBeAppliedAfterOrderIsPlaced() {
     Order order = placeOrder();
     UserId user = order.userId();
     IssuedCouponId coupon = shop.coupon(engine.users().find(user).orElseThrow(), 500).id();
@@ -226,7 +226,7 @@ final class PaymentsPageTest {
   }
 
   @Test
-  void returnBeforePaymentLowersAmountDue() {
+  void amountDueIsReducedWhenItemIsReturnedBeforePayment() {
     OrderId order = placeOrder().id();
     engine.orders().acceptUnpaid(order).orElseThrow();
     engine.orders().ship(order).orElseThrow();
@@ -279,7 +279,7 @@ final class PaymentsPageTest {
   }
 
   @Test
-  void lostResponseAndExpiredKeyCauseNoDoubleRefund() {
+  void refundIsNotDuplicatedAfterIdempotencyKeyExpires() {
     Order order = placeOrder();
     assertEquals(Money.of(3_000), recordPayment(order, 4_000).toPay());
     assertEquals(OrderStatus.PAID, recordPayment(order, 7_000).status());

@@ -138,7 +138,7 @@ final class RecipesPageTest {
   // end::renew[]
 
   @Test
-  void subscriptionOrdersOncePerMonth() {
+  void subscriptionCreatesOneOrderPerMonth() {
     Checkout box = Checkout.by(ada.id()).item(mug.id(), 2);
     YearMonth january = YearMonth.of(2025, 1);
     JdbiShop.runConcurrently(() -> renew(7, box, january), () -> renew(7, box, january));
@@ -181,7 +181,7 @@ final class RecipesPageTest {
   // end::open[]
 
   @Test
-  void listsOpenOrdersAndBalanceOfErasedCustomer() {
+  void openOrdersAndBalanceAreListedAfterCustomerIsErased() {
     Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1);
     Order unpaid = engine.orders().place(cart).orElseThrow();
     Order shipped = engine.orders().checkout(cart).orElseThrow();

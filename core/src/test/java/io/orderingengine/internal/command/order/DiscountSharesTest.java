@@ -18,14 +18,14 @@ class DiscountSharesTest {
   }
 
   @Test
-  void zeroDiscountOrZeroTotalGivesZeroShare() {
+  void shareIsZeroWhenDiscountOrTotalIsZero() {
     assertThat(DiscountShares.of(0, new long[] {5, 7})).containsExactly(0, 0);
     assertThat(DiscountShares.of(0, new long[] {0, 0})).containsExactly(0, 0);
     assertThat(DiscountShares.of(3, new long[] {0, 9})).containsExactly(0, 3);
   }
 
   @Test
-  void sharesSumToDiscountAndRoundByAtMostOne() {
+  void roundedSharesAddUpToDiscount() {
     var random = new Random(20_260_301);
     for (int round = 0; round < 5_000; round++) {
       long[] totals = totals(random, 1 + random.nextInt(12), random.nextInt(59));

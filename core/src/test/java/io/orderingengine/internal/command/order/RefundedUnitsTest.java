@@ -38,7 +38,7 @@ class RefundedUnitsTest {
    * units in batches of random size.
    */
   @Test
-  void partialRefundsAlwaysSumToAmountPaid() {
+  void partialRefundsAlwaysAddUpToAmountPaid() {
     var random = new Random(20_261_217);
     for (int order = 0; order < ORDERS; order++) {
       int lines = 1 + random.nextInt(5);

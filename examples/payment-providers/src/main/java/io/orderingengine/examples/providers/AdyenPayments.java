@@ -55,12 +55,12 @@ public final class AdyenPayments implements RefundHandler {
   private static final Pattern PSP_REFERENCE = Pattern.compile("[0-9A-Z]{16}");
 
   /**
-   * The reversal id for a payment that is never collected. It is a constant because several Adyen
-   * events can report that outcome, and it must be counted once.
+   * The id of the reversal that is recorded when a payment is never captured. Several Adyen events
+   * can report this, so a fixed id ensures that the reversal is recorded only once.
    */
   private static final String VOID = "void";
 
-  /** The reversal id for the authorised amount that a partial capture leaves uncaptured. */
+  /** The id of the reversal that is recorded for the remainder of a partially captured payment. */
   private static final String UNCAPTURED = "uncaptured";
 
   /** The HTTP statuses of a malformed, forbidden or invalid request. */
@@ -69,7 +69,7 @@ public final class AdyenPayments implements RefundHandler {
   /** The error code of a request whose idempotency key was already processed or is in progress. */
   private static final String IN_PROGRESS = "704";
 
-  /** The error code of a modification without a valid original pspReference. */
+  /** The error code that Adyen returns if a request refers to an invalid payment (pspReference). */
   private static final String INVALID_PAYMENT = "167";
 
   private final OrderingEngine engine;
@@ -118,9 +118,11 @@ public final class AdyenPayments implements RefundHandler {
   }
 
   /**
-   * Converts from the minor units of ISO 4217 to Adyen's, which differ for CLP, CVE, IDR and ISK.
+   * Converts an amount from ISO 4217 minor units to Adyen's minor units. The two differ for CLP,
+   * CVE, IDR and ISK.
    *
-   * @throws ArithmeticException if Adyen has no such amount, such as a fraction of a rupiah
+   * @throws ArithmeticException if Adyen cannot represent the amount, such as a fraction of a
+   *     rupiah
    */
   public Amount amount(Money money) {
     return new Amount().currency(currency).value(shift(money.amount(), extraDecimals));
@@ -131,11 +133,12 @@ public final class AdyenPayments implements RefundHandler {
   }
 
   /**
-   * Handles a JSON webhook. An authentic event that can never be recorded is logged and
-   * acknowledged, because Adyen holds back later webhooks while it retries one.
+   * Handles a JSON webhook. If a correctly signed event can never be recorded, it is logged and
+   * acknowledged. Otherwise Adyen would keep retrying that event and delay all later webhooks.
    *
-   * @return the HTTP status for the response. If the engine's store fails, the method throws
-   *     instead: respond with 500, and Adyen sends the webhook again
+   * <p>Throws if the engine's store fails. Respond with 500 in that case, so that Adyen retries.
+   *
+   * @return the HTTP status for the response
    */
   public int webhook(InputStream body) throws IOException {
     byte[] bytes = body.readNBytes(MAX_BODY + 1);
@@ -184,8 +187,8 @@ public final class AdyenPayments implements RefundHandler {
     }
     Matcher reference = references.matcher(text(item.getMerchantReference()));
     boolean isOurs = reference.matches();
-    // A refund made in Adyen's Customer Area can have any merchant reference, so the order is
-    // looked up by its payment first.
+    // Look up the order by payment id first, because a refund made in Adyen's Customer Area can
+    // have any merchant reference.
     Optional<OrderId> order =
         Optional.ofNullable(item.getOriginalReference())
             .filter(payment -> !payment.isBlank())
@@ -216,10 +219,10 @@ public final class AdyenPayments implements RefundHandler {
   }
 
   /**
-   * Returns events that correct double counting after a partial capture. An expiry or a
-   * cancel-or-refund that arrived before the capture's webhook was recorded with the full
-   * authorised amount. In fact, the expiry covered only the uncaptured part, and the refund only
-   * the captured part.
+   * Returns events that correct double counting after a partial capture. If an expiry or a refund
+   * arrives before the capture's webhook, it is recorded with the full authorised amount. That
+   * amount is too high: an expiry affects only the uncaptured part, and a refund only the captured
+   * part.
    */
   private static List<PaymentEvent> overlaps(String payment, List<PaymentEvent> history) {
     Money total = find(history, payment, PaymentEvent.Type.RECEIVED, payment);
@@ -280,7 +283,8 @@ public final class AdyenPayments implements RefundHandler {
     String id = text(item.getPspReference());
     Money amount = money(item);
     Money known = find(history, payment, PaymentEvent.Type.RECEIVED, payment);
-    // A full reversal is stored with the authorised amount, but Adyen reports the captured amount.
+    // For a full refund, the ledger stores the authorised amount, but Adyen reports the captured
+    // amount.
     boolean isReversal =
         known.isPositive() && find(history, payment, PaymentEvent.Type.REFUNDED, id).equals(known);
     Money refunded = isReversal ? known : amount;
@@ -290,7 +294,7 @@ public final class AdyenPayments implements RefundHandler {
       case CAPTURE -> received(payment, known, amount, amount);
       case RECAPTURE -> List.of(PaymentEvent.reinstated(payment, VOID, amount));
       case FAILED_CAPTURE -> {
-        // The VOID id may already be in use for the expiry of the uncaptured remainder.
+        // If the uncaptured remainder has already expired, that reversal has taken the VOID id.
         boolean isTaken =
             find(history, payment, PaymentEvent.Type.REVERSED, VOID).compareTo(amount) > 0;
         yield List.of(PaymentEvent.reversed(payment, isTaken ? "capture" : VOID, amount));
@@ -311,8 +315,8 @@ public final class AdyenPayments implements RefundHandler {
   }
 
   /**
-   * Returns the events for a received payment. The reversal of any uncaptured amount comes first,
-   * so that a partly paid order is never briefly ready to ship.
+   * Returns the events for a received payment. Any uncaptured amount is reversed first. Otherwise a
+   * partly paid order would briefly appear ready to ship.
    */
   private static List<PaymentEvent> received(
       String payment, Money authorised, Money captured, Money reported) {
@@ -344,10 +348,7 @@ public final class AdyenPayments implements RefundHandler {
     return history.stream()
         .filter(
             event ->
-                event
-                    .id()
-                    .equals(
-                        id)) // matches the payment's own id, or an earlier event of this dispute
+                event.id().equals(id)) // the id of the payment, or of an already recorded dispute
         .map(PaymentEvent::paymentId)
         .findFirst()
         .or(() -> payments.size() == 1 ? Optional.of(payments.get(0)) : Optional.empty())
@@ -363,8 +364,8 @@ public final class AdyenPayments implements RefundHandler {
   }
 
   /**
-   * Sends a partial refund, or a reversal for the full amount. Adyen refuses to refund an
-   * uncaptured payment, whereas a reversal cancels or refunds the payment, whichever is possible.
+   * Sends a refund to Adyen. A full refund is sent as a reversal, because Adyen refuses to refund
+   * an uncaptured payment. A reversal works whether or not the payment has been captured.
    */
   @Override
   public String refund(RefundRequest request) throws ApiException, IOException {
@@ -405,8 +406,8 @@ public final class AdyenPayments implements RefundHandler {
   }
 
   /**
-   * Returns a lease that outlasts two attempts, each of which can run into the Adyen library's
-   * three one-minute timeouts.
+   * Returns a lease that is long enough for two attempts. An attempt can take three minutes,
+   * because the Adyen library has three timeouts of one minute each.
    */
   @Override
   public Duration lease() {

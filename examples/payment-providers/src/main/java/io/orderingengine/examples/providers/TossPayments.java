@@ -54,8 +54,8 @@ public final class TossPayments implements RefundHandler {
   private static final String REASON = "Refund ";
 
   /**
-   * The error codes which prove that a cancellation refunded nothing. Codes such as {@code
-   * NOT_CANCELABLE_AMOUNT} are excluded, because an earlier successful attempt can cause them.
+   * The error codes that prove a refund was not made. Codes such as {@code NOT_CANCELABLE_AMOUNT}
+   * are excluded, because Toss also returns them if an earlier attempt succeeded.
    */
   private static final Set<String> REFUSALS =
       Set.of(
@@ -73,7 +73,7 @@ public final class TossPayments implements RefundHandler {
           "NOT_CANCELABLE_PAYMENT_FOR_DORMANT_USER",
           "REFUND_REJECTED");
 
-  /** The error codes with which a card issuer or bank declines a confirmation. */
+  /** The error codes that mean the card issuer or bank declined the payment. */
   private static final Set<String> DECLINES =
       Set.of(
           "INVALID_CARD_EXPIRATION",
@@ -199,7 +199,10 @@ public final class TossPayments implements RefundHandler {
     return engine.orders().find(order.id()).orElseThrow();
   }
 
-  /** Looks up a confirmation's outcome, because an error response does not prove a failure. */
+  /**
+   * Fetches the payment and records its outcome. A confirmation may have succeeded even if Toss
+   * returned an error.
+   */
   private void recordOutcome(OrderId order, String paymentKey, @Nullable TossException error)
       throws IOException {
     Payment payment;
@@ -217,10 +220,12 @@ public final class TossPayments implements RefundHandler {
   }
 
   /**
-   * Handles {@code PAYMENT_STATUS_CHANGED} and {@code DEPOSIT_CALLBACK}.
+   * Handles the {@code PAYMENT_STATUS_CHANGED} and {@code DEPOSIT_CALLBACK} webhooks.
    *
-   * @return the HTTP status for the response. If Toss or the engine's store fails, the method
-   *     throws instead: respond with 500, and Toss sends the webhook again
+   * <p>Throws if Toss or the engine's store fails. Respond with 500 in that case, so that Toss
+   * retries.
+   *
+   * @return the HTTP status for the response
    */
   public int webhook(InputStream body) throws IOException {
     byte[] bytes = body.readNBytes(MAX_BODY + 1);
@@ -259,9 +264,11 @@ public final class TossPayments implements RefundHandler {
   }
 
   /**
-   * Records the events that bring the ledger in line with Toss. A payment can return to an earlier
-   * status, and a concurrent call may have recorded a newer status. Therefore the ledger is read
-   * before the payment is fetched, and the payment is fetched again after each change.
+   * Fetches a payment from Toss, and records the events that the ledger is missing.
+   *
+   * <p>A payment's status can move backwards, and concurrent calls may record newer statuses. To
+   * avoid keeping a stale status, this method reads the ledger before it fetches the payment. It
+   * repeats both steps until no event is missing.
    *
    * @return the payment, or null if Toss has no such payment for the order
    */
@@ -302,9 +309,9 @@ public final class TossPayments implements RefundHandler {
     boolean isCounted = !known.isEmpty() && !isReversed;
     boolean isPaid = Set.of("DONE", "PARTIAL_CANCELED").contains(payment.status());
     List<PaymentEvent> events = new ArrayList<>();
-    // A cancelled payment has no money left, and may never have received a deposit, so it is
-    // skipped unless the ledger already counts it. Refunds are recorded before the payment, so that
-    // the engine does not send them again.
+    // Record a cancelled payment only if the ledger shows it as received, because the customer may
+    // never have paid. Record refunds before the payment, so that the engine does not send them
+    // again.
     if (isPaid || (isCounted && payment.status().equals("CANCELED"))) {
       cancels(payment).forEach(cancel -> events.add(event(key, cancel)));
       events.add(PaymentEvent.received(key, total));
@@ -337,8 +344,8 @@ public final class TossPayments implements RefundHandler {
   }
 
   /**
-   * Refunds an amount by cancelling it at Toss. The cancellation reason contains the idempotency
-   * key, so that the cancellation can be matched to this request later.
+   * Sends a refund, which Toss calls a cancellation. The idempotency key is included in the
+   * cancellation reason, so that the cancellation can be matched to this request later.
    */
   @Override
   public String refund(RefundRequest request) throws IOException {
@@ -376,8 +383,8 @@ public final class TossPayments implements RefundHandler {
   }
 
   /**
-   * Records the payment's missing events directly, as the webhook does, and therefore returns an
-   * empty list. Returns an empty optional if the payment is unknown.
+   * Records the payment's missing events and returns an empty list, since the caller has nothing
+   * left to record. Returns an empty optional if the payment is unknown.
    */
   @Override
   public Optional<List<PaymentEvent>> events(String paymentId) throws IOException {

@@ -116,7 +116,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void invalidHmacKeyIsRejectedAndOmittedFromMessage() {
+  void invalidHmacKeyIsRejectedWithoutBeingDisclosed() {
     assertThatThrownBy(() -> create(shop.engine, List.of("s3cret")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageNotContaining("s3cret");
@@ -159,7 +159,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void otherCurrencyIsLoggedAndAcknowledged() throws IOException {
+  void paymentInWrongCurrencyIsLoggedButNotRecorded() throws IOException {
     mock.currency = "JPY";
     deliver(List.of(authorisation()));
     assertThat(shop.ledger()).isEmpty();
@@ -167,7 +167,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void unrecordableEventsAreLoggedAndDoNotBlockLaterEvents() throws IOException {
+  void unrecordableEventsDoNotBlockLaterEvents() throws IOException {
     mock.book("CHARGEBACK", "D1", "", 1_000, 0); // the order has no payment yet
     mock.book("REFUND", "R0", PAYMENT, 0, 0);
     mock.reference = "mugs-987654321";
@@ -184,7 +184,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void storeFailureIsNotAcknowledged() throws IOException {
+  void webhookIsNotAcknowledgedWhenStoreFails() throws IOException {
     try (TestShop failing = TestShop.open()) {
       OrderId order = ProviderTestFixture.place(failing.engine());
       adyen = create(failing.engine(), List.of(KEY));
@@ -225,7 +225,8 @@ final class AdyenPaymentsTest {
     "EXPIRE, false", "EXPIRE, true",
     "CHARGEBACK, false", "CHARGEBACK, true"
   })
-  void reversedOrRefundedPaymentBlocksShipping(String code, boolean isReversed) throws IOException {
+  void orderCannotBeShippedAfterReversalOrRefund(String code, boolean isReversed)
+      throws IOException {
     mock.authorise(1_000);
     mock.book(code, "M1", PAYMENT, 1_000, -1_000);
     deliver(isReversed);
@@ -238,7 +239,8 @@ final class AdyenPaymentsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void expiryWithoutOriginalReferenceReversesPayment(boolean isReversed) throws IOException {
+  void expiredPaymentIsReversedEvenIfOriginalReferenceIsMissing(boolean isReversed)
+      throws IOException {
     mock.authorise(1_000);
     mock.book("EXPIRE", PAYMENT, "", 1_000, -1_000);
     deliver(isReversed);
@@ -247,7 +249,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void failedCaptureAndExpiryReversePaymentOnlyOnce() throws IOException {
+  void paymentIsReversedOnceWhenItExpiresAfterFailedCapture() throws IOException {
     pay();
     mock.book("CAPTURE_FAILED", "C1", PAYMENT, 1_000, -1_000);
     mock.book("EXPIRE", PAYMENT, "", 1_000, 0);
@@ -257,7 +259,7 @@ final class AdyenPaymentsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void recaptureRestoresPayment(boolean isReversed) throws IOException {
+  void paymentIsRestoredAfterRecapture(boolean isReversed) throws IOException {
     mock.authorise(1_000);
     mock.book("CAPTURE", "C1", PAYMENT, 1_000, 0);
     mock.book("CAPTURE_FAILED", "C1", PAYMENT, 1_000, -1_000);
@@ -269,7 +271,7 @@ final class AdyenPaymentsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void partialCaptureReleasesRemainder(boolean isReversed) throws IOException {
+  void remainderIsStillDueAfterPartialCapture(boolean isReversed) throws IOException {
     mock.authorise(1_000);
     mock.book("CAPTURE", "C1", PAYMENT, 600, -400);
     deliver(isReversed);
@@ -292,7 +294,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void reversalArrivingBeforePartialCaptureRefundsOnlyCapturedAmount() throws IOException {
+  void onlyCapturedAmountIsRefundedWhenCaptureWebhookIsLate() throws IOException {
     pay();
     mock.book("CANCEL_OR_REFUND", "R1", PAYMENT, 1_000, -600);
     mock.book("CAPTURE", "C1", PAYMENT, 600, -400);
@@ -306,7 +308,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void secondChargebackWithoutOriginalReferenceIsMatchedByDisputeId() throws IOException {
+  void secondChargebackIsMatchedToPaymentByDisputeId() throws IOException {
     pay();
     mock.book("CHARGEBACK", "D1", PAYMENT, 1_000, -1_000);
     mock.book("AUTHORISATION", "PAYMENT000000002", "", 200, 200);
@@ -320,7 +322,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void disputeWithoutOriginalReferenceIsRecordedOnlyIfPaymentIsUnambiguous() throws IOException {
+  void disputeIsRecordedOnlyIfPaymentCanBeIdentified() throws IOException {
     pay();
     mock.book("CHARGEBACK", "D1", "", 300, -300);
     mock.book("AUTHORISATION", "PAYMENT000000002", "", 300, 300);
@@ -337,7 +339,7 @@ final class AdyenPaymentsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void ledgerMatchesProviderForShuffledWebhooks(int seed) throws IOException {
+  void ledgerIsCorrectWhenWebhooksArriveInRandomOrder(int seed) throws IOException {
     mock.authorise(1_000);
     mock.book("CAPTURE", "C1", PAYMENT, 1_000, 0);
     mock.book("REFUND", "R1", PAYMENT, 300, -300);
@@ -398,7 +400,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void manualCancellationAtAdyenResolvesRefundsOfUncapturedPayment() throws IOException {
+  void pendingRefundsAreResolvedWhenPaymentIsCancelledAtAdyen() throws IOException {
     mock.isCaptured = false;
     pay();
     shop.refund(300);
@@ -443,7 +445,7 @@ final class AdyenPaymentsTest {
     shop.sendRefunds();
     deliver();
     shop.assertSettled(mock.held, 700);
-    shop.refund(300); // an unresolved attempt would block this refund
+    shop.refund(300); // would be blocked if the first refund were still unresolved
     shop.sendRefunds();
     deliver();
     shop.assertSettled(mock.held, 400);
@@ -489,7 +491,7 @@ final class AdyenPaymentsTest {
   }
 
   @Test
-  void refundOfFractionalRupiahFailsInsteadOfRounding() throws IOException {
+  void refundFailsIfAmountIsFractionOfRupiah() throws IOException {
     mock.currency = "IDR";
     connect();
     mock.authorise(10);
@@ -501,7 +503,7 @@ final class AdyenPaymentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"bank transfer 1", "TRANSFER00000001"})
-  void cancellationRefundsCardAndLeavesBankTransferToOperator(String transfer) throws IOException {
+  void refundNeedsOperatorWhenPaymentIsFromAnotherProvider(String transfer) throws IOException {
     shop.receiveElsewhere(transfer);
     mock.authorise(400);
     deliver();

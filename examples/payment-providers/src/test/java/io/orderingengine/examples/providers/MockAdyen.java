@@ -33,7 +33,7 @@ final class MockAdyen extends MockProvider {
   private final List<String> webhooks = new ArrayList<>();
   private int modifications;
 
-  /** Adds {@code change} to the held amount, and queues a webhook for the event. */
+  /** Adds {@code change} to the shop's funds ({@code held}), and queues a webhook for the event. */
   synchronized void book(String code, String id, String original, long amount, long change) {
     held += change;
     webhooks.add(webhook(code, true, id, original, amount, ""));

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The base class for mock payment provider APIs on loopback, with idempotency keys and injectable
- * faults.
+ * The base class for mock payment provider servers. Each server listens on loopback, and supports
+ * idempotency keys and fault injection.
  */
 abstract class MockProvider implements AutoCloseable {
   static final Gson GSON = new Gson();
@@ -44,8 +44,8 @@ abstract class MockProvider implements AutoCloseable {
   volatile Response outage;
 
   /**
-   * If not null, each request with a new idempotency key gets this response, which is also replayed
-   * for that key.
+   * If not null, the response to every request with a new idempotency key. Retries with that key
+   * get the same response.
    */
   volatile Response refusal;
 

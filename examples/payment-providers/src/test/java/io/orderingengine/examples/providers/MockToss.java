@@ -29,7 +29,9 @@ final class MockToss extends MockProvider {
   /** If not null, replaces the response to each payment lookup. */
   volatile Response fetchError;
 
-  /** A hook that runs once, after the next lookup's response is built but before it is sent. */
+  /**
+   * A hook that runs once, just before the next payment lookup sends its already built response.
+   */
   volatile Runnable afterFetch;
 
   /** The amount that the shop has received, minus refunds. */

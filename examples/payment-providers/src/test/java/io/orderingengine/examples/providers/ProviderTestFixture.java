@@ -98,8 +98,8 @@ final class ProviderTestFixture implements AutoCloseable {
   }
 
   /**
-   * Cancels the order, and asserts that the only refund left is for the other provider's payment,
-   * and needs an operator.
+   * Cancels the order and runs maintenance. Asserts that only the refund of {@code paymentId} is
+   * still pending, and that this refund needs an operator.
    */
   void cancelAndAssertOperatorHas(String paymentId) {
     cancel();

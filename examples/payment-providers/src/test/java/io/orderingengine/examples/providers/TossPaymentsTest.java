@@ -75,7 +75,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void repeatedConfirmationRecordsOnePayment() throws IOException {
+  void paymentIsRecordedOnceWhenConfirmedRepeatedly() throws IOException {
     assertThat(confirm().state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
     assertThat(confirm().state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
     deliver(mock.statusChanged(), mock.statusChanged());
@@ -103,7 +103,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void declinedCardLeavesOrderAwaitingPayment() throws IOException {
+  void orderStaysUnpaidWhenCardIsDeclined() throws IOException {
     mock.declines = true;
     assertThatThrownBy(this::confirm)
         .isInstanceOfSatisfying(
@@ -183,7 +183,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void forgedWebhookRecordsNoPayment() throws IOException {
+  void paymentIsNotRecordedWhenWebhookIsForged() throws IOException {
     issueVirtualAccount();
     String forged = mock.statusChanged().replace("WAITING_FOR_DEPOSIT", "DONE");
     deliver(forged, forged.replace(PAYMENT, "unknown"));
@@ -204,7 +204,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void foreignOrderIdOrInvalidPaymentKeyCausesNoApiRequest() throws IOException {
+  void tossIsNotCalledWhenOrderIdOrPaymentKeyIsInvalid() throws IOException {
     mock.deposit();
     String webhook = mock.statusChanged();
     deliver(webhook.replace("mugs", "cups"), webhook.replace(PAYMENT, "../x"), "{}");
@@ -214,7 +214,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void otherCurrencyIsLoggedAndAcknowledged() throws IOException {
+  void paymentInWrongCurrencyIsLoggedButNotRecorded() throws IOException {
     mock.currency = "USD";
     mock.deposit();
     deliver(mock.statusChanged());
@@ -252,7 +252,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void virtualAccountCancelledBeforeDepositLeavesOrderUnpaid() throws IOException {
+  void orderStaysUnpaidWhenVirtualAccountIsCancelled() throws IOException {
     issueVirtualAccount();
     mock.cancel(1_000, "changed my mind");
     deliver(mock.statusChanged(), mock.depositCallback());
@@ -336,7 +336,7 @@ final class TossPaymentsTest {
   }
 
   @Test
-  void abortedCancellationIsSentAgain() throws IOException {
+  void refundIsSentAgainAfterTossAbortsIt() throws IOException {
     confirm();
     shop.refund(300);
     shop.sendRefunds();
@@ -364,7 +364,7 @@ final class TossPaymentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"bank transfer 1", "transfer-1"})
-  void cancellationRefundsCardAndLeavesBankTransferToOperator(String transfer) throws IOException {
+  void refundNeedsOperatorWhenPaymentIsFromAnotherProvider(String transfer) throws IOException {
     shop.receiveElsewhere(transfer);
     mock.total = 400;
     confirm();

@@ -29,8 +29,8 @@ class CancellationReasons {
   }
 
   /**
-   * Cancels an order and stores the reason. Both writes are atomic, because the engine joins this
-   * transaction.
+   * Cancels an order and stores the reason. The two writes commit together, because the engine
+   * joins this transaction.
    */
   @Transactional
   public Order because(Reason reason, Supplier<Outcome<Order>> cancellation) {
@@ -50,8 +50,8 @@ class CancellationReasons {
   }
 
   /**
-   * Returns the stored reason. An order without a stored reason has expired, or was cancelled by
-   * staff.
+   * Returns why an order was cancelled. If no reason is stored, the order either expired or was
+   * cancelled by staff.
    */
   private Reason reason(Order order) {
     return database

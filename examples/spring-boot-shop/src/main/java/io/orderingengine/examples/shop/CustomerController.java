@@ -147,7 +147,7 @@ final class CustomerController {
     return payByCard(order, basket.card());
   }
 
-  /** Pays an order whose first card was declined. */
+  /** Pays for an order with another card after the first card was declined. */
   @PostMapping("/{user}/orders/{order}/pay")
   Order pay(@PathVariable UserId user, @PathVariable OrderId order, @RequestParam String card) {
     Order own =

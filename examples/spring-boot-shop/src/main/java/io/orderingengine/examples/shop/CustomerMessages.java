@@ -21,8 +21,9 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /**
- * Turns rejections into messages that explain the problem and the next step to the customer. It
- * takes precedence over the starter's exception handler, whose messages are meant for developers.
+ * Turns rejections into customer-friendly messages that explain the problem and what to do next.
+ * This class takes precedence over the Spring Boot starter's exception handler, whose messages are
+ * meant for developers.
  */
 @RestControllerAdvice
 @Order(Ordered.HIGHEST_PRECEDENCE)
@@ -59,8 +60,8 @@ final class CustomerMessages {
   }
 
   /**
-   * Returns the customer's message for a rejection. Messages with amounts read the rejection
-   * record's fields; the other messages are chosen by code.
+   * Returns the message to show the customer for a rejection. Most messages depend only on the
+   * rejection code, but some include amounts from the rejection.
    */
   private String message(Rejection reason) {
     if (reason instanceof OutOfStock stock) {

@@ -7,8 +7,8 @@ import java.time.Duration;
 import org.springframework.stereotype.Component;
 
 /**
- * A fake payment provider that accepts a single card number. A real provider is called over the
- * network, and never charges or refunds twice for the same idempotency key.
+ * A fake payment provider that accepts only one card number. A real provider would be called over
+ * the network, and would use the idempotency key to prevent duplicate charges and refunds.
  */
 @Component
 final class DemoCardProvider implements RefundHandler {

@@ -39,8 +39,8 @@ final class BulkCancellationBenchmark {
   private static final int ORDERS = 20_000;
 
   /**
-   * SQL that inserts a million shipped orders, half before and half after the coupon's orders.
-   * Their ids are far above the ids that the engine assigns.
+   * SQL that inserts a million unrelated shipped orders. Half are older than the orders to cancel,
+   * and half are newer. Their ids are far above the ids that the engine assigns.
    */
   private static final String OTHERS =
       """

@@ -46,7 +46,7 @@ import org.springframework.context.annotation.Bean;
  */
 @Tag("everything")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.MethodName.class) // gives the second process time to start
+@TestMethodOrder(MethodOrderer.MethodName.class) // runs the two-process tests last
 final class ConsoleActionsInBrowserTest {
   private static final String DATABASE = "jdbc:h2:mem:actions";
 
@@ -157,7 +157,7 @@ final class ConsoleActionsInBrowserTest {
   }
 
   @Test
-  void backButtonAfterRefundDoesNotRefundAgain() throws IOException {
+  void backButtonDoesNotRepeatRefund() throws IOException {
     Order order = engine.orders().checkout(cart(mug(1))).orElseThrow();
     open("find?of=order&q=" + order.id());
     visit.follow("Refund");
@@ -181,7 +181,7 @@ final class ConsoleActionsInBrowserTest {
    * one request.
    */
   @Test
-  void doubleClickOnRefundButtonRefundsOnce() {
+  void doubleClickCreatesOnlyOneRefund() {
     var network = new ChromiumNetworkConditions();
     network.setLatency(Duration.ofMillis(100));
     visit.browser.setNetworkConditions(network);
@@ -215,7 +215,7 @@ final class ConsoleActionsInBrowserTest {
   }
 
   @Test
-  void enterKeyShowsOldAndNewPriceBeforeSaving() {
+  void enterKeyDoesNotSkipPriceConfirmation() {
     ProductOptionId mug = mug(1);
     open("act?do=price&id=" + mug);
     visit.navigate(() -> visit.fill("price", "1.200").sendKeys(Keys.ENTER));
@@ -278,7 +278,7 @@ final class ConsoleActionsInBrowserTest {
   }
 
   @Test
-  void twoProcessesApplyDuplicateStockCorrectionOnce() throws Exception {
+  void stockCorrectionIsAppliedOnceWhenSentToTwoProcesses() throws Exception {
     ProductOptionId mug = mug(10);
     openOnSecond("act?do=stock&id=" + mug);
     visit.fill("onHand", "50");
@@ -290,7 +290,7 @@ final class ConsoleActionsInBrowserTest {
   }
 
   @Test
-  void twoProcessesApplyDuplicateRefundFormOnce() throws Exception {
+  void twiceSubmittedRefundIsAppliedOnceAcrossProcesses() throws Exception {
     Order order = engine.orders().checkout(cart(mug(1))).orElseThrow();
     openOnSecond("act?do=refund&id=" + order.id());
     visit.fill("amount", "8");

@@ -114,7 +114,7 @@ final class ConsoleInBrowserTest {
   }
 
   @Test
-  void consoleCanBeOperatedByKeyboardAcrossRefreshes() throws IOException {
+  void keyboardNavigationSurvivesPageRefresh() throws IOException {
     try (var visit = new ShopBrowserFixture("/ordering-engine")) {
       Order order = visit.engine().orders().checkout(cart(visit)).orElseThrow();
       visit.startShoppers(100);

@@ -251,7 +251,7 @@ final class ConsoleIncidentResponseTest {
     FailingDependencies.refundsFail = false;
     FailingDependencies.passed =
         FailingDependencies.passed.plus(
-            FailingDependencies.LEASE); // ends the lease, but not the backoff
+            FailingDependencies.LEASE); // the refund's lease expires, but its backoff does not
     click("A refund of");
     click("Retry refund");
     confirm("Retry refund", "The refund will be retried.");

@@ -108,7 +108,7 @@ final class CustomerMessagesTest {
   }
 
   @Test
-  void splitPaymentIsChargedAndRefundedToPointsAndCard() {
+  void splitPaymentIsRefundedToPointsAndCard() {
     assertThat(buy(basket(clock(20_00, 1), 1, null, GOOD))).isNull();
     assertThat(lastOrder().status()).isEqualTo(OrderStatus.PAID);
     assertThat(lastOrder().paymentAmount()).isEqualTo(Money.of(24_00));
@@ -160,7 +160,7 @@ final class CustomerMessagesTest {
   }
 
   @Test
-  void priceChangeRejectsCheckoutWithExplanation() {
+  void checkoutIsRejectedWithExplanationWhenPriceChanges() {
     ProductOption clock = clock(20_00, 1);
     engine.catalog().changePrice(clock.id(), Money.of(25_00)).orElseThrow();
     assertThat(buy(basket(clock, 1, null, GOOD)))
@@ -174,7 +174,7 @@ final class CustomerMessagesTest {
   }
 
   @Test
-  void cancellationReasonDistinguishesCustomerShopAndExpiry() {
+  void cancellationReasonShowsWhyOrderWasCancelled() {
     ProductOption clock = clock(5_00, 9);
     assertThat(buy(basket(clock, 1, null, null))).isNull();
     assertThat(whyCancelled()).isNull();
@@ -212,7 +212,7 @@ final class CustomerMessagesTest {
   }
 
   @Test
-  void duplicateOrSoldOutCouponClaimIsExplained() {
+  void rejectedCouponClaimIsExplained() {
     IssuedCoupon mine = coupon(NewCoupon.of(Money.of(5_00), 1));
     assertThat(send("/" + ada + "/coupons/" + mine.couponId(), ""))
         .isEqualTo("You already got this coupon. If you have not used it, it is in your basket.");

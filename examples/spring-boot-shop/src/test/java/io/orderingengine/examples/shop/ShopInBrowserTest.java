@@ -59,7 +59,7 @@ final class ShopInBrowserTest {
   }
 
   @Test
-  void purchaseAndSimulatedTrafficUpdateThePage() throws IOException {
+  void pageIsUpdatedAfterPurchaseAndSimulatedTraffic() throws IOException {
     try (var visit = new ShopBrowserFixture("/")) {
       visit.until(
           "the shelves are full", () -> visit.find("#products").getText().contains("40 left"));
@@ -117,7 +117,7 @@ final class ShopInBrowserTest {
   }
 
   @Test
-  void reloadAfterLostResponseDoesNotDuplicateOrder() {
+  void orderIsNotDuplicatedWhenPageIsReloadedAfterLostResponse() {
     try (var visit = new ShopBrowserFixture("/")) {
       visit.click(RED_MUG);
       visit.browser.executeScript(

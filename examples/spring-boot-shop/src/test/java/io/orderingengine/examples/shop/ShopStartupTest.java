@@ -38,7 +38,7 @@ final class ShopStartupTest {
   }
 
   @Test
-  void restartKeepsCurrentAndInitialStock() {
+  void stockIsPreservedAfterRestart() {
     String database = "kept;DB_CLOSE_DELAY=-1";
     try (var shop = open(database)) {
       ProductOption mug = redMug(shop.getBean(ShopController.class).storefront());

@@ -57,7 +57,7 @@ abstract class ShopContract {
   private UserId ada;
   private ProductOptionId mug;
 
-  /** Runs the work in a transaction, which is rolled back if it throws. */
+  /** Runs the work in a transaction. Rolls back if the work throws. */
   abstract <T> T inTransaction(Supplier<T> work);
 
   /** Begins a transaction, marks it rollback-only, runs the work in it, and rolls it back. */
@@ -80,8 +80,8 @@ abstract class ShopContract {
   }
 
   /**
-   * Closes the engine, which holds some connections while it is open, and waits until the pool has
-   * all connections back.
+   * Closes the engine and waits until all connections are back in the pool. An open engine would
+   * keep some connections.
    */
   @AfterAll
   @Timeout(30)
@@ -125,7 +125,7 @@ abstract class ShopContract {
   }
 
   @Test
-  void orderAndApplicationRowCommitAtomically() throws SQLException {
+  void orderAndApplicationRowAreCommittedTogether() throws SQLException {
     long before = inTransaction(this::greetings);
     Checkout cart = cart();
     gifts.order(cart, "Happy birthday", "first");

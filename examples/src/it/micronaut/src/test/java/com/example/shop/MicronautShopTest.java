@@ -70,7 +70,7 @@ class MicronautShopTest extends ShopContract {
   }
 
   @Test
-  void buildingStoreWithoutTransactionJoiningFails() {
+  void storeCannotBeBuiltUnlessItJoinsTransactions() {
     String reason =
         assertThrows(IllegalStateException.class, () -> JdbiStore.of(database).build())
             .getMessage();

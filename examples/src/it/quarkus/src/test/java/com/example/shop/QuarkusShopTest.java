@@ -65,7 +65,7 @@ class QuarkusShopTest extends ShopContract {
   }
 
   @Test
-  void buildingStoreWithoutTransactionJoiningLogsWarning() {
+  void warningIsLoggedWhenStoreDoesNotJoinTransactions() {
     List<String> warnings = new ArrayList<>();
     Logger logger = Logger.getLogger("io.orderingengine.jdbi");
     Filter before = logger.getFilter();
