@@ -62,7 +62,7 @@ public final class SqlDump {
 
   private static String literal(ResultSet row, int column) throws SQLException {
     if (row.getMetaData().getColumnName(column).endsWith("_check")) {
-      return "DEFAULT"; // a generated column on MySQL
+      return "DEFAULT"; // MySQL computes this generated column
     }
     Object value = row.getObject(column);
     return value == null || value instanceof Number || value instanceof Boolean

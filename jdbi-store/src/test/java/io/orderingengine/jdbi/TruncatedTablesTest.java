@@ -75,7 +75,7 @@ class TruncatedTablesTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void newAndRunningEnginesSellAfterTruncation(DatabaseKind kind) {
+  void checkoutSucceedsAfterTablesAreTruncated(DatabaseKind kind) {
     try (var pool = TestDatabase.pool(kind.newDatabase())) {
       Schema schema = Schema.in(pool);
       schema.createIfMissing();
@@ -127,7 +127,7 @@ class TruncatedTablesTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void paymentMigrationIsNotRepeatedAfterVersionTableLoss(DatabaseKind kind) throws SQLException {
+  void paymentMigrationIsNotRepeatedIfVersionTableIsLost(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
     SampleShopData.run(database);

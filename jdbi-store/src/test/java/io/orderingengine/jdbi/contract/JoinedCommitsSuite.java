@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Runs the read and commit tests of the store contract inside the application's transactions. The
- * rest of the contract sends the same statements, or queries that do not join a transaction. {@link
- * JoinedContractSuite} runs all parts.
+ * Runs the store contract's tests for reads and commits inside the application's transactions. The
+ * other contract tests are omitted, because they send the same statements or do not join a
+ * transaction. {@link JoinedContractSuite} runs those tests too.
  */
 @Tag("everything")
 abstract class JoinedCommitsSuite {

@@ -8,8 +8,8 @@ import io.orderingengine.jdbi.fixture.TestDatabase;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Runs the user tests of the store contract on PostgreSQL with the C locale, which treats only
- * ASCII characters as letters.
+ * Runs the store contract's tests for user accounts on PostgreSQL with the C locale. That locale
+ * treats only ASCII characters as letters.
  */
 @Tag("everything")
 class PostgreSqlLocaleCTest extends UsersContract {

@@ -40,9 +40,9 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * Tests the PostgreSQL advisory lock that queues joined checkouts of the same option. The test's
- * transaction locks the option while three buyers wait for it. A long {@code deadlock_timeout}
- * keeps each buyer in its first lock wait.
+ * Tests the PostgreSQL advisory lock that queues checkouts of the same product option when they run
+ * in application transactions. Each test locks the option's row while three buyers wait for it. A
+ * long {@code deadlock_timeout} keeps each buyer in its first lock wait.
  */
 @Tag("everything")
 class AdvisoryLockQueueTest {
@@ -93,31 +93,32 @@ class AdvisoryLockQueueTest {
   }
 
   @Test
-  void laterBuyersQueueAndCannotOversell() throws Exception {
+  void waitingBuyersAreQueuedAndCannotOversell() throws Exception {
     open(red(BUYERS));
     whileBuyersWait(connection -> assertThat(locks("locktype = 'advisory'")).isEqualTo(BUYERS - 1));
     assertThat(acceptedBuyers()).isEqualTo(BUYERS - 1);
   }
 
   /**
-   * The first buyer in the queue waits for this transaction, so entering the queue would deadlock.
+   * The first buyer in the queue waits for the test's row lock. The test's transaction would
+   * therefore deadlock if it entered the queue.
    */
   @Test
-  void transactionHoldingOptionLockBypassesQueue() throws Exception {
+  void queueIsSkippedIfTransactionAlreadyHoldsRowLock() throws Exception {
     open(red(BUYERS + 2));
     whileBuyersWait(connection -> buy(users.get(BUYERS)).orElseThrow());
     assertThat(acceptedBuyers()).isEqualTo(BUYERS);
   }
 
   @Test
-  void firstPurchasesOfLimitedOptionSkipQueue() throws Exception {
+  void queueIsSkippedOnFirstPurchaseOfLimitedOption() throws Exception {
     open(red(BUYERS + 1).perCustomer(1));
     whileBuyersWait(connection -> assertThat(locks("locktype = 'advisory'")).isZero());
     assertThat(acceptedBuyers()).isEqualTo(BUYERS);
   }
 
   @Test
-  void applicationLocksOnOptionIdDoNotBlockQueue() throws Exception {
+  void queueIsNotBlockedByAdvisoryLocksOfApplication() throws Exception {
     open(red(BUYERS + 1));
     admin.useHandle(
         application -> {
@@ -156,7 +157,7 @@ class AdvisoryLockQueueTest {
   }
 
   @Test
-  void roleWithoutAdvisoryLockPrivilegeWaitsForRowLock() throws Exception {
+  void queueIsSkippedIfRoleLacksAdvisoryLockPrivilege() throws Exception {
     Schema.in(DatabaseKind.at(url)).migrate();
     String role = TestDatabase.newPrefix() + "shop";
     admin.useHandle(

@@ -9,8 +9,8 @@ import io.orderingengine.order.Order;
 import java.time.Duration;
 
 /**
- * The child process of {@link H2CrashTest}. It sells on an H2 file and prints each order's id until
- * it is killed.
+ * The child process of {@link H2CrashTest}. It places orders in an H2 file database and prints
+ * their ids until the test kills it.
  */
 final class H2CrashMain {
   private static final int CALLERS = 4;

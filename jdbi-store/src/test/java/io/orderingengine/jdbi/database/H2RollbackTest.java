@@ -79,8 +79,7 @@ class H2RollbackTest {
   }
 
   /**
-   * Runs one caller's transactions, and returns the number of units that they took from each
-   * option.
+   * Runs one caller's transactions, and returns the number of units taken from each option's stock.
    */
   private static long[] take(OrderingStore store, List<Long> options, SplittableRandom random) {
     long[] taken = new long[options.size()];
@@ -99,8 +98,8 @@ class H2RollbackTest {
   }
 
   /**
-   * Takes one unit of an option. If {@code variant} is 2, a guard on the last option fails after
-   * that write, which causes a rollback.
+   * Takes one unit from the stock of {@code option}. If {@code variant} is 2, the transaction then
+   * fails an optimistic check on the option {@code last} and is rolled back.
    */
   private static boolean transaction(OrderingStore store, long option, long last, int variant) {
     RowIds ids = RowIds.of(option, last);

@@ -111,7 +111,7 @@ class H2SettingsTest {
   }
 
   @Test
-  void tcpServerIsAcceptedInMemoryButRejectedWithFile() throws SQLException {
+  void tcpServerIsAcceptedOnlyForInMemoryDatabase() throws SQLException {
     Server server = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
     try {
       String tcp = "tcp://localhost:" + server.getPort() + "/";

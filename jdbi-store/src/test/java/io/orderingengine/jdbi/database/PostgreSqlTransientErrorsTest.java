@@ -17,12 +17,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that the engine retries transient PostgreSQL errors. One such error is internal (XX000):
- * PostgreSQL raises it for an update if the row's previous update is being rolled back while
- * foreign keys lock the row.
+ * Tests that the engine retries transient PostgreSQL errors. In this test, a trigger raises each
+ * error for the first two updates.
  *
- * <p>Concurrent refunds of one order hit that error once in several thousand calls. In this test, a
- * trigger raises each error for the first two updates.
+ * <p>One such error is XX000 (internal error). PostgreSQL raises it when a transaction updates a
+ * row that foreign keys have locked, while an earlier update of that row is being rolled back.
+ * Concurrent refunds of one order hit this error once in several thousand calls.
  */
 class PostgreSqlTransientErrorsTest {
   private static final int FAILURES = 2;
@@ -73,7 +73,7 @@ class PostgreSqlTransientErrorsTest {
     shop.assertSold(verificationStore, 1);
   }
 
-  /** A standby raises 0A000 and 25006. A server that ends long transactions raises 25P04. */
+  /** A standby server raises the SQL states 0A000 and 25006. A transaction timeout raises 25P04. */
   @ParameterizedTest
   @ValueSource(strings = {"XX000", "0A000", "25006", "25P04"})
   void checkoutIsRetriedAfterTransientError(String state) {

@@ -83,7 +83,7 @@ class ServerSettingsTest {
   }
 
   @Test
-  void jtaPoolWithoutJoiningLogsWarning() throws SQLException {
+  void warningIsLoggedIfStoreUsesJtaPoolButDoesNotJoinTransactions() throws SQLException {
     try (AgroalDataSource managed = AgroalJtaPools.on(DatabaseKind.H2);
         AgroalDataSource plain =
             AgroalJtaPools.on(DatabaseKind.H2, TransactionIntegration.none())) {
@@ -96,7 +96,7 @@ class ServerSettingsTest {
 
   @Test
   @RequiresMySql
-  void mySqlUrlWithoutMultiQueriesLogsWarning() {
+  void warningIsLoggedIfMySqlUrlDisallowsMultiQueries() {
     assertThat(warnings(DatabaseKind.MYSQL_ONE_BY_ONE.newDatabase(), "ordering_"))
         .anyMatch(warning -> warning.contains("allowMultiQueries=true"));
   }
@@ -113,7 +113,7 @@ class ServerSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"26000", "42P05"})
-  void lostPreparedStatementErrorMentionsPgBouncer(String state) {
+  void errorMentionsPgBouncerIfPreparedStatementIsMissing(String state) {
     var lost = new SQLException("prepared statement \"S_1\" does not exist", state);
     assertThat(SqlErrorKind.exception(lost, new PostgreSql()))
         .hasMessageContainingAll(state, "PgBouncer", "prepareThreshold=0");
@@ -150,7 +150,7 @@ class ServerSettingsTest {
   }
 
   @Test
-  void nonDurableCommitSettingsLogWarning() throws SQLException {
+  void warningIsLoggedIfCommitsAreNotDurable() throws SQLException {
     DataSource nonDurable = PostgreSqlServer.NEWEST.dataSource();
     assertThat(warnings(nonDurable, TestDatabase.newPrefix()))
         .hasSize(1)

@@ -92,7 +92,7 @@ class WriteLockTest {
   }
 
   @Test
-  void commitsOverlapInMemory() throws Exception {
+  void commitsCanOverlapIfDatabaseIsInMemory() throws Exception {
     assertThat(commitsOverlap(H2Databases.inMemory(), TIMEOUT_SECONDS * 1_000)).isTrue();
   }
 }

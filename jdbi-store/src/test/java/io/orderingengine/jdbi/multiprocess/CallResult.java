@@ -60,7 +60,7 @@ record CallResult(String call, Status status, String detail) {
     return Long.parseLong(detail);
   }
 
-  /** Returns whether the call's name starts with the given kind, such as {@code sure}. */
+  /** Returns whether the call's name starts with {@code kind} followed by a hyphen. */
   boolean is(String kind) {
     return call.startsWith(kind + "-");
   }

@@ -26,8 +26,8 @@ final class CouponRaceMain {
   private CouponRaceMain() {}
 
   /**
-   * Runs an engine whose clock is an hour ahead, so that it expires orders that the test's process
-   * can still change.
+   * Runs an engine whose clock is an hour ahead. This engine can therefore expire an order while
+   * the parent process still considers the order open.
    */
   public static void main(String[] arguments) {
     try (HikariDataSource pool = TestDatabase.pool(DatabaseKind.at(arguments[0]));

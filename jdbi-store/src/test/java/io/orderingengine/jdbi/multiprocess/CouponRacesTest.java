@@ -64,7 +64,7 @@ class CouponRacesTest {
 
   @OnEachDatabase(DatabaseKind.POSTGRESQL)
   @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void racingCommandsGiveSerializableResults(DatabaseKind kind) throws IOException {
+  void concurrentCommandsAreSerializable(DatabaseKind kind) throws IOException {
     String prefix = kind.newPrefix();
     try (HikariDataSource pool = TestDatabase.pool(DatabaseKind.at(kind.url()))) {
       Schema.in(pool).tablePrefix(prefix).createIfMissing();
@@ -156,8 +156,8 @@ class CouponRacesTest {
   }
 
   /**
-   * Runs one race. A varying number of reads delays {@code applyCoupon}, so that it overlaps with
-   * different steps of the rival's command.
+   * Races {@code applyCoupon} against one command of the other process. A varying number of reads
+   * delays {@code applyCoupon}, so that each race has a different timing.
    */
   private Result race(OrderId order, IssuedCouponId coupon, String command, long id, long argument)
       throws IOException {

@@ -94,9 +94,9 @@ final class SellerProcessMain {
   }
 
   /**
-   * The calls of one round. A call with an idempotency key has the same name in both processes. It
-   * also has the same arguments, except for the {@code mismatched} calls. The name of any other
-   * call includes the process number.
+   * The engine calls of one round. Both processes make each idempotent call with the same name and
+   * arguments, except that the {@code mismatched} calls differ in their arguments. A call without
+   * an idempotency key has the process number in its name.
    */
   private final class Round {
     private final int number;
@@ -140,7 +140,7 @@ final class SellerProcessMain {
       return kind + "-" + number + "@" + processNumber;
     }
 
-    /** Returns a cart with several scarce options in random order. */
+    /** Returns a cart with several low-stock options in random order. */
     private Checkout scarce(UserId user, Random any) {
       List<ProductOptionId> shuffled = new ArrayList<>(skus.subList(0, TwoProcessesFixture.SCARCE));
       Collections.shuffle(shuffled, any);
@@ -152,7 +152,7 @@ final class SellerProcessMain {
       return cart;
     }
 
-    /** Returns a cart with all plentiful options. */
+    /** Returns a cart with every option that has ample stock. */
     private Checkout plenty(UserId user, long quantity) {
       Checkout cart = Checkout.by(user);
       for (ProductOptionId sku : skus.subList(TwoProcessesFixture.SCARCE, skus.size())) {

@@ -8,8 +8,8 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.value.Money;
 
 /**
- * Creates the shop that both processes of {@link TwoProcessesTest} use. The first users have large
- * balances, and the first options have little stock.
+ * Creates the shop that both processes of {@link TwoProcessesTest} use. The first few users have
+ * large balances, and the first few product options have little stock.
  */
 final class TwoProcessesFixture {
   static final int RICH = 4;

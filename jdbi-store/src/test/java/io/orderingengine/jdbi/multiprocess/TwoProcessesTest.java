@@ -127,7 +127,9 @@ class TwoProcessesTest {
         calls / seconds);
   }
 
-  /** Asserts that the verifier fails on corrupted results, such as a broken engine would return. */
+  /**
+   * Corrupts the results to simulate a broken engine, and asserts that the verifier rejects them.
+   */
   private static void assertCorruptionIsDetected(
       List<List<CallResult>> results, OrderingStore verificationStore) {
     assertDetected(

@@ -204,8 +204,8 @@ final class TwoProcessesVerifier {
   }
 
   /**
-   * Checks that the processes really competed. Sales are attributed by calls without an idempotency
-   * key, because only one process can have received such an order.
+   * Checks that the processes really competed. The check counts only orders without an idempotency
+   * key, because each of those orders belongs to exactly one process.
    */
   private void assertProcessesCompeted() {
     List<Set<Long>> own = new ArrayList<>();
@@ -226,13 +226,16 @@ final class TwoProcessesVerifier {
           .contains("OUT_OF_STOCK", "COUPON_SOLD_OUT", "INSUFFICIENT_BALANCE", "KEY_REUSED")
           .contains("EXTERNAL_ID_TAKEN");
     }
-    // Check both processes together. Only the slower process is rejected for a used coupon, about
-    // twenty times, and the same process may always be the slower one.
+    // Count the rejections of both processes together. COUPON_ALREADY_USED occurs only about twenty
+    // times, and one process may lose all of those races.
     assertThat(rejectionCounts()).as(REJECTED).containsKey("COUPON_ALREADY_USED");
     assertThat(countProcessSwitches(own)).as(CONTENTION).isGreaterThan(10);
   }
 
-  /** Returns how often two consecutive sales of an option came from different processes. */
+  /**
+   * Returns how many times an option's next sale came from a different process than its previous
+   * sale.
+   */
   private int countProcessSwitches(List<Set<Long>> own) {
     Map<Long, List<OrderItemRow>> sales =
         rows(Table.ORDER_ITEMS).stream()

@@ -31,8 +31,8 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 @Tag("everything")
 class ClosedPoolTest {
   /**
-   * The time allowed for threads to end. It is shorter than their idle timeout, which would end
-   * them anyway.
+   * How long the test waits for threads to end. This is shorter than the threads' idle timeout, so
+   * that an idle timeout cannot make the test pass.
    */
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(15);
 
@@ -102,7 +102,7 @@ class ClosedPoolTest {
   }
 
   @Test
-  void reserveRefillsInBackgroundAfterOutage() throws Exception {
+  void connectionReserveIsRefilledAfterOutage() throws Exception {
     AgroalDataSource pool = agroal(5);
     var failures = new AtomicInteger();
     var wrapper = new DelegatingDataSource(pool);
@@ -125,7 +125,7 @@ class ClosedPoolTest {
   }
 
   @Test
-  void reserveRestartsIfWrappedPoolIsReplaced() throws Exception {
+  void connectionReserveIsRestartedIfWrappedPoolIsReplaced() throws Exception {
     var wrapper = new DelegatingDataSource(agroal(5));
     try (JdbiStore store = store(wrapper)) {
       closePool.run();
@@ -138,7 +138,7 @@ class ClosedPoolTest {
   }
 
   @Test
-  void reserveStartsOnNextCallAfterPoolGrows() throws Exception {
+  void connectionReserveIsStartedByNextCallAfterPoolGrows() throws Exception {
     AgroalDataSource pool = agroal(1);
     try (JdbiStore store = store(pool)) {
       pool.getConfiguration().connectionPoolConfiguration().setMaxSize(5);

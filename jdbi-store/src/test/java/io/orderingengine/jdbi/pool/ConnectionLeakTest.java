@@ -67,7 +67,7 @@ class ConnectionLeakTest {
   }
 
   @Test
-  void failedStatementLeaksNoConnection() throws Exception {
+  void connectionIsNotLeakedIfStatementFails() throws Exception {
     proxied.sql("ALTER TABLE ${prefix}payment ADD CONSTRAINT host CHECK (amount < 0) NOT VALID");
     assertFails(DatabaseException.class, proxied.shop::buy);
     proxied.sql("ALTER TABLE ${prefix}payment DROP CONSTRAINT host");
@@ -75,11 +75,10 @@ class ConnectionLeakTest {
   }
 
   /**
-   * The application's deferred trigger fails the COMMIT. The store rolls back and keeps using the
-   * connection.
+   * A deferred trigger makes the COMMIT fail. The store rolls back and keeps using the connection.
    */
   @Test
-  void failedCommitLeaksNoConnection() throws Exception {
+  void connectionIsNotLeakedIfCommitFails() throws Exception {
     proxied.sql(
         "CREATE FUNCTION ${prefix}refuse() RETURNS trigger LANGUAGE plpgsql AS"
             + " $$ BEGIN RAISE EXCEPTION 'refused'; END $$");
@@ -92,7 +91,7 @@ class ConnectionLeakTest {
   }
 
   @Test
-  void failedCommitMarkerInsertLeaksNoConnection() throws Exception {
+  void connectionIsNotLeakedIfInsertOfCommitMarkerFails() throws Exception {
     JdbiStore fresh = proxied.newStore();
     proxied.sql("CREATE RULE host AS ON INSERT TO ${prefix}commit_marker DO INSTEAD NOTHING");
     assertFails(StoreException.class, () -> proxied.shop.restartedWith(fresh).buy());
@@ -101,7 +100,7 @@ class ConnectionLeakTest {
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_ONE_BY_ONE})
-  void failingTriggerLeaksNoConnection(DatabaseKind kind) throws Exception {
+  void connectionIsNotLeakedIfTriggerFails(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
     try (HikariDataSource pool = TestDatabase.pool(database);

@@ -141,8 +141,8 @@ class DatabaseOutageTest {
   }
 
   /**
-   * The cleanup deletes the commit markers of an engine that was idle for days, because it cannot
-   * detect that the engine is still running.
+   * The cleanup deletes commit markers that have been unused for days, even if their engine is idle
+   * but still running.
    */
   @OnEachDatabase
   void checkoutsSucceedAfterCommitMarkersAreDeleted(DatabaseKind database) throws SQLException {

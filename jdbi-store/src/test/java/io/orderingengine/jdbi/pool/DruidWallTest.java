@@ -53,7 +53,7 @@ class DruidWallTest {
   }
 
   @Test
-  void storeAndSchemaRejectWallFilter() throws SQLException {
+  void wallFilterIsRejectedAtStartup() throws SQLException {
     String url = newH2();
     Schema.in(DatabaseKind.at(url)).createIfMissing();
     try (DruidDataSource pool = pool(url)) {
@@ -83,7 +83,7 @@ class DruidWallTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void recommendedSettingsLetAllStatementsPass(DatabaseKind kind) throws SQLException {
+  void noStatementIsBlockedWithRecommendedSettings(DatabaseKind kind) throws SQLException {
     String prefix = kind.newPrefix();
     String url = kind == H2 ? newH2() : kind.url();
     Throwable refusal;

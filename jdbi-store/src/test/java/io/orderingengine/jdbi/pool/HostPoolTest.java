@@ -31,7 +31,7 @@ class HostPoolTest {
   }
 
   @Test
-  void poolWithZeroMinimumIdleMayBeEmpty() {
+  void poolMayBeEmptyIfMinimumIdleIsZero() {
     try (var pool = new HikariDataSource()) {
       pool.setMinimumIdle(0);
       assertThat(PoolInfo.of(pool).mayBeEmpty()).isTrue();

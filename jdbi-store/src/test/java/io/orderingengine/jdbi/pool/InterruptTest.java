@@ -49,21 +49,21 @@ class InterruptTest {
   }
 
   @Test
-  void randomInterruptsFailNoCheckoutOnH2File() throws Exception {
-    assertInterruptsFailNoCheckout(
+  void checkoutsSucceedDespiteRandomInterruptsOnH2File() throws Exception {
+    assertCheckoutsSurviveInterrupts(
         H2Databases.dataSource("async:" + folder.resolve("shop") + ";WRITE_DELAY=0"));
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void randomInterruptsFailNoCheckoutOnInnoDb(DatabaseKind kind) throws Exception {
-    assertInterruptsFailNoCheckout(kind.newDatabase());
+  void checkoutsSucceedDespiteRandomInterruptsOnInnoDb(DatabaseKind kind) throws Exception {
+    assertCheckoutsSurviveInterrupts(kind.newDatabase());
   }
 
   /**
    * Uses fewer connections than callers, so that some callers are interrupted while they wait for a
    * connection.
    */
-  private static void assertInterruptsFailNoCheckout(DataSource database) throws Exception {
+  private static void assertCheckoutsSurviveInterrupts(DataSource database) throws Exception {
     try (var pool = pool(database, CALLERS);
         MugShopFixture shop = shop(pool)) {
       runInterruptedCheckouts(shop);
@@ -107,8 +107,9 @@ class InterruptTest {
   }
 
   /**
-   * Returns whether the interrupt flag survived every checkout. Only interrupts from before a
-   * checkout are checked, because H2 loses interrupts that arrive while it works.
+   * Runs checkouts, and returns whether each one preserved the thread's interrupt flag. Only a flag
+   * that was set before the checkout is checked, because H2 loses interrupts that arrive during a
+   * statement.
    */
   private static boolean buyWhileInterrupted(MugShopFixture shop, Random random) {
     boolean kept = true;
@@ -124,7 +125,7 @@ class InterruptTest {
   }
 
   @OnEachDatabase
-  void callWaitingForConnectionSurvivesInterrupt(DatabaseKind kind) throws Exception {
+  void callSucceedsIfInterruptedWhileWaitingForConnection(DatabaseKind kind) throws Exception {
     try (var pool = pool(kind.newDatabase(), 1);
         MugShopFixture shop = shop(pool)) {
       assertFlagKept(pool, () -> shop.buy().orElseThrow());

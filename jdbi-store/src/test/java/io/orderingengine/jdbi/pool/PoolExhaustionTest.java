@@ -43,9 +43,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that the engine makes progress while its callers hold all other connections of the pool, as
- * web requests do with Spring Boot's default settings. A stalled engine would block until the
- * pool's timeout, which fails the test.
+ * Tests that the engine makes progress while its callers hold every pool connection that the engine
+ * has not reserved. Web requests do this with Spring Boot's default settings. A stalled engine
+ * would block until the pool's timeout and fail the test.
  */
 @Timeout(value = PoolExhaustionTest.POOL_TIMEOUT, threadMode = ThreadMode.SEPARATE_THREAD)
 @Tag("everything")
@@ -71,7 +71,7 @@ class PoolExhaustionTest {
   }
 
   @OnEachDatabase
-  void moreCallersThanConnectionsAllSucceed(DatabaseKind kind) {
+  void callsSucceedWhenCallersOutnumberConnections(DatabaseKind kind) {
     try (TestDatabase database = kind.take();
         HikariDataSource pool = pool(database, 10);
         MugShopFixture shop = new MugShopFixture(store(database, pool))) {
@@ -117,7 +117,9 @@ class PoolExhaustionTest {
     assertThat(orders.expireUnpaid(1)).isZero();
   }
 
-  /** The audit takes an additional connection, so it does not occupy the connection reserve. */
+  /**
+   * The audit borrows its own connection, so the reserved connections stay free for other calls.
+   */
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 10})
   void callsSucceedDuringAuditWhilePoolIsExhausted(int connections) throws Exception {
@@ -157,7 +159,8 @@ class PoolExhaustionTest {
   }
 
   /**
-   * The reserved connections become due for renewal while the audit waits for its own connection.
+   * The pool is so slow that the engine must renew its reserved connections while the audit is
+   * still waiting for a connection.
    */
   @Test
   void auditSucceedsWithSlowPool() {
@@ -205,7 +208,7 @@ class PoolExhaustionTest {
   }
 
   @Test
-  void unclosedStoreReturnsConnectionsWhenGarbageCollected() throws Exception {
+  void connectionsAreReturnedWhenUnclosedStoreIsGarbageCollected() throws Exception {
     try (TestDatabase database = DatabaseKind.H2.take();
         HikariDataSource pool = pool(database, 10)) {
       assertThat(store(database, pool).reserveIds(1)).isPositive();
@@ -250,7 +253,8 @@ class PoolExhaustionTest {
   }
 
   /**
-   * Borrows all connections of the pool except the given number, which the engines have reserved.
+   * Borrows every connection of the pool, except the {@code reserved} connections that the engines
+   * hold.
    */
   private static List<Connection> borrowAllExcept(HikariDataSource pool, int reserved)
       throws SQLException {
@@ -268,8 +272,9 @@ class PoolExhaustionTest {
   }
 
   /**
-   * Renewal lets the pool retire old connections, and keeps it from reporting a leak. The reserve
-   * never shrinks during a renewal.
+   * The engine regularly replaces its reserved connections, so that the pool can retire old
+   * connections and does not report a leak. The number of reserved connections never drops during a
+   * replacement.
    */
   @Test
   void idleEngineRenewsReservedConnections() throws Exception {

@@ -169,7 +169,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void reserveDrainsWhilePoolIsSuspendedAndThenRefills() throws Exception {
+  void connectionReserveIsRefilledAfterSuspendedPoolResumes() throws Exception {
     try (HikariDataSource pool = hikari(10);
         MugShopFixture shop = shop(pool)) {
       awaitBorrowed(2, pool);
@@ -184,7 +184,7 @@ class PoolLifecycleTest {
 
   /** Each caller holds a connection during its checkout, as web requests do. */
   @Test
-  void callersBlockedBySuspensionSucceedAfterResume() throws Exception {
+  void blockedCallersSucceedAfterPoolResumes() throws Exception {
     Set<Thread> borrowers = ConcurrentHashMap.newKeySet();
     try (HikariDataSource pool = watchedHikari(borrowers);
         MugShopFixture shop = shop(pool)) {
@@ -207,7 +207,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void disabledDruidPoolCountsAsSuspended() throws Exception {
+  void disabledDruidPoolIsTreatedAsSuspended() throws Exception {
     try (DruidDataSource pool = druid();
         MugShopFixture shop = shop(pool)) {
       awaitBorrowed(2, pool::getActiveCount);
@@ -241,7 +241,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void shrunkPoolLeavesOneConnectionForApplication() throws Exception {
+  void oneConnectionIsLeftForApplicationWhenPoolShrinks() throws Exception {
     try (HikariDataSource pool = hikari(10);
         MugShopFixture shop = shop(pool)) {
       awaitBorrowed(2, pool);
@@ -261,7 +261,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void reserveGrowsWithPool() throws Exception {
+  void connectionReserveGrowsWhenPoolGrows() throws Exception {
     try (HikariDataSource pool = hikari(1);
         MugShopFixture shop = shop(pool)) {
       pool.setMaximumPoolSize(2);
@@ -273,7 +273,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void reserveIsEmptyWhileMinimumIdleIsZero() throws Exception {
+  void connectionReserveIsEmptyWhileMinimumIdleIsZero() throws Exception {
     try (HikariDataSource pool = hikari(10);
         MugShopFixture shop = shop(pool)) {
       pool.setMinimumIdle(0);
@@ -285,7 +285,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void reserveShrinksWithTomcatPool() throws Exception {
+  void connectionReserveShrinksWhenTomcatPoolShrinks() throws Exception {
     org.apache.tomcat.jdbc.pool.DataSource pool = tomcat();
     try (MugShopFixture shop = shop(pool)) {
       pool.setMaxActive(2);
@@ -297,7 +297,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void reserveShrinksWithDruidPool() throws Exception {
+  void connectionReserveShrinksWhenDruidPoolShrinks() throws Exception {
     try (DruidDataSource pool = druid();
         MugShopFixture shop = shop(pool)) {
       awaitBorrowed(2, pool::getActiveCount);
@@ -308,7 +308,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void reserveShrinksWithAgroalPool() throws Exception {
+  void connectionReserveShrinksWhenAgroalPoolShrinks() throws Exception {
     try (AgroalDataSource pool =
         AgroalJtaPools.on(DatabaseKind.H2, TransactionIntegration.none())) {
       Schema.in(pool).createIfMissing();
@@ -337,7 +337,7 @@ class PoolLifecycleTest {
   }
 
   @Test
-  void callsBorrowOnTheirOwnThreadWithoutReserve() {
+  void connectionIsBorrowedOnCallingThreadIfReserveIsDisabled() {
     Set<Thread> borrowers = ConcurrentHashMap.newKeySet();
     try (HikariDataSource pool = watchedHikari(borrowers);
         JdbiStore store = JdbiStore.of(pool).reserveConnections(false).build()) {

@@ -29,7 +29,7 @@ class SmallPoolTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @OnEachDatabase
-  void moreTransactionsThanConnectionsAllSucceed(DatabaseKind kind) throws SQLException {
+  void transactionsSucceedWhenThreadsOutnumberConnections(DatabaseKind kind) throws SQLException {
     try (TestDatabase database = kind.take();
         OrderingStore verificationStore = database.open();
         MugShopFixture shop = new MugShopFixture(verificationStore, Duration.ofSeconds(10));

@@ -38,8 +38,8 @@ class ThreadLeakTest {
   private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
   /**
-   * The time allowed for threads to end. It is shorter than their idle timeout, which would end
-   * them anyway.
+   * How long the test waits for threads to end. This is shorter than the threads' idle timeout, so
+   * that an idle timeout cannot make the test pass.
    */
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
@@ -103,7 +103,7 @@ class ThreadLeakTest {
   }
 
   @Test
-  void threadsEndAfterHandlerClosesItsRelay() throws Exception {
+  void threadsEndAfterHandlerClosesEventRelay() throws Exception {
     var relay = new CompletableFuture<EventRelay>();
     var closed = new CompletableFuture<Object>();
     try (OrderingEngine engine = engine().build()) {
@@ -116,12 +116,15 @@ class ThreadLeakTest {
       relay.complete(engine.events().relay(closing));
       engine.orders().checkout(cart(engine)).orElseThrow();
       assertThat(closed).succeedsWithin(MAX_WAIT);
-      engine.events().relay(Delivery.to(event -> {})); // the engine drops its closed relays here
+      engine.events().relay(Delivery.to(event -> {})); // makes the engine discard closed relays
     }
     assertThreadsEnd();
   }
 
-  /** The relay records the handler's failure, and that write must not reopen the closed store. */
+  /**
+   * The event relay records the interrupted handler's failure. That write must not reopen the
+   * closed store.
+   */
   @Test
   void threadsEndAfterHandlerIsInterrupted() throws Exception {
     var begun = new CompletableFuture<Object>();
@@ -161,7 +164,7 @@ class ThreadLeakTest {
   }
 
   @Test
-  void threadsEndWhileReserveWaitsForPool() throws Exception {
+  void threadsEndWhileConnectionReserveIsWaitingForPool() throws Exception {
     try (Connection first = pool.getConnection();
         Connection second = pool.getConnection()) {
       JdbiStore store = JdbiStore.of(pool).build();

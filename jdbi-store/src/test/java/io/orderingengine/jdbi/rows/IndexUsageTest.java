@@ -268,8 +268,8 @@ class IndexUsageTest {
   }
 
   /**
-   * Returns whether a plan is for a table that grows. The tables of commit markers and event
-   * buckets stay small.
+   * Returns whether a plan is for a table that can grow large. Only {@code commit_marker} and
+   * {@code event_bucket} stay small.
    */
   private static boolean isForLargeTable(String plan) {
     return !SMALL_TABLES.matcher(plan).find();
@@ -423,7 +423,7 @@ class IndexUsageTest {
    * Tests the worst case: PostgreSQL caches plans while its statistics show almost empty tables.
    */
   @Test
-  void plansCachedForSmallTablesUseIndexesOnPostgreSql() throws SQLException {
+  void postgreSqlUsesIndexesEvenIfPlansWereCachedForSmallTables() throws SQLException {
     PGSimpleDataSource dataSource = PostgreSqlServer.NEWEST.dataSource();
     dataSource.setPrepareThreshold(1);
     Connection connection = dataSource.getConnection();
@@ -463,11 +463,11 @@ class IndexUsageTest {
   }
 
   /**
-   * A table that is analyzed after its rows were deleted, and then refilled, looks empty to the
-   * planner. Scanning that table once per row of another table would then seem cheap.
+   * The test empties, analyzes and refills each table, so the planner assumes that the tables are
+   * empty. The planner might then scan a whole table for each row of a join.
    */
   @Test
-  void staleStatisticsCauseNoUnindexedJoinsOnPostgreSql() throws SQLException {
+  void postgreSqlUsesIndexesForJoinsEvenIfStatisticsAreStale() throws SQLException {
     PGSimpleDataSource dataSource = PostgreSqlServer.NEWEST.dataSource();
     Connection connection = dataSource.getConnection();
     var plans = new PostgreSqlPlans();
@@ -559,8 +559,8 @@ class IndexUsageTest {
           .filteredOn(access -> access.isForRealTable() && isForLargeTable(access.sql()))
           .filteredOn(Access::scans)
           .isEmpty();
-      // The lookup must use both columns of the index, because thousands of users may have the same
-      // coupon.
+      // The lookup of issued coupons must use both index columns, because thousands of users may
+      // have the same coupon.
       assertThat(plans.plans)
           .filteredOn(access -> access.sql().contains("t.coupon_id = d.coupon_id"))
           .filteredOn(Access::isForRealTable)

@@ -39,11 +39,15 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 class OrderQueryBenchmark {
   /**
-   * The script that generates one order per second. The newest 5,000 orders are not shipped, nor is
-   * every thousandth order, which was refunded. Of every 50 orders, one is cancelled and one has
-   * expired. Coupon 1 has 100,000 evenly spread orders, coupon 2 has 20,000 early orders, coupon 3
-   * has 65, and coupon 4 has 20,000 from before version 6. Option 1 is in a third of the orders,
-   * and 1,000 other options share the rest.
+   * The script that generates the orders, one per second.
+   *
+   * <p>Every thousandth order is refunded and unshipped. The newest 5,000 orders are also
+   * unshipped. 2% of the orders are cancelled, and 2% have expired.
+   *
+   * <p>Coupon 1 is used by 100,000 evenly spread orders, coupon 2 by 20,000 early orders, and
+   * coupon 3 by 65 orders. Coupon 4 is used by 20,000 orders from before schema version 6.
+   *
+   * <p>Option 1 is in a third of the orders, and 1,000 other options share the rest.
    */
   private static final String ROWS =
       """
@@ -131,8 +135,8 @@ class OrderQueryBenchmark {
   }
 
   /**
-   * Measures shipping queries and stock counts. Each count is a microsecond newer than the previous
-   * one, because the engine would ignore an outdated count.
+   * Measures shipping queries and {@code setStockOnHand}. Each stock count is dated a microsecond
+   * after the previous one, because the engine would ignore an outdated count.
    */
   private static void measureShipping(OrderingEngine engine) {
     ProductOptionId frequent = ProductOptionId.of(1);

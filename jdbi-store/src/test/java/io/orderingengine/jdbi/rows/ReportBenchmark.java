@@ -37,10 +37,15 @@ import org.junit.jupiter.api.parallel.Isolated;
 class ReportBenchmark {
   /**
    * The script that generates one order every 31 seconds for a year. Every other order is paid by
-   * card. Three days after an order, 5% are partly refunded, 2% cancelled and 0.3% charged back;
-   * two thirds of the chargebacks are then paid from the balance. 200 refunds are pending, and 500
-   * unpaid orders are overdue. User 1 has 100,000 balance entries. 60 of 100,000 options have a
-   * shortage, and 1,000 of 100,000 failed deliveries are dead letters.
+   * card.
+   *
+   * <p>Three days after they are placed, 5% of the orders are partly refunded, 2% are cancelled and
+   * 0.3% are charged back. Two thirds of the charged-back orders are then paid from the user's
+   * balance.
+   *
+   * <p>The data also has 200 pending refunds, 500 overdue unpaid orders, and 100,000 balance
+   * entries for user 1. Of the 100,000 options, 60 have a stock shortage. Of the 100,000 failed
+   * event deliveries, 1,000 are dead letters.
    */
   private static final String ROWS =
       """

@@ -32,8 +32,8 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 /**
- * Compares the SQL for issuing a coupon, a checkout and a refund with the reviewed files in {@code
- * docs/statements}. To accept changes, run this test with {@code -Dstatements.accept}.
+ * Compares the SQL of three commands (coupon issue, checkout and refund) with the reviewed files in
+ * {@code docs/statements}. To accept changes, run this test with {@code -Dstatements.accept}.
  */
 class SentStatementsTest {
   private static final Path DOCUMENTS = Path.of("..", "docs", "statements");
@@ -83,8 +83,8 @@ class SentStatementsTest {
       List<ProductOption> options = engine.catalog().add(mugs).orElseThrow().options();
       CouponId coupon = engine.coupons().create(NewCoupon.of(Money.of(5), 10)).orElseThrow().id();
       String text = "";
-      // The first customer only fills the row cache and reserves ids. The second customer's
-      // statements are returned.
+      // The first iteration only fills the row cache and reserves ids. The method returns the
+      // statements of the second iteration.
       for (String name : List.of("Ada", "Ben")) {
         NewUser user = NewUser.named(name).openingBalance(Money.of(1_000));
         UserId id = engine.users().register(user).orElseThrow().id();

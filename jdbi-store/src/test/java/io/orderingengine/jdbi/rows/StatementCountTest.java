@@ -55,8 +55,8 @@ class StatementCountTest {
   private static final int MANY = 50;
 
   /**
-   * The maximum number of rows written per additional line or order. An expired order writes the
-   * most: the order, its payment, the restocked option and the event.
+   * The maximum number of rows that a command writes for each additional line or order. Expiring an
+   * order writes the most rows: the order, its payment, the restocked option and the event.
    */
   private static final int MAX_ROWS_PER_LINE = 4;
 
@@ -70,10 +70,7 @@ class StatementCountTest {
     }
   }
 
-  /**
-   * A shop whose methods prepare a command and return it ready to run, so that the preparation is
-   * not measured.
-   */
+  /** A shop that sets up commands without running them, so that the setup is not measured. */
   private static final class Shop {
     private final SettableClock clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
     private final OrderingEngine engine;
@@ -211,8 +208,8 @@ class StatementCountTest {
   }
 
   /**
-   * Asserts that many lines take no additional round trips, and fewer statements than there are
-   * lines.
+   * Asserts that a large order takes as many round trips as a small one, and has fewer statements
+   * than order lines.
    */
   private static void assertBounded(Map<String, Cost> costs) {
     costs.forEach(
@@ -311,9 +308,9 @@ class StatementCountTest {
   }
 
   /**
-   * Returns the expected round trips of a command. An order for cached options needs no read.
-   * Commands with three round trips need a second read, either to find an order's rows or to return
-   * the balance after the commit.
+   * Returns the expected number of round trips for a command. Ordering cached options takes one,
+   * because it needs no read. A command takes three if it needs a second read, either to find an
+   * order's rows or to return the balance after the commit.
    */
   private static int roundTrips(String command) {
     return switch (command.replaceFirst("[, ].*", "")) {

@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 
 /**
  * Tests two concurrent commits that insert the same unique keys in opposite order. One commit
- * succeeds, and the other fails a guard. The commits would deadlock if the store inserted rows in
- * order of id.
+ * succeeds, and the other throws {@code StoreGuardException}. The commits would deadlock if the
+ * store inserted rows in order of id.
  */
 class UniqueKeyInsertOrderTest {
   private static final int ROUNDS = 30;
@@ -29,7 +29,7 @@ class UniqueKeyInsertOrderTest {
   private static final Instant START = Instant.parse("2026-03-01T10:00:00Z");
 
   @OnEachDatabase
-  void oppositeKeyOrderFailsGuardInsteadOfDeadlocking(DatabaseKind kind) {
+  void commitsDoNotDeadlockWhenInsertingKeysInOppositeOrder(DatabaseKind kind) {
     TestDatabase database = kind.take();
     try (OrderingStore store = database.open()) {
       for (int i = 0; i < ROUNDS; i++) {

@@ -139,7 +139,7 @@ class ShopImportOnDatabasesTest {
   }
 
   @OnEachDatabase
-  void suggestedSelectStatementQuotesReservedWords(DatabaseKind kind) {
+  void reservedWordsAreQuotedInSuggestedSelect(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     String renames =
         """
@@ -163,7 +163,7 @@ class ShopImportOnDatabasesTest {
   }
 
   @OnEachDatabase
-  void omittedColumnsAreReportedOnlyIfTheirValuesMatter(DatabaseKind kind) {
+  void omittedColumnIsReportedOnlyIfInformationWouldBeLost(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     String script =
         """
@@ -181,7 +181,9 @@ class ShopImportOnDatabasesTest {
         .containsExactlyInAnyOrder("left_count", "is_active", "status", "valid_until");
   }
 
-  /** Returns the import with every {@code accept(...)} that its check report suggests. */
+  /**
+   * Checks the import, and returns it with every {@code accept(...)} call that the report suggests.
+   */
   private static ShopImport acceptingAllSuggestions(ShopImport shop) {
     String[] suggestions =
         Pattern.compile("accept\\(\"(\\w+)\"\\)")
@@ -193,8 +195,9 @@ class ShopImportOnDatabasesTest {
   }
 
   /**
-   * Returns a script that creates two products at 1:30 on the night when daylight saving time
-   * ended, one before and one after the clocks went back. The second product is soft-deleted.
+   * Returns a script that inserts two products. Both were created at 1:30 on the night when
+   * daylight saving time ended: the first before the clocks went back, and the second afterwards.
+   * The second product is soft-deleted.
    */
   private static String products(DatabaseKind kind) {
     return switch (kind) {

@@ -24,7 +24,7 @@ class DefaultLocaleTest {
   private static final Locale EGYPT = Locale.forLanguageTag("ar-EG");
 
   @OnEachDatabase
-  void arabicDigitsLocaleGivesSameResults(DatabaseKind kind) {
+  void resultsAreUnchangedIfLocaleUsesArabicDigits(DatabaseKind kind) {
     assertThat(String.format(EGYPT, "%d", 1)).isNotEqualTo("1");
     assertThat(runScenario(kind, EGYPT)).isEqualTo(runScenario(kind, Locale.US));
   }

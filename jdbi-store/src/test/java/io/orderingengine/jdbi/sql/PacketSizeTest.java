@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Tests that the SQL that expires many large orders fits into {@code max_allowed_packet} on MariaDB
- * and MySQL. Creating the orders takes several seconds, so the test lowers the packet size to need
+ * Tests that expiring many large orders does not exceed {@code max_allowed_packet} on MariaDB and
+ * MySQL. Creating the orders takes several seconds, so the test lowers the packet size to need
  * fewer orders.
  */
 @Tag("everything")
@@ -53,7 +53,7 @@ class PacketSizeTest {
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void manyLargeOrdersExpireWithSmallPacketSize(DatabaseKind kind) throws SQLException {
+  void expiringManyLargeOrdersDoesNotExceedPacketSize(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
     long before = setPacket(database, PACKET);

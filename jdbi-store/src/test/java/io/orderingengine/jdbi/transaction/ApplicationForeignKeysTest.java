@@ -72,7 +72,7 @@ class ApplicationForeignKeysTest {
   }
 
   @OnEachDatabase
-  void concurrentApplicationAndEngineWritesAllSucceed(DatabaseKind database) throws SQLException {
+  void applicationAndEngineCanWriteConcurrently(DatabaseKind database) throws SQLException {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, STOCK)) {
       createTables(shop);
       var race = new Race(shop);
@@ -295,21 +295,21 @@ class ApplicationForeignKeysTest {
   }
 
   @Test
-  void uncommittedReferenceDoesNotBlockCheckoutOnH2() throws SQLException {
+  void checkoutIsNotBlockedByUncommittedReferenceOnH2() throws SQLException {
     whileACartIsOpen(
         new MultiOptionShopFixture(DatabaseKind.H2, STOCK),
         ApplicationForeignKeysTest::assertSells);
   }
 
   @Test
-  void uncommittedReferenceDoesNotBlockCheckoutOnPostgreSql() throws SQLException {
+  void checkoutIsNotBlockedByUncommittedReferenceOnPostgreSql() throws SQLException {
     whileACartIsOpen(
         new MultiOptionShopFixture(DatabaseKind.POSTGRESQL, STOCK),
         ApplicationForeignKeysTest::assertSells);
   }
 
   @Test
-  void uncommittedReferenceBlocksSelectForUpdateOnPostgreSql() throws SQLException {
+  void selectForUpdateIsBlockedByUncommittedReferenceOnPostgreSql() throws SQLException {
     whileACartIsOpen(
         new MultiOptionShopFixture(DatabaseKind.POSTGRESQL, STOCK),
         (shop, engine, sku) -> {
@@ -336,7 +336,7 @@ class ApplicationForeignKeysTest {
   }
 
   @Test
-  void uncommittedReferenceBlocksCheckoutOnMariaDb() throws SQLException {
+  void checkoutIsBlockedByUncommittedReferenceOnMariaDb() throws SQLException {
     whileACartIsOpen(
         new MultiOptionShopFixture(DatabaseKind.MARIADB, STOCK),
         (shop, engine, sku) ->

@@ -291,7 +291,8 @@ class ConnectionSettingsRestoredTest {
     var before = new LinkedHashMap<>(reader.read());
     Runnable assertUnchanged =
         () -> {
-          // Borrow the connection first, because a commit thread may still be polling locked rows.
+          // Borrow the connection before reading its settings, because a commit thread may still be
+          // using it to poll locked rows.
           try (Connection borrowed = pool.getConnection()) {
             assertThat(borrowed.isClosed()).isFalse();
             assertThat(reader.read()).isEqualTo(before);
@@ -355,7 +356,10 @@ class ConnectionSettingsRestoredTest {
     assertUnchanged.run();
   }
 
-  /** Returns changes whose guard fails, because they are based on a wrong price. */
+  /**
+   * Returns changes that fail the store's optimistic check, because they are based on a wrong
+   * price.
+   */
   private static Changes conflictingChanges(MugShopFixture shop) {
     ProductOptionRow mug = shop.store.queries().find(Table.PRODUCT_OPTIONS, shop.mug.value());
     ProductOptionRow seen = mug.withPrice(mug.price() + 1, mug.modifiedAt());
@@ -372,8 +376,8 @@ class ConnectionSettingsRestoredTest {
     config.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
     config.setMaximumPoolSize(2);
     try (var pool = new HikariDataSource(config)) {
-      // Create the tables without the pool on MariaDB and MySQL. There, each CREATE TABLE commits,
-      // and the next statement is read-only again.
+      // On MariaDB and MySQL, create the tables without the read-only pool. On these databases,
+      // each CREATE TABLE commits, which makes the connection read-only again.
       Schema.in(kind == DatabaseKind.POSTGRESQL ? pool : database).createIfMissing();
       Schema.in(pool).createIfMissing();
       OrderingStore store = JdbiStore.of(pool).build();

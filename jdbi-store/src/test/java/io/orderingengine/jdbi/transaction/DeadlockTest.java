@@ -28,8 +28,8 @@ class DeadlockTest {
   private static final ThreadLocal<Connection> TRANSACTION = new ThreadLocal<>();
 
   /**
-   * Bob's open transaction orders option b. Ada then orders a, b and c, and waits for b. Bob's
-   * order of a closes the cycle.
+   * Bob's open transaction buys option B. Ada's checkout of A, B and C then locks A and waits for
+   * B. When Bob also buys A, the two transactions deadlock.
    */
   @OnEachDatabase
   void deadlockLeavesNoPartialOrder(DatabaseKind kind) throws Exception {

@@ -68,7 +68,7 @@ class FailedCommitRollbackTest {
 
   /** Control case: shows that the server commits the partial writes if they are not rolled back. */
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void serverCommitsPartialWritesWithoutRollback(DatabaseKind kind) throws SQLException {
+  void partialWritesAreCommittedIfNotRolledBack(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     TestSql.execute(
         database, "CREATE TABLE notes (n INT) ENGINE = InnoDB", "INSERT INTO notes VALUES (1)");

@@ -85,14 +85,14 @@ class HangingCommitTest {
    * cancelled while it waits for a standby.
    */
   @Test
-  void checkoutSucceedsIfCommitOutlastsAnswerTimeout() throws Exception {
+  void checkoutSucceedsIfCommitTakesLongerThanAnswerTimeout() throws Exception {
     open(settings -> settings.lockTimeout(SHORT_TIMEOUT).answerTimeout(SHORT_TIMEOUT));
     assertWaitsForCommitAndSucceeds(buyInHangingCommit());
     assertThat(proxied.proxy.cancels()).as("cancellations sent").isZero();
   }
 
   @Test
-  void outcomeIsUnknownIfCommitOutlastsOutcomeTimeout() throws Exception {
+  void outcomeIsUnknownIfCommitTakesLongerThanOutcomeTimeout() throws Exception {
     open(settings -> settings.lockTimeout(SHORT_TIMEOUT).outcomeTimeout(SHORT_TIMEOUT));
     hanging.hangCommits();
     CompletableFuture<Outcome<Order>> outcome =

@@ -16,8 +16,8 @@ import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Tests a database whose counter of id blocks has gone back to an earlier value, as can happen
- * after a failover.
+ * Tests a database whose id counter has gone back to an earlier value, as can happen after a
+ * failover.
  */
 @Tag("everything")
 class IdCounterResetTest {
@@ -25,8 +25,8 @@ class IdCounterResetTest {
   private static final int BLOCKS = 250;
 
   /**
-   * The number of orders placed before the reset. They use more ids than a command could skip by
-   * retrying, because it gives up after a hundred conflicts.
+   * The number of orders placed before the reset. It is so large that a command cannot skip the
+   * used ids by retrying, because a command gives up after a hundred conflicts.
    */
   private static final int EARLIER_ORDERS = 500;
 

@@ -15,8 +15,8 @@ import javax.sql.DataSource;
 /** Tests the statements that reserve blocks of ids. */
 class IdTableTest {
   /**
-   * A different SQL text per block would fill the store's statement cache on H2, and would be
-   * planned again on PostgreSQL.
+   * If each id block had its own SQL text, the statements would fill the store's cache on H2, and
+   * PostgreSQL would have to plan each one.
    */
   @OnEachDatabase({DatabaseKind.H2, DatabaseKind.POSTGRESQL})
   void everyIdBlockUsesSameSqlText(DatabaseKind kind) {

@@ -57,7 +57,7 @@ class JoinedAdminCallsTest {
    * read.
    */
   @OnEachDatabase
-  void stopAlsoExpiresCouponsIssuedAfterSnapshot(DatabaseKind kind) {
+  void stoppingCouponAlsoExpiresCouponsIssuedAfterSnapshot(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     CouponId coupon = shop.coupon(5);
     List<Checkout> carts = new ArrayList<>(List.of(cartWithCoupon(coupon)));
@@ -75,7 +75,7 @@ class JoinedAdminCallsTest {
   }
 
   @OnEachDatabase
-  void checkoutRacingWithCouponStopIsRejected(DatabaseKind kind) {
+  void checkoutIsRejectedIfCouponIsStoppedConcurrently(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     CouponId coupon = shop.coupon(5);
     Checkout cached = cartWithCoupon(coupon);
@@ -98,7 +98,7 @@ class JoinedAdminCallsTest {
   }
 
   @OnEachDatabase
-  void rollbackUndoesCouponStopAndProductRename(DatabaseKind kind) {
+  void adminChangesAreUndoneByRollback(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     CouponId coupon = shop.coupon(5);
     Checkout cart = cartWithCoupon(coupon);
@@ -151,7 +151,7 @@ class JoinedAdminCallsTest {
   }
 
   @OnEachDatabase
-  void renameAlsoUpdatesOptionsAddedAfterSnapshot(DatabaseKind kind) {
+  void renamingProductAlsoUpdatesOptionsAddedAfterSnapshot(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     ProductOption red = shop.option(1);
     NewProductOption blue = NewProductOption.of("blue", Money.of(100), 1);

@@ -63,7 +63,7 @@ class JoinedCommitAndRollbackTest {
 
   @ParameterizedTest
   @MethodSource("frameworks")
-  void commitStoresOrderAndApplicationRow(DatabaseKind kind, TransactionFramework framework)
+  void orderAndApplicationRowAreStoredOnCommit(DatabaseKind kind, TransactionFramework framework)
       throws SQLException {
     open(kind, framework);
     Order order =
@@ -79,8 +79,8 @@ class JoinedCommitAndRollbackTest {
 
   @ParameterizedTest
   @MethodSource("frameworks")
-  void rollbackDiscardsOrdersAndApplicationRows(DatabaseKind kind, TransactionFramework framework)
-      throws SQLException {
+  void ordersAndApplicationRowsAreDiscardedOnRollback(
+      DatabaseKind kind, TransactionFramework framework) throws SQLException {
     open(kind, framework);
     assertThatThrownBy(
             () ->

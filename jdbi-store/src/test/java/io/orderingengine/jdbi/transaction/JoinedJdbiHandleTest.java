@@ -24,8 +24,8 @@ import org.jdbi.v3.core.statement.StatementContext;
 import org.junit.jupiter.api.AfterEach;
 
 /**
- * Tests a store that joins the transactions of the application's {@link Jdbi}, for which the
- * application needs no ThreadLocal.
+ * Tests a store that joins the transactions of the application's {@link Jdbi}. The application
+ * needs no ThreadLocal for this.
  */
 class JoinedJdbiHandleTest {
   private final List<String> executed = new CopyOnWriteArrayList<>();
@@ -70,7 +70,7 @@ class JoinedJdbiHandleTest {
   }
 
   @OnEachDatabase
-  void commandJoinsHandleOpenedByItsThread(DatabaseKind kind) {
+  void handleOfCallingThreadIsJoined(DatabaseKind kind) {
     open(kind);
     try (Handle handle = jdbi.open()) {
       handle.begin();
@@ -95,11 +95,11 @@ class JoinedJdbiHandleTest {
   }
 
   /**
-   * With auto-commit off, JDBI never commits in {@code withHandle}, so a command there would be
-   * lost.
+   * With auto-commit off, JDBI's {@code withHandle} never commits, so the writes of a command
+   * inside it would be lost.
    */
   @OnEachDatabase(DatabaseKind.H2)
-  void poolWithoutAutoCommitLogsWarning(DatabaseKind kind) {
+  void warningIsLoggedIfPoolDisablesAutoCommit(DatabaseKind kind) {
     open(kind);
     try (var manual = new HikariDataSource();
         var warnings = new StoreWarningCollector()) {
@@ -143,7 +143,7 @@ class JoinedJdbiHandleTest {
   }
 
   @OnEachDatabase
-  void sqlLoggerSeesStoreStatements(DatabaseKind kind) {
+  void statementsOfStoreArePassedToSqlLogger(DatabaseKind kind) {
     open(kind);
     MugShopFixture uncached = shop.withEmptyRowCache();
     executed.clear();

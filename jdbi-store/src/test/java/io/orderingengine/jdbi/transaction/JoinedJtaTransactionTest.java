@@ -87,7 +87,7 @@ class JoinedJtaTransactionTest {
   }
 
   @OnEachDatabase
-  void orderCommitsOrRollsBackWithTransaction(DatabaseKind kind) throws Exception {
+  void orderIsCommittedOrRolledBackWithTransaction(DatabaseKind kind) throws Exception {
     open(kind);
     TRANSACTIONS.begin();
     shop.buy().orElseThrow();
@@ -116,7 +116,7 @@ class JoinedJtaTransactionTest {
   }
 
   @OnEachDatabase(DatabaseKind.H2)
-  void rollbackOnlyTransactionStoresNoOrder(DatabaseKind kind) throws Exception {
+  void orderIsNotStoredIfTransactionIsRollbackOnly(DatabaseKind kind) throws Exception {
     open(kind);
     TRANSACTIONS.begin();
     TRANSACTIONS.setRollbackOnly();
@@ -132,7 +132,7 @@ class JoinedJtaTransactionTest {
   }
 
   @OnEachDatabase(DatabaseKind.H2)
-  void timedOutTransactionStoresNoOrder(DatabaseKind kind) throws Exception {
+  void orderIsNotStoredIfTransactionTimesOut(DatabaseKind kind) throws Exception {
     open(kind);
     TRANSACTIONS.setTransactionTimeout(1);
     TRANSACTIONS.begin();
@@ -170,7 +170,7 @@ class JoinedJtaTransactionTest {
   }
 
   @OnEachDatabase
-  void nonEnlistingPoolIsRejectedInTransaction(DatabaseKind kind) throws Exception {
+  void poolIsRejectedIfItDoesNotEnlistConnections(DatabaseKind kind) throws Exception {
     open(kind);
     String url = url();
     for (boolean autoCommit : List.of(true, false)) {
@@ -183,9 +183,12 @@ class JoinedJtaTransactionTest {
     assertSold(0);
   }
 
-  /** Tomcat's pool hands out a returned connection with its transaction still open. */
+  /**
+   * Tomcat's pool does not roll back a returned connection, so the next borrower gets the open
+   * transaction.
+   */
   @OnEachDatabase
-  void nonEnlistingPoolWithoutRollbackOnReturnIsRejected(DatabaseKind kind) throws Exception {
+  void tomcatPoolIsRejectedIfItDoesNotEnlistConnections(DatabaseKind kind) throws Exception {
     open(kind);
     String url = url();
     var tomcat = new org.apache.tomcat.jdbc.pool.DataSource();
@@ -215,7 +218,7 @@ class JoinedJtaTransactionTest {
 
   /** Payara's XA pools and Open Liberty report auto-commit on enlisted connections. */
   @OnEachDatabase
-  void enlistedConnectionReportingAutoCommitIsJoined(DatabaseKind kind) throws Exception {
+  void transactionIsJoinedEvenIfConnectionReportsAutoCommit(DatabaseKind kind) throws Exception {
     open(kind);
     DataSource server =
         new DelegatingDataSource(pool) {
@@ -237,7 +240,7 @@ class JoinedJtaTransactionTest {
   }
 
   @OnEachDatabase
-  void enlistingPoolWithAutoCommitOffIsJoined(DatabaseKind kind) throws Exception {
+  void transactionIsJoinedIfPoolDisablesAutoCommit(DatabaseKind kind) throws Exception {
     open(kind);
     try (AgroalDataSource manual = AgroalJtaPools.withoutAutoCommit(url());
         MugShopFixture onManual = shop.restartedWith(joining(manual).build())) {
@@ -257,7 +260,7 @@ class JoinedJtaTransactionTest {
   }
 
   @OnEachDatabase
-  void moreCallersThanConnectionsAllSucceed(DatabaseKind kind) throws Exception {
+  void callsSucceedWhenCallersOutnumberConnections(DatabaseKind kind) throws Exception {
     open(kind);
     ConcurrentCallers.run(
         40, i -> i % 2 == 0 ? shop.buy().orElseThrow() : inTransaction(shop::buy));

@@ -133,11 +133,12 @@ class JoinedLockWaitsTest {
   }
 
   /**
-   * The second transaction holds the mug's lock only for its command that waits for the cup, so it
-   * can release that lock without being aborted.
+   * Ada's transaction holds the cup's lock and needs the mug. Bob's checkout locks the mug and
+   * waits for the cup. Only that checkout needs Bob's lock, so the store can release the lock
+   * without aborting his transaction.
    */
   @OnEachDatabase(POSTGRESQL)
-  void lockCycleWithWaitingCommandResolvesWithoutAbort(DatabaseKind kind) {
+  void deadlockIsAvoidedIfWaitingCommandCanReleaseLocks(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     ProductOption mug = shop.option(5);
     ProductOption cup = shop.option(5);
@@ -156,7 +157,7 @@ class JoinedLockWaitsTest {
   }
 
   @OnEachDatabase(POSTGRESQL)
-  void hotRowLogsOneWarning(DatabaseKind kind) {
+  void warningIsLoggedOnceIfManyBuyersWaitForSameRow(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     ProductOption mug = shop.option(100);
     List<UserId> users = ConcurrentCallers.run(40, i -> shop.user(200));

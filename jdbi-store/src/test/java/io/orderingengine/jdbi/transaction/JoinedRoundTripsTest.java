@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 @Tag("everything")
 class JoinedRoundTripsTest {
   /**
-   * The number of checkouts, which exceeds the five executions after which pgjdbc prepares a
-   * statement on the server.
+   * The number of checkouts. It exceeds five, because pgjdbc prepares a statement on the server
+   * after five executions.
    */
   private static final int CHECKOUTS = 10;
 

@@ -63,8 +63,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Tests failures in the application's transaction. Each failure has a specific exception, and none
- * lets the application commit part of the transaction unnoticed.
+ * Tests failures in the application's transaction. Each failure must throw a specific exception, so
+ * that the application cannot commit part of the transaction by accident.
  */
 @Tag("everything")
 class JoinedTransactionFailuresTest {
@@ -129,7 +129,7 @@ class JoinedTransactionFailuresTest {
   }
 
   @OnEachDatabase
-  void engineCommitsItselfWithoutTransaction(DatabaseKind kind) throws SQLException {
+  void commandIsCommittedByEngineIfNoTransactionIsActive(DatabaseKind kind) throws SQLException {
     open(kind);
     joined.buy().orElseThrow();
     MugShopFixture without = joined(() -> null);
@@ -139,15 +139,15 @@ class JoinedTransactionFailuresTest {
   }
 
   @OnEachDatabase
-  void readsWorkWithoutTransaction(DatabaseKind kind) throws SQLException {
+  void readsSucceedIfNoTransactionIsActive(DatabaseKind kind) throws SQLException {
     open(kind);
     assertThat(joined.engine.catalog().findOption(joined.mug)).isPresent();
     assertThat(current.getAutoCommit()).isTrue();
   }
 
-  /** Also checks that each call returns its connection, because a leak would exhaust the pool. */
+  /** A call that leaked its connection would eventually exhaust the pool. */
   @OnEachDatabase
-  void callsOutsideSpringTransactionReturnTheirConnections(DatabaseKind kind) throws Exception {
+  void connectionsAreNotLeakedOutsideSpringTransaction(DatabaseKind kind) throws Exception {
     open(kind);
     DataSource pool = database.dataSource();
     JdbiStoreBuilder joining =
@@ -199,7 +199,7 @@ class JoinedTransactionFailuresTest {
   }
 
   @OnEachDatabase
-  void closedConnectionThrowsTransactionLost(DatabaseKind kind) throws SQLException {
+  void closedConnectionCausesTransactionLostException(DatabaseKind kind) throws SQLException {
     open(kind);
     begin(current);
     current.rollback();
@@ -280,11 +280,11 @@ class JoinedTransactionFailuresTest {
   }
 
   /**
-   * A proxy injects the serialization failure. At READ COMMITTED, only a trigger of the application
-   * would raise one.
+   * A proxy injects the serialization failure, because at READ COMMITTED only an application's
+   * trigger could cause a real one.
    */
   @OnEachDatabase
-  void serializationFailureThrowsTransactionLost(DatabaseKind kind) throws SQLException {
+  void serializationFailureCausesTransactionLostException(DatabaseKind kind) throws SQLException {
     open(kind);
     var failing = new AtomicBoolean(true);
     Connection connection = current;
@@ -317,7 +317,7 @@ class JoinedTransactionFailuresTest {
   }
 
   @OnEachDatabase
-  void killedConnectionThrowsTransactionLost(DatabaseKind kind) throws Exception {
+  void killedConnectionCausesTransactionLostException(DatabaseKind kind) throws Exception {
     open(kind);
     current.close();
     current = database.unpooled().getConnection();
@@ -406,8 +406,8 @@ class JoinedTransactionFailuresTest {
   }
 
   /**
-   * Commits a lost transaction. Some databases reject the commit, and the others have nothing left
-   * to commit.
+   * Tries to commit a transaction that has already been aborted. Some databases reject the commit,
+   * and the others have nothing left to commit.
    */
   private void commitLostTransaction(Connection connection) throws SQLException {
     if (!connection.getMetaData().getDatabaseProductName().equals("H2")) {
@@ -486,12 +486,13 @@ class JoinedTransactionFailuresTest {
   }
 
   /**
-   * The transaction's snapshot shows a user with an empty balance, who has since topped up and
-   * bought a mug. A retry of that checkout must not be rejected for insufficient balance. {@link
-   * StaleSnapshotTest} covers the databases that can read past their snapshot.
+   * Bob tops up and buys a mug after the transaction has taken its snapshot, so the snapshot still
+   * shows an empty balance. When the transaction retries Bob's checkout, the engine must not reject
+   * it for insufficient balance. {@link StaleSnapshotTest} covers the databases that can read rows
+   * newer than the snapshot.
    */
   @OnEachDatabase({DatabaseKind.H2, DatabaseKind.POSTGRESQL})
-  void staleSnapshotDoesNotRejectRetriedCheckout(DatabaseKind kind) throws SQLException {
+  void retriedCheckoutIsNotRejectedWhenSnapshotIsStale(DatabaseKind kind) throws SQLException {
     open(kind);
     UserId bob = shop.engine.users().register(NewUser.named("Bob")).orElseThrow().id();
     Checkout cart = Checkout.by(bob).item(shop.mug, 1);
@@ -517,9 +518,12 @@ class JoinedTransactionFailuresTest {
     shop.assertSold(verificationStore, 1);
   }
 
-  /** On H2, the transaction sees the idempotency key, but not the key's order. */
+  /**
+   * On H2, the transaction sees the idempotency key, but not the order that was created with it.
+   */
   @OnEachDatabase({DatabaseKind.H2, DatabaseKind.POSTGRESQL})
-  void replayOfOrderOutsideSnapshotThrowsTransactionLost(DatabaseKind kind) throws SQLException {
+  void retriedCheckoutThrowsIfOriginalOrderIsNewerThanSnapshot(DatabaseKind kind)
+      throws SQLException {
     open(kind);
     Checkout cart = Checkout.by(shop.user).item(shop.mug, 1);
     begin(current);

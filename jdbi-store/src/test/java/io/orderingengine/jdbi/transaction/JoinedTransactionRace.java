@@ -40,9 +40,10 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
- * A race between application threads that check out in their own transactions, and callers of an
- * engine that commits by itself. Each application transaction also writes a receipt that references
- * the order. About one transaction in four is rolled back, and lost transactions are retried.
+ * A race between two kinds of checkouts: some run in application transactions, and the others run
+ * in the engine's own transactions. Each application transaction also writes a receipt that
+ * references the order. The application rolls back about one transaction in four, and retries any
+ * transaction that is aborted.
  */
 final class JoinedTransactionRace implements AutoCloseable {
   static final int APPLICATION_THREADS = 6;
@@ -57,8 +58,8 @@ final class JoinedTransactionRace implements AutoCloseable {
   private final boolean inTransactions;
 
   /**
-   * Users who can afford exactly one order. All threads send that order with the same idempotency
-   * key.
+   * Users who can afford exactly one order. All threads submit a user's order with the same
+   * idempotency key.
    */
   private final List<UserId> poor;
 

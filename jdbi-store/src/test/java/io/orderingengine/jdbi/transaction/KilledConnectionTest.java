@@ -77,13 +77,13 @@ class KilledConnectionTest {
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_ONE_BY_ONE})
-  void checkoutSurvivesKillBeforeRead(DatabaseKind database) {
+  void checkoutSucceedsIfConnectionIsKilledBeforeRead(DatabaseKind database) {
     open(database);
     assertSellsDespiteKillAt(1, shop.withEmptyRowCache());
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_ONE_BY_ONE})
-  void checkoutSurvivesKillBeforeWrite(DatabaseKind database) {
+  void checkoutSucceedsIfConnectionIsKilledBeforeWrite(DatabaseKind database) {
     open(database);
     assertSellsDespiteKillAt(1, shop);
   }

@@ -70,7 +70,7 @@ class LockedRowTest {
   }
 
   @OnEachDatabase
-  void lockedRowDelaysOnlyCommandsThatNeedIt(DatabaseKind database) throws Exception {
+  void lockedRowDoesNotDelayUnrelatedCommands(DatabaseKind database) throws Exception {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, 1_000_000);
         OrderingEngine engine =
             OrderingEngine.builder().store(shop.store()).commandTimeout(COMMAND_TIMEOUT).build()) {

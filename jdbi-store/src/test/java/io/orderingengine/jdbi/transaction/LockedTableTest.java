@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Tag;
 @Tag("everything")
 class LockedTableTest {
   /**
-   * The command timeout. It is long because InnoDB's lock timeouts are whole seconds, and the
-   * blocked order can delay the top-up twice.
+   * The command timeout. It is long because the test's top-up may wait twice for a blocked
+   * checkout, and each lock wait on InnoDB takes at least a second.
    */
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(8);
 
@@ -52,7 +52,7 @@ class LockedTableTest {
   }
 
   @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void lockedTableDelaysOnlyCommandsThatNeedIt(DatabaseKind kind) throws SQLException {
+  void lockedTableDoesNotBlockUnrelatedCommands(DatabaseKind kind) throws SQLException {
     try (TestDatabase database = kind.take();
         OrderingStore store =
             JdbiStore.of(database.dataSource()).tablePrefix(database.prefix()).build();
@@ -102,7 +102,8 @@ class LockedTableTest {
   }
 
   /**
-   * Waiting would let one command block all other searches for locked rows until the lock timeout.
+   * If one search for locked rows waited for the table lock, it would block all other searches
+   * until the lock timeout.
    */
   @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
   void searchForLockedRowsDoesNotWaitForTableLock(DatabaseKind kind) throws SQLException {

@@ -68,7 +68,7 @@ class LostCommitsRaceTest {
   }
 
   @Test
-  void eachCheckoutCommitsOnceOnPostgreSql() throws Exception {
+  void eachCheckoutIsCommittedOnceOnPostgreSql() throws Exception {
     try (var proxied =
         new ProxiedShopFixture(PostgreSqlServer.NEWEST, COMMAND_TIMEOUT, settings -> settings)) {
       proxied.proxy.setRule(this::actionFor);
@@ -79,7 +79,7 @@ class LostCommitsRaceTest {
   }
 
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void eachCheckoutCommitsOnceOnInnoDb(DatabaseKind kind) throws Exception {
+  void eachCheckoutIsCommittedOnceOnInnoDb(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
     DataSource flaky =

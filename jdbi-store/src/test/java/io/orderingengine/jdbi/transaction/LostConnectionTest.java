@@ -61,7 +61,7 @@ class LostConnectionTest {
   }
 
   @Test
-  void checkoutSurvivesDisconnectDuringWriteResponse() {
+  void checkoutSurvivesDisconnectDuringResponseToWrite() {
     assertSoldOneDespiteCutAt(
         message ->
             message.fromServer() && message.type() == 'C' && message.body().startsWith("SELECT"));
@@ -91,7 +91,7 @@ class LostConnectionTest {
   }
 
   @Test
-  void querySurvivesEarlierDisconnect() throws SQLException {
+  void querySucceedsAfterDisconnect() throws SQLException {
     Order order = proxied.shop.buy().orElseThrow();
     terminateAll();
     assertThat(proxied.shop.engine.orders().find(order.id())).contains(order);
@@ -105,7 +105,7 @@ class LostConnectionTest {
 
   /** Takes several seconds, because each call waits for the pool's connection timeout. */
   @Test
-  void callsFailInTimeAfterPermanentDisconnect() throws Exception {
+  void callsFailWithinTimeoutAfterPermanentDisconnect() throws Exception {
     try (MugShopFixture restarted = proxied.shop.restartedWith(proxied.newStore())) {
       proxied.proxy.close();
       assertFailsInTime(proxied.shop.withEmptyRowCache()::buy);

@@ -83,8 +83,8 @@ class LostTransactionTest {
   }
 
   /**
-   * Returns calls that lose their transaction, because they refund an order that has changed since
-   * the snapshot.
+   * Returns engine calls that abort the application's transaction, because they refund an order
+   * that has changed since the snapshot.
    */
   private Consumer<OrderingEngine> staleOrder() {
     Checkout cart = Checkout.by(other.user).item(other.mug, 100);
@@ -93,17 +93,18 @@ class LostTransactionTest {
   }
 
   @OnEachDatabase
-  void staleOrderAbortsTheTransaction(DatabaseKind kind) throws SQLException {
+  void transactionIsAbortedIfOrderChangedAfterSnapshot(DatabaseKind kind) throws SQLException {
     open(kind);
     assertNoFrameworkCommitsAnything(staleOrder());
   }
 
   /**
-   * On PostgreSQL, the idempotency key's guard fails. On H2, the transaction sees the key, but not
-   * the key's order.
+   * On PostgreSQL, the commit fails because the idempotency key already exists. On H2, the
+   * transaction sees the key, but not the order that was created with it.
    */
   @OnEachDatabase({H2, POSTGRESQL})
-  void idempotencyKeyNewerThanSnapshotAbortsTransaction(DatabaseKind kind) throws SQLException {
+  void transactionIsAbortedIfIdempotencyKeyIsNewerThanSnapshot(DatabaseKind kind)
+      throws SQLException {
     open(kind);
     assertNoFrameworkCommitsAnything(this::retryHiddenCheckout);
   }
@@ -116,7 +117,8 @@ class LostTransactionTest {
   }
 
   @OnEachDatabase(POSTGRESQL)
-  void rejectedRetryAbortsTheTransaction(DatabaseKind kind) throws SQLException {
+  void transactionIsAbortedIfRetriedCheckoutSeesStaleBalance(DatabaseKind kind)
+      throws SQLException {
     open(kind);
     List<UserId> poor =
         Stream.generate(this::register).limit(TransactionFramework.values().length).toList();
@@ -132,7 +134,7 @@ class LostTransactionTest {
   }
 
   @OnEachDatabase(H2)
-  void couponMissingFromSnapshotAbortsTransaction(DatabaseKind kind) throws SQLException {
+  void transactionIsAbortedIfCouponIsMissingFromSnapshot(DatabaseKind kind) throws SQLException {
     open(kind);
     CouponId id = other.engine.coupons().create(NewCoupon.of(Money.of(1), 1)).orElseThrow().id();
     IssuedCouponId issued = other.engine.coupons().issue(id, other.user).orElseThrow().id();
@@ -142,7 +144,7 @@ class LostTransactionTest {
     try (OrderingEngine joined = OrderingEngine.builder().store(store).build()) {
       transactions.run(
           connection -> {
-            loseAndContinue(
+            abortAndKeepWriting(
                 connection, () -> assertThat(joined.coupons().findIssued(issued)).isPresent());
             return issued;
           });
@@ -151,8 +153,8 @@ class LostTransactionTest {
   }
 
   /**
-   * A store that hides all coupons, to simulate a snapshot of the coupons that is older than the
-   * snapshot of the issued coupons.
+   * A store that hides all coupons. It simulates a transaction that sees an issued coupon, but
+   * whose snapshot of the coupon table is too old to contain the coupon itself.
    */
   private static final class WithoutCoupons extends ForwardingStore {
     WithoutCoupons(OrderingStore store) {
@@ -183,7 +185,7 @@ class LostTransactionTest {
    * would continue.
    */
   @OnEachDatabase(POSTGRESQL)
-  void lostTransactionStoresNothingDespiteAutosave(DatabaseKind kind) throws SQLException {
+  void abortedTransactionIsNotCommittedEvenIfAutosaveIsOn(DatabaseKind kind) throws SQLException {
     open(kind);
     DataSource autosaving = DatabaseKind.at(kind.url() + "&autosave=always");
     assertNoFrameworkCommitsAnything(autosaving, this::retryHiddenCheckout);
@@ -206,7 +208,7 @@ class LostTransactionTest {
         transactions.run(
             connection -> {
               connection.setTransactionIsolation(TRANSACTION_REPEATABLE_READ);
-              loseAndContinue(connection, () -> calls.accept(joined));
+              abortAndKeepWriting(connection, () -> calls.accept(joined));
               return framework;
             });
       }
@@ -219,10 +221,11 @@ class LostTransactionTest {
   }
 
   /**
-   * Writes a note, asserts that the calls lose the transaction, and tries to write another note.
-   * Skips the second write on H2, which cannot reject writes after a rollback.
+   * Inserts an application row, asserts that {@code calls} throws {@code
+   * HostTransactionLostException}, and then tries to insert a second row. Skips the second insert
+   * on H2, which cannot reject writes after a rollback.
    */
-  private void loseAndContinue(Connection connection, Runnable calls) throws SQLException {
+  private void abortAndKeepWriting(Connection connection, Runnable calls) throws SQLException {
     ApplicationNotesTable.write(connection, database, 1);
     assertThatThrownBy(calls::run).isInstanceOf(HostTransactionLostException.class);
     if (kind != H2) {
@@ -231,17 +234,17 @@ class LostTransactionTest {
   }
 
   @OnEachDatabase
-  void lostJtaTransactionStoresNothing(DatabaseKind kind) throws Exception {
+  void abortedJtaTransactionIsNotCommitted(DatabaseKind kind) throws Exception {
     open(kind);
     for (boolean xa : List.of(false, true)) {
       try (AgroalDataSource pool = AgroalJtaPools.atRepeatableRead(kind, url(), xa);
           OrderingEngine joined =
               engine(JdbiStore.of(pool).joiningJta(REGISTRY::getTransactionStatus))) {
-        loseJtaTransaction(pool, joined);
+        abortJtaTransaction(pool, joined);
         var unused = catchThrowable(TRANSACTIONS::commit);
         assertThat(ApplicationNotesTable.in(database)).as("committed, XA: %s", xa).isEmpty();
 
-        loseJtaTransaction(pool, joined);
+        abortJtaTransaction(pool, joined);
         TRANSACTIONS.rollback();
         assertNextTransactionCommits(joined);
       }
@@ -249,7 +252,7 @@ class LostTransactionTest {
   }
 
   @OnEachDatabase
-  void lostJtaTransactionIsMarkedForRollback(DatabaseKind kind) throws Exception {
+  void abortedJtaTransactionIsMarkedForRollback(DatabaseKind kind) throws Exception {
     open(kind);
     for (boolean xa : List.of(false, true)) {
       try (AgroalDataSource pool = AgroalJtaPools.atRepeatableRead(kind, url(), xa);
@@ -257,7 +260,7 @@ class LostTransactionTest {
               engine(
                   JdbiStore.of(pool)
                       .joiningJta(REGISTRY::getTransactionStatus, REGISTRY::setRollbackOnly))) {
-        loseJtaTransaction(pool, joined);
+        abortJtaTransaction(pool, joined);
         assertThatThrownBy(TRANSACTIONS::commit).isInstanceOf(RollbackException.class);
         assertThat(ApplicationNotesTable.in(database)).isEmpty();
         assertNextTransactionCommits(joined);
@@ -265,11 +268,11 @@ class LostTransactionTest {
     }
   }
 
-  private void loseJtaTransaction(DataSource pool, OrderingEngine joined) throws Exception {
+  private void abortJtaTransaction(DataSource pool, OrderingEngine joined) throws Exception {
     Consumer<OrderingEngine> calls = staleOrder();
     TRANSACTIONS.begin();
     try (Connection connection = pool.getConnection()) {
-      loseAndContinue(connection, () -> calls.accept(joined));
+      abortAndKeepWriting(connection, () -> calls.accept(joined));
     }
   }
 

@@ -15,12 +15,12 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Tests calls in a read-only transaction, such as that of a method that inherits
+ * Tests engine calls in a read-only transaction. This happens, for example, when a method inherits
  * {@code @Transactional(readOnly = true)} from its class.
  */
 class ReadOnlyTransactionTest {
   @OnEachDatabase
-  void readsSucceedAndCommandFailsWithAdvice(DatabaseKind kind) {
+  void readsSucceedButCommandsFailWithHelpfulMessage(DatabaseKind kind) {
     try (TestDatabase database = kind.take();
         OrderingStore verificationStore = database.open();
         MugShopFixture shop = new MugShopFixture(verificationStore, Duration.ofSeconds(5))) {

@@ -40,9 +40,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Tests commands in a transaction whose snapshot is older than another process's change, at
- * InnoDB's default isolation level. Each command must give the same result as it would with {@code
- * SELECT ... FOR UPDATE}.
+ * Tests commands on data that another process has changed since the transaction took its snapshot.
+ * The transactions use InnoDB's default isolation level. Each command must give the same result as
+ * it would with {@code SELECT ... FOR UPDATE}.
  */
 @Tag("everything")
 class StaleSnapshotTest {
@@ -86,7 +86,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void issueIsRejectedIfLastCouponWasTaken(DatabaseKind kind) {
+  void issuingCouponIsRejectedIfLastOneWasTaken(DatabaseKind kind) {
     open(kind, 0, 1);
     CouponId coupon = shop.coupon(1);
     UserId bob = shop.user(0);
@@ -98,7 +98,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void secondIssueToSameUserIsRejected(DatabaseKind kind) {
+  void couponIsNotIssuedTwiceToSameUser(DatabaseKind kind) {
     open(kind, 0, 1);
     for (long quantity : List.of(1L, 5L)) {
       CouponId coupon = shop.coupon(quantity);
@@ -119,7 +119,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void customerLimitCountsNewerOrders(DatabaseKind kind) {
+  void customerLimitIncludesOrdersPlacedAfterSnapshot(DatabaseKind kind) {
     open(kind, 1_000, 9);
     other.catalog().limitPerCustomer(List.of(mug), 3).orElseThrow();
     assertThat(shop.after(() -> otherBuys(cart), () -> engine.orders().place(cart)).rejection())
@@ -130,7 +130,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void checkoutChargesLatestPrice(DatabaseKind kind) {
+  void checkoutUsesLatestPrice(DatabaseKind kind) {
     open(kind, 1_000, 5);
     Outcome<Order> order =
         shop.after(
@@ -141,7 +141,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void checkoutSeesNewerTopUpAndRestock(DatabaseKind kind) {
+  void checkoutSeesLatestBalanceAndStock(DatabaseKind kind) {
     open(kind, 0, 0);
     Outcome<Order> order =
         shop.after(
@@ -154,7 +154,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void newerUserProductAndCouponAreFound(DatabaseKind kind) {
+  void rowsCreatedAfterSnapshotAreFound(DatabaseKind kind) {
     open(kind, 0, 0);
     Outcome<Order> order =
         shop.inTransaction(
@@ -168,7 +168,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void setStockOverwritesLatestStock(DatabaseKind kind) {
+  void settingStockOverwritesConcurrentChange(DatabaseKind kind) {
     open(kind, 1_000, 10);
     shop.after(() -> otherBuys(cart), () -> engine.catalog().setStock(mug, 5).orElseThrow());
     assertThat(other.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(5);
@@ -224,7 +224,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void cancellationRestocksOptionDespitePriceChange(DatabaseKind kind) {
+  void cancellationRestoresStockEvenIfPriceHasChanged(DatabaseKind kind) {
     open(kind, 100, 5);
     OrderId id = other.orders().checkout(cart).orElseThrow().id();
     shop.after(
@@ -234,11 +234,11 @@ class StaleSnapshotTest {
   }
 
   /**
-   * If the refund succeeded, the transaction's next command would see the order's new version, but
-   * not the other process's refund.
+   * The refund must fail. Otherwise, later commands in the transaction would see the updated order,
+   * but not the refund that the other process added to it.
    */
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void refundOfStaleOrderThrowsTransactionLost(DatabaseKind kind) {
+  void refundThrowsIfOrderChangedAfterSnapshot(DatabaseKind kind) {
     open(kind, 100, 5);
     OrderId id = other.orders().checkout(cart).orElseThrow().id();
     assertThatThrownBy(
@@ -255,7 +255,7 @@ class StaleSnapshotTest {
    * back.
    */
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void rejectedBuyerDoesNotBlockOtherProducts(DatabaseKind kind) {
+  void rejectedOrderDoesNotBlockOrdersForOtherProducts(DatabaseKind kind) {
     open(kind, 1_000, 1);
     Checkout unrelated = Checkout.by(shop.user(100)).item(shop.option(1).id(), 1);
     shop.after(
@@ -269,7 +269,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void rejectionWithIdempotencyKeyDoesNotBlockOtherKeys(DatabaseKind kind) {
+  void rejectedOrderDoesNotBlockOrdersWithOtherIdempotencyKeys(DatabaseKind kind) {
     open(kind, 1_000, 0);
     Checkout unrelated = Checkout.by(shop.user(100)).item(shop.option(1).id(), 1);
     shop.inTransaction(
@@ -282,7 +282,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void sameKeyInsideAndOutsideTransactionCreatesOneOrder(DatabaseKind kind) {
+  void oneOrderIsCreatedIfSameKeyIsUsedInsideAndOutsideTransaction(DatabaseKind kind) {
     open(kind, 0, 100);
     for (int i = 0; i < 50; i++) {
       String key = "request " + i;
@@ -299,7 +299,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void extendedCouponCanBeUsed(DatabaseKind kind) {
+  void couponCanBeUsedIfExtendedAfterSnapshot(DatabaseKind kind) {
     open(kind, 1_000, 5);
     CouponId coupon = shop.coupon(1);
     Checkout both = cart.coupon(other.coupons().issue(coupon, ada).orElseThrow().id());
@@ -313,7 +313,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void noOpPriceChangeReturnsLatestStock(DatabaseKind kind) {
+  void settingSamePriceReturnsOptionWithLatestStock(DatabaseKind kind) {
     open(kind, 1_000, 5);
     Outcome<ProductOption> same =
         shop.after(() -> otherBuys(cart), () -> engine.catalog().changePrice(mug, Money.of(100)));
@@ -321,7 +321,7 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_ONE_BY_ONE})
-  void newerOrderIsNeverReportedAsMissing(DatabaseKind kind) {
+  void orderPlacedAfterSnapshotIsNotReportedAsMissing(DatabaseKind kind) {
     open(kind, 1_000, 5);
     Outcome<Order> unpaid =
         shop.inTransaction(
@@ -339,7 +339,7 @@ class StaleSnapshotTest {
 
   /** MariaDB enables {@code innodb_snapshot_isolation} by default from version 11.6.2. */
   @OnEachDatabase(MARIADB)
-  void snapshotIsolationOfMariaDbDoesNotAbortTheTransaction(DatabaseKind kind) {
+  void transactionIsNotAbortedIfMariaDbUsesSnapshotIsolation(DatabaseKind kind) {
     open(kind, 1_000, 2);
     shop.inTransaction(
         () -> {

@@ -141,7 +141,7 @@ class TimeoutTest {
 
   /** A new store reads all tables before it hands out its first ids. */
   @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  void blockedFirstIdReservationTimesOut(DatabaseKind kind) throws SQLException {
+  void firstIdReservationTimesOutIfTableIsLocked(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     Schema.in(database).createIfMissing();
     JdbiStoreBuilder settings = JdbiStore.of(database).answerTimeout(Duration.ofSeconds(1));

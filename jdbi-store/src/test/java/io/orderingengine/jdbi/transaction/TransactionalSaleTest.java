@@ -55,7 +55,7 @@ class TransactionalSaleTest {
   }
 
   @OnEachDatabase
-  void hundredBuyersGetExactlyTwentyUnits(DatabaseKind kind) {
+  void stockIsNotOversoldToConcurrentBuyers(DatabaseKind kind) {
     open(kind);
     ProductOptionId mug = shop.option(20).id();
     assertThat(race(i -> shop.engine.orders().place(Checkout.by(users.get(i)).item(mug, 1))))
@@ -64,7 +64,7 @@ class TransactionalSaleTest {
   }
 
   @OnEachDatabase
-  void hundredUsersGetExactlyTwentyCoupons(DatabaseKind kind) {
+  void couponQuantityIsNotExceededByConcurrentUsers(DatabaseKind kind) {
     open(kind);
     CouponId coupon = shop.coupon(20);
     assertThat(race(i -> shop.engine.coupons().issue(coupon, users.get(i), "key")))
@@ -73,8 +73,9 @@ class TransactionalSaleTest {
   }
 
   /**
-   * Each of 50 customers sends two requests with a coupon, for one of four products with a purchase
-   * limit. Half of the customers use the same idempotency key for both requests.
+   * Each of 50 customers sends the same checkout twice. The checkout uses a coupon and buys one of
+   * four products that have a purchase limit. Half of the customers use the same idempotency key
+   * for both requests.
    */
   @OnEachDatabase
   void duplicateRequestsCreateOneOrderPerCustomer(DatabaseKind kind) {
@@ -101,11 +102,11 @@ class TransactionalSaleTest {
   }
 
   /**
-   * Every snapshot shows an insufficient balance, so every command decides again on locking reads,
-   * and then inserts its idempotency key.
+   * Each transaction's snapshot shows an insufficient balance. Each checkout therefore rereads its
+   * rows with locks before it inserts its idempotency key.
    */
   @OnEachDatabase
-  void checkoutsAfterRecentTopUpsDoNotDeadlock(DatabaseKind kind) {
+  void checkoutsDoNotDeadlockIfBalancesChangedAfterSnapshot(DatabaseKind kind) {
     open(kind);
     List<ProductOption> options = Stream.generate(() -> shop.option(100)).limit(10).toList();
     Map<String, Long> outcomes =

@@ -20,8 +20,8 @@ class UnknownCommitOnH2Test extends UnknownCommitSuite {
   }
 
   /**
-   * The store must not mistake a transaction that is still open on the reused connection for a
-   * committed one.
+   * The failed commit may leave its transaction open on the reused connection. The store must not
+   * mistake the uncommitted writes for committed ones.
    */
   @ParameterizedTest
   @EnumSource(Fault.class)

@@ -82,8 +82,8 @@ class UnknownCommitOnPostgreSqlTest {
   }
 
   /**
-   * The statements of a commit reach the server after the retry has placed the order. Their guard
-   * on the commit marker must fail.
+   * The first commit reaches the server only after its retry has placed the order. The late commit
+   * must fail, because the commit marker has changed by then.
    */
   @Test
   void delayedCommitDoesNotDuplicateOrder() throws Exception {
@@ -97,7 +97,7 @@ class UnknownCommitOnPostgreSqlTest {
    * they commit a second order.
    */
   @Test
-  void delayedCommitDuplicatesOrderIfMarkerIsReset() throws Exception {
+  void delayedCommitCreatesSecondOrderIfCommitMarkerIsReset() throws Exception {
     proxied.sql("CREATE TABLE ${prefix}before AS SELECT * FROM ${prefix}commit_marker");
     sellWhileCommitIsDelayed();
     proxied.sql(
@@ -116,12 +116,12 @@ class UnknownCommitOnPostgreSqlTest {
   }
 
   /**
-   * The first check of a commit's outcome is delayed, so the store checks again. The delayed check
-   * arrives after later commits have used the same marker, while the store is checking the outcome
-   * of one of them. It must change nothing.
+   * The proxy delays the store's check of whether a commit succeeded, so the store repeats the
+   * check. Later commits then reuse the same commit marker. The delayed check finally arrives while
+   * the store is checking one of those commits, and must have no effect.
    */
   @Test
-  void delayedOutcomeCheckChangesNothing() {
+  void delayedCheckOfCommitOutcomeHasNoEffect() {
     int ordersPerMarker = 8;
     try (var longTimeout =
         new ProxiedShopFixture(
@@ -145,8 +145,8 @@ class UnknownCommitOnPostgreSqlTest {
   }
 
   /**
-   * A rule that drops two commit responses. It delays the outcome check of the first commit until
-   * just before the outcome check of the second.
+   * A proxy rule that drops the responses to two commits, so that the store must check whether each
+   * commit succeeded. The rule holds back the first check until just before the second.
    */
   private record DelayedOutcomeCheck(PostgreSqlFaultProxy proxy, AtomicInteger step)
       implements PostgreSqlFaultProxy.Rule {

@@ -65,9 +65,9 @@ abstract class UnknownCommitSuite {
   }
 
   /**
-   * Asserts that a checkout sells exactly one mug despite the fault. The expected count includes
-   * one additional commit, which checks whether the failed commit took effect and prevents it from
-   * taking effect later.
+   * Asserts that a checkout sells exactly one mug despite the fault. Also asserts that the store
+   * makes one extra commit. That commit checks whether the failed commit took effect, and prevents
+   * it from taking effect later.
    */
   void assertSoldOne(DataSource dataSource, Fault fault) {
     OrderingStore store = JdbiStore.of(dataSource).build();

@@ -1,15 +1,16 @@
 package io.orderingengine.jdbi.upgrade;
 
 /**
- * An earlier release that can run alongside this version in a rolling upgrade, with a driver for
- * the payment API that the release documented.
+ * An earlier release that can run alongside this version in a rolling upgrade. Each constant also
+ * names the {@code CardShopDriver} for that release's payment API.
  */
 enum CompatibleRelease {
   VERSION_5("435f855", 5, RepaymentsApiShopDriver.class),
   VERSION_6("2702c31a", 6, PaymentsApiShopDriver.class);
 
   /**
-   * The release's commit, which names the folder of its jars. See {@link ReleasedJarsClassLoader}.
+   * The release's Git commit, which is also the name of the folder that holds its jars. See {@link
+   * ReleasedJarsClassLoader}.
    */
   final String commit;
 

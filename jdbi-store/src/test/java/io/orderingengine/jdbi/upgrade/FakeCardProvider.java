@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A fake payment provider that keeps its own record of all payment events. It executes every refund
- * request with a new idempotency key, even beyond the paid amount, so that tests detect a duplicate
- * refund. Shops of all versions share this class. Not thread-safe.
+ * A fake payment provider that keeps its own record of all payment events. It executes any refund
+ * request whose idempotency key is new, even if the refunds exceed the payment, so that tests can
+ * detect duplicate refunds. Shops of all versions share this class. Not thread-safe.
  */
 public final class FakeCardProvider {
   /** The kinds of webhooks. */
@@ -118,7 +118,7 @@ public final class FakeCardProvider {
     return sum;
   }
 
-  /** Returns the sum of an order's chargebacks minus their reinstatements. */
+  /** Returns the amount of an order's chargebacks that has not been reinstated. */
   long reversed(long order) {
     return sum(order, Type.REVERSED) - sum(order, Type.REINSTATED);
   }

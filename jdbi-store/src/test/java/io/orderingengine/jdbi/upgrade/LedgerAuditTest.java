@@ -40,7 +40,7 @@ class LedgerAuditTest {
   private final DataSource database = DatabaseKind.H2.newDatabase();
 
   @Test
-  void queryCountDoesNotGrowWithCardOrders() {
+  void queryCountDoesNotGrowWithNumberOfCardOrders() {
     var statements = new AtomicInteger();
     DataSource counted =
         JdbcProxy.statements(
@@ -69,7 +69,7 @@ class LedgerAuditTest {
   }
 
   @Test
-  void version6LedgersPassAuditBeforeAndAfterRefund() throws Exception {
+  void auditAcceptsLedgersWrittenByVersion6() throws Exception {
     List<String> orders =
         ReleasedJarsClassLoader.run(
             CompatibleRelease.VERSION_6.commit, OutdatedLedgers.class, database, () -> {});
@@ -91,8 +91,8 @@ class LedgerAuditTest {
   }
 
   /**
-   * Writes the ledgers that version 6 stores differently from this version, and returns the ids of
-   * their orders.
+   * Creates orders whose payment ledgers have a different format in schema version 6, and returns
+   * the order ids.
    */
   public static final class OutdatedLedgers
       implements BiFunction<DataSource, Runnable, List<String>> {

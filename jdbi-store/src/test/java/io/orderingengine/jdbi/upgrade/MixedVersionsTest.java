@@ -17,8 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs seeded random histories of an order during a rolling upgrade. Each call goes at random to an
- * earlier release or to this version. {@code -Dmixed.orders} sets the number of histories.
+ * Runs seeded random sequences of calls on an order during a rolling upgrade. Each call goes at
+ * random to an earlier release or to this version. {@code -Dmixed.orders} sets the number of
+ * orders.
  */
 @Tag("everything")
 class MixedVersionsTest {
@@ -74,7 +75,8 @@ class MixedVersionsTest {
       report(provider.charge(order, PRICE));
       for (int i = 0; i < STEPS; i++) {
         step();
-        // Version 5 records refunds without a type, so this version counts them as reversals.
+        // Version 5 stores refunds without a type, so the current version treats them as
+        // chargebacks.
         long shortfall = older.toPay(order);
         assertThat(newer.toPay(order))
             .as("due after %s", calls)
@@ -111,8 +113,9 @@ class MixedVersionsTest {
     }
 
     /**
-     * Refunds in the provider's dashboard. Delivers the webhooks of earlier refunds first, because
-     * version 5 cannot match a webhook to a refund that is already partly matched.
+     * Simulates a manual refund in the provider's dashboard. The webhooks of earlier refunds are
+     * delivered first, because version 5 cannot match a webhook to a refund that is already partly
+     * matched.
      */
     private void refundManually() {
       provider.sent(order).forEach(this::report);
@@ -148,9 +151,9 @@ class MixedVersionsTest {
     }
 
     /**
-     * Opens a chargeback, or reinstates the open one. Version 5 matches events by amount, so the
-     * chargeback is for 455, an amount that no refund has. Partial reinstatements go only to this
-     * version, because version 5 does not support them.
+     * Creates a chargeback, or reinstates the payment if a chargeback is open. The chargeback's
+     * amount (455) differs from every refund, because version 5 matches events by amount. Only the
+     * current version receives partial reinstatements, because version 5 does not support them.
      */
     private void dispute() {
       if (chargeback == null) {

@@ -27,9 +27,9 @@ import java.util.function.BiFunction;
 import javax.sql.DataSource;
 
 /**
- * A process of an earlier release that keeps running during an upgrade for which it should be
- * stopped. It uses only that release's API, and returns the names of the commands that still
- * succeeded after the upgrade.
+ * Simulates a process of an earlier release that was not stopped before an incompatible upgrade. It
+ * uses only that release's API, and returns the names of the commands that still succeeded after
+ * the upgrade.
  */
 public final class OutdatedProcess implements BiFunction<DataSource, Runnable, List<String>> {
   @Override

@@ -46,16 +46,16 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * Tests that this version opens the data of each earlier release without loss, and can continue
- * selling. Each dump was written with {@code -Ddata.store=VERSION} by the release that its folder
- * names, and never changes.
+ * selling. Each release has a folder of SQL dumps, which that release wrote with {@code
+ * -Ddata.store=VERSION}. The dumps never change.
  */
 @Tag("everything")
 class ReleasedDataTest {
   private static final Path RELEASED = Path.of("src", "test", "resources", "released");
 
   /**
-   * Simulates the row that a process before schema version 5 leaves if it is killed while it
-   * retries an event delivery.
+   * Simulates a process that was killed while it retried an event delivery. The statement leaves
+   * the row as releases before schema version 5 did.
    */
   private static final String KILLED_DURING_RETRY =
       "UPDATE ordering_event_delay SET reason = CONCAT('trying again after: ', reason)"

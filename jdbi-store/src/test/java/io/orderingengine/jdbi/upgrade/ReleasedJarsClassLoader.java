@@ -37,7 +37,7 @@ final class ReleasedJarsClassLoader extends URLClassLoader {
         new URL[] {
           JARS.resolve(version).resolve("core.jar").toUri().toURL(),
           JARS.resolve(version).resolve("jdbi-store.jar").toUri().toURL(),
-          JARS.resolve(version).resolve("shop-import.jar").toUri().toURL(), // may be absent
+          JARS.resolve(version).resolve("shop-import.jar").toUri().toURL(), // jar may not exist
           ReleasedJarsClassLoader.class.getProtectionDomain().getCodeSource().getLocation(),
           ShopFacade.class.getProtectionDomain().getCodeSource().getLocation()
         },
@@ -49,7 +49,7 @@ final class ReleasedJarsClassLoader extends URLClassLoader {
    *
    * @param upgrade upgrades the tables when the program calls it
    */
-  @SuppressWarnings("unchecked") // the same class, from another class loader
+  @SuppressWarnings("unchecked") // the cast is safe because the loader reloads the same class
   static List<String> run(
       String version,
       Class<? extends BiFunction<DataSource, Runnable, List<String>>> program,

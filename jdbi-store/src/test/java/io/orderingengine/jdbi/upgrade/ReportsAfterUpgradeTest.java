@@ -47,7 +47,7 @@ class ReportsAfterUpgradeTest {
   }
 
   @Test
-  void cancellationAfterFullRefundKeepsItsTimestamp() throws Exception {
+  void upgradeKeepsCancellationTimeOfFullyRefundedOrder() throws Exception {
     var clock = SettableClock.at(SampleShopData.OPENED);
     DataSource database = H2Databases.inMemory();
     long order;

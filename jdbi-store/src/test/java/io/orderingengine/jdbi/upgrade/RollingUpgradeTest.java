@@ -88,7 +88,7 @@ class RollingUpgradeTest {
   }
 
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
-  void olderProcessSellsDuringUpgradeAndAfterRestart(DatabaseKind kind) throws Exception {
+  void olderReleaseKeepsSellingDuringAndAfterUpgrade(DatabaseKind kind) throws Exception {
     startOlder(PREVIOUS, kind);
     for (int i = 0; i < 6; i++) { // pgjdbc prepares a statement on its fifth use
       sellAndRefund(older);
@@ -128,17 +128,17 @@ class RollingUpgradeTest {
    * together.
    */
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
-  void refundsWorkAcrossBothVersions(DatabaseKind kind) throws Exception {
+  void refundsAreCorrectAlongsideVersion6(DatabaseKind kind) throws Exception {
     startOlder(PREVIOUS, kind);
     newer = started(new PaymentsApiShopDriver(database, clock, true));
     runCasesOfAnyRelease();
     inBothDirections(this::leaseExcludesTheOtherSender);
-    inBothDirections(this::reversalBeforeItsPaymentCountsOnce);
+    inBothDirections(this::chargebackIsCountedOnceIfItArrivesBeforePayment);
     assertAuditsAreClean();
   }
 
   @OnEachDatabase(POSTGRESQL)
-  void refundsWorkAlongsideVersion5(DatabaseKind kind) throws Exception {
+  void refundsAreCorrectAlongsideVersion5(DatabaseKind kind) throws Exception {
     startOlder(CompatibleRelease.VERSION_5, kind);
     paidOrder(older);
     CardShopDriver withDefaults = started(new PaymentsApiShopDriver(database, clock, false));
@@ -148,24 +148,24 @@ class RollingUpgradeTest {
         .withMessageContaining("repayments(true)");
     newer = started(new PaymentsApiShopDriver(database, clock, true));
     runCasesOfAnyRelease();
-    newerCorrectsThePartialReinstatementOfTheOlder();
-    jobWithoutClaimsIgnoresTheLeaseButSendsTheSameKey();
-    olderProcessIgnoresTheStoredTracking();
+    currentVersionCorrectsPartialReinstatementFromVersion5();
+    version5JobIgnoresLeaseButUsesSameIdempotencyKey();
+    version5IgnoresStoredRefundTrackingSetting();
     assertAuditsAreClean();
   }
 
   @OnEachDatabase(H2)
-  void olderProcessDoesNotSupportOpenPaymentsOrCouponChanges(DatabaseKind kind) throws Exception {
+  void olderReleaseDoesNotSupportOpenPaymentsOrCouponChanges(DatabaseKind kind) throws Exception {
     startOlder(PREVIOUS, kind);
     var shop = new PaymentsApiShopDriver(database, clock, true);
     newer = started(shop);
-    olderExpiresAnOrderWhosePaymentIsOpen(shop.engine);
-    olderFollowsANewDeadlineButCannotDeliverItsEvent(shop.engine);
-    olderFollowsANewCouponButCannotReadItsReason(shop.engine);
+    olderReleaseExpiresOrderDespiteOpenPayment(shop.engine);
+    olderReleaseRespectsNewDeadlineButCannotDeliverEvent(shop.engine);
+    olderReleaseRespectsNewCouponButCannotReadReason(shop.engine);
     assertAuditsAreClean();
   }
 
-  private void olderExpiresAnOrderWhosePaymentIsOpen(OrderingEngine engine) {
+  private void olderReleaseExpiresOrderDespiteOpenPayment(OrderingEngine engine) {
     long order = newer.place();
     Webhook late = provider.charge(order, PRICE);
     engine.payments().open(OrderId.of(order), late.payment()).orElseThrow();
@@ -183,7 +183,7 @@ class RollingUpgradeTest {
     older.deliverEvents();
   }
 
-  private void olderFollowsANewDeadlineButCannotDeliverItsEvent(OrderingEngine engine) {
+  private void olderReleaseRespectsNewDeadlineButCannotDeliverEvent(OrderingEngine engine) {
     long order = older.place();
     Instant tomorrow = clock.instant().plus(Duration.ofDays(1));
     engine.orders().changeDeadline(OrderId.of(order), tomorrow).orElseThrow();
@@ -195,7 +195,7 @@ class RollingUpgradeTest {
     newer.deliverEvents();
   }
 
-  private void olderFollowsANewCouponButCannotReadItsReason(OrderingEngine engine) {
+  private void olderReleaseRespectsNewCouponButCannotReadReason(OrderingEngine engine) {
     long order = newer.place();
     UserId user = engine.orders().find(OrderId.of(order)).orElseThrow().userId();
     var campaign = engine.coupons().create(NewCoupon.of(Money.of(300), 1)).orElseThrow();
@@ -210,17 +210,17 @@ class RollingUpgradeTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL})
-  void shipmentsAreBackwardButNotForwardCompatible(DatabaseKind kind) throws Exception {
+  void shipmentsAreOnlyBackwardCompatible(DatabaseKind kind) throws Exception {
     startOlder(PREVIOUS, kind);
     long shippedBefore = paidOrder(older);
     older.ship(shippedBefore);
     var shop = new PaymentsApiShopDriver(database, clock, true);
     newer = started(shop);
-    lateCountSeesOnlyTheShipmentsOfTheOlder(shop.engine);
+    backdatedStockCountSeesOnlyShipmentsOfOlderRelease(shop.engine);
     older.deliverEvents();
-    shipmentOfTheOlderCanBeVoided(shop.engine, OrderId.of(shippedBefore));
+    shipmentOfOlderReleaseCanBeVoided(shop.engine, OrderId.of(shippedBefore));
     assertAuditsAreClean();
-    olderIgnoresAPartialShipment(shop.engine);
+    olderReleaseIgnoresPartialShipment(shop.engine);
   }
 
   /** Returns a paid order for 4 units of a new option whose initial stock is 9. */
@@ -232,7 +232,7 @@ class RollingUpgradeTest {
     return engine.orders().checkout(cart).orElseThrow();
   }
 
-  private void lateCountSeesOnlyTheShipmentsOfTheOlder(OrderingEngine engine) {
+  private void backdatedStockCountSeesOnlyShipmentsOfOlderRelease(OrderingEngine engine) {
     Order order = orderOfFour(engine);
     ProductOptionId plate = order.items().get(0).optionId();
     Instant first = instantBetweenCalls();
@@ -254,7 +254,7 @@ class RollingUpgradeTest {
     return clock.instant().minus(Duration.ofMinutes(1));
   }
 
-  private void shipmentOfTheOlderCanBeVoided(OrderingEngine engine, OrderId order) {
+  private void shipmentOfOlderReleaseCanBeVoided(OrderingEngine engine, OrderId order) {
     List<Shipment> shipments = engine.orders().shipments(order);
     assertThat(shipments).extracting(Shipment::createdAt).containsExactly(SampleShopData.OPENED);
     Order voided =
@@ -272,7 +272,7 @@ class RollingUpgradeTest {
     newer.deliverEvents();
   }
 
-  private void olderIgnoresAPartialShipment(OrderingEngine engine) {
+  private void olderReleaseIgnoresPartialShipment(OrderingEngine engine) {
     Order order = orderOfFour(engine);
     ProductOptionId plate = order.items().get(0).optionId();
     engine.orders().ship(order.id(), NewShipment.of(plate, 1), "parcel").orElseThrow();
@@ -287,8 +287,8 @@ class RollingUpgradeTest {
   }
 
   private void runCasesOfAnyRelease() {
-    inBothDirections(this::refundIsSentOnceByTheOther);
-    inBothDirections(this::lostResponseIsResolvedByTheOther);
+    inBothDirections(this::refundIsSentOnceByOtherVersion);
+    inBothDirections(this::lostResponseIsResolvedByOtherVersion);
     inBothDirections(this::dashboardRefundCountsOnce);
     inBothDirections(this::failedRefundIsSentAgainOnce);
     inBothDirections(this::chargebackAndReinstatementCountOnce);
@@ -301,7 +301,7 @@ class RollingUpgradeTest {
     steps.accept(newer, older);
   }
 
-  private void refundIsSentOnceByTheOther(CardShopDriver first, CardShopDriver second) {
+  private void refundIsSentOnceByOtherVersion(CardShopDriver first, CardShopDriver second) {
     long order = paidOrder(first);
     first.refund(order, 300);
     first.refund(order, 300);
@@ -313,7 +313,7 @@ class RollingUpgradeTest {
     assertSettled(order, 0, 300, 300, 400);
   }
 
-  private void lostResponseIsResolvedByTheOther(CardShopDriver first, CardShopDriver second) {
+  private void lostResponseIsResolvedByOtherVersion(CardShopDriver first, CardShopDriver second) {
     long order = paidOrder(first);
     first.refund(order, 300);
     provider.loseNextResponse();
@@ -377,8 +377,8 @@ class RollingUpgradeTest {
     }
   }
 
-  /** Version 5 treats any reinstatement as reinstating the whole chargeback. */
-  private void newerCorrectsThePartialReinstatementOfTheOlder() {
+  /** Version 5 treats a partial reinstatement of a chargeback as a full one. */
+  private void currentVersionCorrectsPartialReinstatementFromVersion5() {
     for (CardShopDriver first : List.of(older, newer)) {
       long order = paidOrder(first);
       Webhook chargeback = provider.chargeBack(order, PRICE);
@@ -404,8 +404,12 @@ class RollingUpgradeTest {
     assertSettled(order, PRICE - 300, 300);
   }
 
-  /** Version 6 counts the reversal immediately, and stores a negative amount in the order. */
-  private void reversalBeforeItsPaymentCountsOnce(CardShopDriver first, CardShopDriver second) {
+  /**
+   * Version 6 applies a chargeback even if its payment has not arrived yet, and stores a negative
+   * amount in the order.
+   */
+  private void chargebackIsCountedOnceIfItArrivesBeforePayment(
+      CardShopDriver first, CardShopDriver second) {
     long order = first.place();
     Webhook payment = provider.charge(order, PRICE);
     first.report(provider.chargeBack(order, 400));
@@ -429,7 +433,7 @@ class RollingUpgradeTest {
     assertSettled(order, PRICE - 300, 300);
   }
 
-  private void jobWithoutClaimsIgnoresTheLeaseButSendsTheSameKey() {
+  private void version5JobIgnoresLeaseButUsesSameIdempotencyKey() {
     long order = paidOrder(older);
     older.refund(order, 300);
     List<Webhook> sentByOlder = new ArrayList<>();
@@ -443,13 +447,13 @@ class RollingUpgradeTest {
     assertSettled(order, PRICE - 300, 300);
   }
 
-  private void olderProcessIgnoresTheStoredTracking() throws ReflectiveOperationException {
+  private void version5IgnoresStoredRefundTrackingSetting() throws ReflectiveOperationException {
     long order = paidOrder(newer);
     try (CardShopDriver withDefaults = previous.start(database, clock, false)) {
       withDefaults.refund(order, 300);
     }
     assertAmounts(order, 0, 0);
-    provider.refundManually(order, 300); // without tracking, the application refunds
+    provider.refundManually(order, 300); // the engine did not track this refund
     assertSettled(order, PRICE - 300);
   }
 
