@@ -82,8 +82,8 @@ record ColumnCopyingTriggers(
   }
 
   /**
-   * Returns whether the application has already added the new columns of {@code table} to its own
-   * table {@code target}. Returns false if the upgrade drops a column of {@code table}.
+   * Returns whether the application's table {@code target} already has the columns that the upgrade
+   * adds to {@code table}. Always returns false if the upgrade drops a column of {@code table}.
    */
   private boolean hasNewColumns(List<String> target, String table) {
     int last = target.size() - 1;

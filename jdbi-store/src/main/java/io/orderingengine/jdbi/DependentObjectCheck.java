@@ -21,14 +21,14 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Checks before an upgrade that none of the application's views, triggers or other objects would
- * break, or would make the upgrade fail halfway. The check runs first because only PostgreSQL can
- * roll back a failed script.
+ * Checks that an upgrade will not break the application's views, triggers or other database
+ * objects, and that no such object will make the upgrade fail halfway. The check runs before the
+ * upgrade, because only PostgreSQL can roll back a failed script.
  *
- * <p>An object is affected if it uses a column that a pending script drops, or uses an affected
- * view. In addition, H2 cannot replace a table that a synonym or another table's check constraint
- * references, and cannot add a column that makes a name in a view ambiguous. {@link
- * ColumnCopyingTriggers} finds the triggers that a new column breaks.
+ * <p>An object is affected if it uses a column that a pending script drops, or if it uses an
+ * affected view. H2 has two more restrictions. It cannot replace a table that is referenced by a
+ * synonym or by another table's check constraint. It also cannot add a column that makes a name in
+ * a view ambiguous. {@link ColumnCopyingTriggers} finds the triggers that a new column breaks.
  */
 final class DependentObjectCheck {
   private final StoreTables tables;
@@ -103,8 +103,8 @@ final class DependentObjectCheck {
   }
 
   /**
-   * Returns whether a migration script created the object: either one of the store's check
-   * constraints, or the check or generation expression of a dropped column.
+   * Returns whether a migration script created the object. Such an object is one of the store's
+   * check constraints, or is part of the definition of a column that the upgrade drops.
    */
   private boolean isCreatedByScript(SchemaObject object) {
     String name = object.name().toLowerCase(Locale.ROOT).split(" on ", 2)[0];

@@ -7,11 +7,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds statements in a trigger or routine that use a table's columns by position, and therefore
+ * Finds statements in a trigger or routine that use a table's columns by position. Such statements
  * fail when the number of columns changes.
  *
- * <p>An asterisk counts only if it is a whole item of the inserted list, so {@code count(*)},
- * {@code to_jsonb(NEW.*)} and {@code EXISTS (SELECT * ...)} are harmless.
+ * <p>An asterisk is reported only if it expands to the inserted columns. {@code count(*)}, {@code
+ * to_jsonb(NEW.*)} and {@code EXISTS (SELECT * ...)} are harmless.
  */
 final class PositionalColumnUsage {
   private static final String[] INSERT_MODIFIERS = {

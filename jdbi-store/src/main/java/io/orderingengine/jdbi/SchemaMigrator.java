@@ -29,8 +29,9 @@ final class SchemaMigrator {
   private static final Duration ONLINE_LOCK_TIMEOUT = Duration.ofMillis(300);
 
   /**
-   * The lock timeout for the second attempt, and for offline upgrades. It exceeds 1 s, after which
-   * PostgreSQL cancels an autovacuum that blocks a statement.
+   * The lock timeout for offline upgrades, and for the second attempt to alter a table online. It
+   * is longer than 1 s, because PostgreSQL cancels an autovacuum that has blocked a statement for 1
+   * s.
    */
   private static final Duration VACUUM_LOCK_TIMEOUT = Duration.ofMillis(1_200);
 
@@ -107,9 +108,13 @@ final class SchemaMigrator {
   }
 
   /**
-   * Creates the version 1 tables if no tables exist, or else checks that the existing tables can be
-   * upgraded. Returns the version found, which is 0 if there were no tables. If the database has no
-   * migration lock, all processes run the same idempotent statements and retry after conflicts.
+   * Creates the version 1 tables if no tables exist. Otherwise, checks that the existing tables can
+   * be upgraded.
+   *
+   * <p>If the database has no migration lock, concurrent processes all run the same idempotent
+   * statements and retry after conflicts.
+   *
+   * @return the version of the existing tables, or 0 if there were none
    */
   private int createOrInspect(Handle handle, UndoStack undo) throws SQLException {
     int version = versions.readOrRestore(handle);
@@ -203,9 +208,8 @@ final class SchemaMigrator {
 
   /**
    * Runs {@code work}, and retries with backoff after conflicts and timeouts. Other database errors
-   * are retried only a few times: they may mean that another process has just made the same change,
-   * in which case a retry finds nothing to do. If such errors persist, the first is thrown, because
-   * later errors may be its consequences.
+   * are retried only a few times, in case another process has just made the same change. If these
+   * retries fail too, the first error is thrown, because it may have caused the later errors.
    *
    * @param work receives the attempt number, starting at 1
    */

@@ -15,10 +15,10 @@ import org.jdbi.v3.core.Handle;
 /**
  * The {@code schema_version} table, which records the migration scripts that have run.
  *
- * <p>Test cleanup tools truncate this table along with all others. Running the scripts again would
- * fail on PostgreSQL, and on other databases would convert any remaining payments twice. Missing
- * rows are therefore restored. The version is inferred from the columns of the other tables, which
- * differ between versions.
+ * <p>This class restores the table's rows if they are missing, because test cleanup tools truncate
+ * all tables. Without the rows, the scripts would run again. That would fail on PostgreSQL, and
+ * would convert existing payments a second time on other databases. The version to restore is
+ * inferred from the columns of the other tables.
  *
  * @param scripts all scripts, oldest first
  */
@@ -34,8 +34,9 @@ record SchemaVersionTable(StoreTables tables, List<MigrationScript> scripts) {
   }
 
   /**
-   * Returns the recorded schema version, or 0 if there is none. A purely additive version is stored
-   * as a negative number, so that older libraries keep working during a rolling upgrade.
+   * Returns the recorded schema version, or 0 if there is none. A backward-compatible version is
+   * stored as a negative number. Older libraries ignore negative versions, and so keep working
+   * during a rolling upgrade.
    *
    * @throws SchemaException if the schema is too new for this library
    */
@@ -109,8 +110,8 @@ record SchemaVersionTable(StoreTables tables, List<MigrationScript> scripts) {
   }
 
   /**
-   * Returns the newest version whose columns all exist. An inexact match is accepted only if the
-   * tables are empty, because scripts can safely run again on empty tables.
+   * Returns the newest version whose columns are all in {@code found}. If {@code found} has further
+   * columns, the tables must be empty, because only then can the scripts safely run again.
    */
   private int versionOf(Handle handle, Set<QualifiedColumn> found) {
     int version = newest();

@@ -96,7 +96,7 @@ class CopyingTriggersTest {
   }
 
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
-  void upgradeReportsOnlyTriggersThatWouldBreak(DatabaseKind kind) {
+  void triggerIsReportedOnlyIfUpgradeWouldBreakIt(DatabaseKind kind) {
     DataSource database = shop(kind);
     List<Trigger> all = triggers(kind);
     List<Trigger> bad = all.stream().filter(each -> each.name().startsWith("bad_")).toList();
@@ -122,7 +122,7 @@ class CopyingTriggersTest {
   }
 
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
-  void orderAuditTriggerBlocksUpgradeFromVersion5(DatabaseKind kind) {
+  void upgradeFromVersion5IsRejectedWhenTriggerCopiesOrderRows(DatabaseKind kind) {
     DataSource database = OlderSchemaFixture.empty(kind, 5);
     for (String table : List.of("order", "payment")) {
       String copy = "INSERT INTO audit_%s SELECT * FROM ordering_%1$s".formatted(table);

@@ -26,9 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that an upgrade lists the application's database objects that it would break, and then
- * changes nothing. The names of these objects begin with {@code bad_}. No other object may block
- * the upgrade.
+ * Tests that an upgrade is rejected, with no changes made, if it would break the application's
+ * database objects. The error must list exactly the objects whose names begin with {@code bad_}.
  */
 @Tag("everything")
 class DependentObjectsTest {
@@ -103,7 +102,7 @@ class DependentObjectsTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void upgradeListsAffectedObjectsAndChangesNothing(DatabaseKind kind) {
+  void upgradeIsRejectedWithListOfAffectedObjects(DatabaseKind kind) {
     DataSource database = OlderSchemaFixture.empty(kind, 4);
     String created = create(kind, database, UNAFFECTED + AFFECTED);
     TableCatalog before = SchemaTestSupport.catalog(database);
@@ -135,7 +134,7 @@ class DependentObjectsTest {
    * version 1.
    */
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void selectStarViewFromVersion1SurvivesUpgrade(DatabaseKind kind) {
+  void viewOfAllColumnsSurvivesUpgradeFromVersion1(DatabaseKind kind) {
     DataSource database = OlderSchemaFixture.empty(kind, 1);
     execute(database, "CREATE VIEW report AS SELECT * FROM ordering_order");
     Schema.in(database).migrate();
@@ -143,7 +142,7 @@ class DependentObjectsTest {
   }
 
   @Test
-  void checkConstraintOnOtherTableBlocksH2Upgrade() {
+  void upgradeOnH2IsRejectedWhenCheckConstraintReferencesStoreTable() {
     DataSource database = OlderSchemaFixture.empty(H2, 4);
     execute(
         database,

@@ -66,7 +66,7 @@ class H2SchemaTest extends SchemaSuite {
         "MODE=LEGACY",
         "OLD_INFORMATION_SCHEMA=TRUE",
       })
-  void schemaWorksWithEachCaseAndCompatibilityMode(String settings) {
+  void schemaWorksWithAnyIdentifierCaseOrCompatibilityMode(String settings) {
     DataSource configured = database(";" + settings);
     Schema.in(configured).createIfMissing();
     Schema.in(configured).createIfMissing();

@@ -104,7 +104,7 @@ class LargeShopUpgradeTest {
   }
 
   @Test
-  void upgradeOnH2UsesRefundIndexWithoutForeignKeys() {
+  void upgradeOnH2DoesNotScanRefundTableWhenForeignKeysAreOff() {
     DataSource database = H2.newDatabase();
     OlderSchemaFixture.create(Schema.in(database).withoutForeignKeys(), 4);
     OlderSchemaFixture.fill(database, 100);
@@ -117,7 +117,7 @@ class LargeShopUpgradeTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void applicationTimeoutsAreLiftedAndRestored(DatabaseKind kind) throws SQLException {
+  void applicationTimeoutsAreDisabledOnlyDuringUpgrade(DatabaseKind kind) throws SQLException {
     try (Connection connection = OlderSchemaFixture.empty(kind, 4).getConnection()) {
       DataSource pool = SingleConnectionPool.of(connection);
       connection.setNetworkTimeout(Runnable::run, 50_000);

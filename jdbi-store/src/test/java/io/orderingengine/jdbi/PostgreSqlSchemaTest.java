@@ -129,7 +129,7 @@ class PostgreSqlSchemaTest extends SchemaSuite {
   }
 
   @Test
-  void roleWithoutCreatePrivilegeUsesExistingTables() {
+  void existingTablesAreUsableWithoutCreatePrivilege() {
     DataSource restricted = restrictedRole(((PGSimpleDataSource) dataSource).getCurrentSchema());
     assertThatThrownBy(Schema.in(restricted)::createIfMissing)
         .isInstanceOf(DatabaseException.class)
@@ -144,8 +144,8 @@ class PostgreSqlSchemaTest extends SchemaSuite {
   }
 
   /**
-   * Drops an index instead of a constraint for external ids, because PostgreSQL enforces their
-   * uniqueness with partial indexes.
+   * Rewrites DROP CONSTRAINT as DROP INDEX for external ids, because on PostgreSQL their unique
+   * keys are partial indexes.
    */
   @Override
   String toDialect(String change) {

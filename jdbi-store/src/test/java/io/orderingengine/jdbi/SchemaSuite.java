@@ -37,8 +37,8 @@ abstract class SchemaSuite {
   abstract DataSource emptySchema();
 
   /**
-   * Creates a second schema in the same database. The first schema's name, used as a LIKE pattern,
-   * matches the second schema's name.
+   * Creates a second schema in the same database. Its name is chosen to match the first schema's
+   * name if that name is used as a LIKE pattern.
    */
   abstract DataSource siblingOf(DataSource dataSource);
 
@@ -78,7 +78,7 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void missingTablesErrorRecommendsMigrate() {
+  void errorRecommendsMigrationWhenTablesAreMissing() {
     assertThatThrownBy(() -> store(dataSource, "shop_"))
         .isInstanceOf(SchemaException.class)
         .hasMessageContaining("no tables with the prefix shop_")
@@ -183,10 +183,11 @@ abstract class SchemaSuite {
   }
 
   /**
-   * A process of this version keeps running during the upgrade, and can be restarted afterwards.
+   * A process with the current library keeps running during an upgrade to the next schema version,
+   * and can be restarted afterwards.
    */
   @Test
-  void additiveUpgradeLeavesThisVersionRunning() {
+  void runningEngineKeepsWorkingAfterAdditiveUpgrade() {
     schema.createIfMissing();
     try (OrderingEngine running = openEngine()) {
       running.users().register(NewUser.named("Bo")).orElseThrow();
@@ -210,7 +211,7 @@ abstract class SchemaSuite {
       """;
 
   @Test
-  void incompatibleUpgradeBlocksCommitsOfThisVersion() {
+  void runningEngineCannotCommitAfterIncompatibleUpgrade() {
     schema.createIfMissing();
     try (OrderingEngine running = openEngine()) {
       running.users().register(NewUser.named("Bo")).orElseThrow();
@@ -225,7 +226,7 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void blockingPreviousVersionLeavesThisVersionRunning() {
+  void runningEngineKeepsWorkingWhenUpgradeStopsOnlyOlderVersions() {
     schema.createIfMissing();
     try (OrderingEngine running = openEngine()) {
       running.users().register(NewUser.named("Bo")).orElseThrow();
@@ -237,11 +238,11 @@ abstract class SchemaSuite {
   }
 
   /**
-   * The first release with schema version 6 writes commit markers with version 5, and must survive
-   * the rolling upgrade to version 7.
+   * The first release with schema version 6 writes version 5 into its commit markers. That release
+   * must keep working during a rolling upgrade to version 7.
    */
   @Test
-  void version5CommitMarkersStayValidUpToVersion7() {
+  void commitMarkersOfVersion5AreStillValidInVersion7() {
     String insert =
         "INSERT INTO ordering_commit_marker (id, transaction_number, used_at, version)"
             + " VALUES (%s, 0, CURRENT_TIMESTAMP, 5)";
@@ -293,7 +294,7 @@ abstract class SchemaSuite {
             + " | balance: check balance_balance_check is missing; it should be balance >= 0",
         "DROP TABLE ordering_stock_adjustment | stock_adjustment: the table is missing",
       })
-  void validateReportsEachKindOfDifference(String change, String difference) {
+  void validationDetectsEachKindOfDifference(String change, String difference) {
     schema.createIfMissing();
     change(change);
     List<String> differences = differences();
@@ -311,7 +312,7 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void validateReportsMissingForeignKey() {
+  void validationDetectsMissingForeignKey() {
     schema.createIfMissing();
     execute(
         dataSource,
@@ -333,7 +334,7 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void validateReportsChangedCheckConstraint() {
+  void validationDetectsChangedCheckConstraint() {
     schema.createIfMissing();
     execute(
         dataSource,
@@ -347,7 +348,7 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void validateReportsAllDifferencesAtOnce() {
+  void validationErrorContainsAllDifferences() {
     schema.createIfMissing();
     change(
         "DROP TABLE ordering_stock_adjustment",
@@ -363,7 +364,7 @@ abstract class SchemaSuite {
   }
 
   @Test
-  void validateIgnoresObjectsAddedByApplication() {
+  void validationIgnoresObjectsAddedByApplication() {
     schema.createIfMissing();
     execute(
         dataSource,
@@ -374,7 +375,7 @@ abstract class SchemaSuite {
         "CREATE INDEX my_index ON ordering_user (nickname)",
         "CREATE TABLE ordering_own (id BIGINT PRIMARY KEY, user_id BIGINT REFERENCES ordering_user"
             + " (id))",
-        // The name order_item would match this table if it were used as a LIKE pattern.
+        // As a LIKE pattern, the name order_item would also match this table.
         "CREATE TABLE ordering_orderxitem (id VARCHAR(5), order_id VARCHAR(5))");
     schema.validate();
     assertTablesUsable(dataSource, "ordering_");

@@ -78,7 +78,7 @@ class RepaymentJobTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void manualRefundIsRejectedDuringProviderCallAndAllowedAfterFailure(boolean hasKeys) {
+  void manualRefundIsRejectedOnlyWhileProviderIsBeingCalled(boolean hasKeys) {
     Payments payments = shop.engine().payments();
     List<Outcome<Order>> duringTheCall = new ArrayList<>();
     RepaymentHandler provider =
@@ -108,7 +108,7 @@ class RepaymentJobTest {
   }
 
   @Test
-  void refundFailingAtProviderIsResentWithNewKeyAfterBackoff() {
+  void failedRefundIsResentWithNewKeyAfterBackoff() {
     job.run();
     for (int i = 1; i <= 5; i++) {
       repayments.failed("card", "refund-" + i, Money.of(1_000)).orElseThrow();
@@ -164,7 +164,7 @@ class RepaymentJobTest {
   }
 
   /**
-   * The restarted process runs its job before the provider has redelivered the refund's webhook.
+   * The process restarts after the outage, and runs its job before the refund's webhook arrives.
    */
   @Test
   void refundWithLostResponseIsNotResentAfterTwoHourOutage() {
@@ -177,7 +177,7 @@ class RepaymentJobTest {
   }
 
   @Test
-  void concurrentProcessesSendRefundOnceWithoutIdempotencyKeys() {
+  void refundIsSentOnceByConcurrentProcessesWithoutIdempotencyKeys() {
     var provider = new ProviderWithoutKeys();
     provider.meanwhile = provider.newProcess()::run;
     provider.newProcess().run();

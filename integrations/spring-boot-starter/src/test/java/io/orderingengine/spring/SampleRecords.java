@@ -37,7 +37,7 @@ public final class SampleRecords {
   private static final Set<String> EXCLUDED_PACKAGES =
       Set.of("internal", "monitoring", "spi", "spring", "testing");
 
-  /** The records that are not sampled, because their value or rejection can have any type. */
+  /** The records that are not sampled, because their components can have any type. */
   private static final List<Class<?>> EXCLUDED_RECORDS =
       List.of(Outcome.Accepted.class, Outcome.Rejected.class);
 

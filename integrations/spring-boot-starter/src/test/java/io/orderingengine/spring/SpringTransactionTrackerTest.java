@@ -35,8 +35,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Tests that the engine joins open Spring transactions, and otherwise commits by itself, even if
- * Spring has bound a connection to the thread.
+ * Tests that the engine joins an open Spring transaction. Without an open transaction, the engine
+ * must commit by itself, even if Spring has bound a connection to the thread.
  */
 final class SpringTransactionTrackerTest {
   /**
@@ -140,7 +140,7 @@ final class SpringTransactionTrackerTest {
   }
 
   @Test
-  void transactionalCallbackAfterRollbackIsCommitted() {
+  void transactionStartedInCallbackIsCommittedAfterRollback() {
     application.run(
         context -> {
           var manager = context.getBean(DataSourceTransactionManager.class);
@@ -149,7 +149,7 @@ final class SpringTransactionTrackerTest {
   }
 
   @Test
-  void transactionalCallbackAfterFailedCommitIsCommitted() {
+  void transactionStartedInCallbackIsCommittedAfterFailedCommit() {
     application.run(
         context -> {
           var manager = context.getBean(DataSourceTransactionManager.class);
@@ -179,7 +179,7 @@ final class SpringTransactionTrackerTest {
   }
 
   @Test
-  void afterCommitCallbackDuringStartupIsCommitted() {
+  void commandInAfterCommitCallbackIsCommittedDuringStartup() {
     application
         .withUserConfiguration(Startup.class)
         .run(
@@ -188,7 +188,7 @@ final class SpringTransactionTrackerTest {
   }
 
   @Test
-  void callbackAfterRollbackIsCommittedWithNonBeanTransactionManager() {
+  void commandAfterRollbackIsCommittedWhenTransactionManagerIsNotABean() {
     application.run(
         context -> {
           var manager = new DataSourceTransactionManager(pool);
@@ -229,7 +229,7 @@ final class SpringTransactionTrackerTest {
 
   /** Simulates JPA, which flushes and calls entity listeners during the commit. */
   @Test
-  void commandDuringFailingCommitIsRolledBack() {
+  void commandIssuedDuringCommitIsRolledBackWhenCommitFails() {
     var rolledBack = new AtomicReference<UserId>();
     var flush = new AtomicReference<Runnable>();
     var manager =

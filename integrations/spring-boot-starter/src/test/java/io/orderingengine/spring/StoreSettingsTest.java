@@ -86,7 +86,7 @@ final class StoreSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"WRITER", "default"})
-  void engineWritesToPrimaryAndJoinsRoutedTransactions(String key) {
+  void engineJoinsTransactionsOfRoutingDataSource(String key) {
     Schema.in(replica).migrate();
     try (var logged = new StarterLogCapture()) {
       routing
@@ -116,7 +116,7 @@ final class StoreSettingsTest {
   }
 
   @Test
-  void routingDataSourceWithoutPrimaryPropertyFailsStartup() {
+  void startupFailsWhenRoutingDataSourceHasNoPrimaryConfigured() {
     routing.run(
         context ->
             assertThat(context)
@@ -125,7 +125,7 @@ final class StoreSettingsTest {
   }
 
   @Test
-  void unknownLookupKeyFailsWithListOfValidKeys() {
+  void errorContainsValidKeysWhenLookupKeyIsUnknown() {
     routing
         .withPropertyValues("ordering-engine.primary-data-source=master")
         .run(
@@ -136,7 +136,7 @@ final class StoreSettingsTest {
   }
 
   @Test
-  void primaryPropertyWithoutRoutingDataSourceFailsStartup() {
+  void startupFailsWhenPrimaryIsConfiguredWithoutRoutingDataSource() {
     application(primary)
         .withPropertyValues("ordering-engine.primary-data-source=WRITER")
         .run(
@@ -182,7 +182,7 @@ final class StoreSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"lock", "answer", "outcome"})
-  void zeroTimeoutFailsStartupWithNameOfSetting(String kind) {
+  void startupFailsWhenTimeoutIsZero(String kind) {
     application(primary)
         .withPropertyValues("ordering-engine." + kind + "-timeout=0")
         .run(context -> assertThat(context).getFailure().hasMessageContaining(kind + "Timeout"));

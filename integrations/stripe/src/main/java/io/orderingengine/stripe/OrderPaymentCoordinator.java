@@ -33,18 +33,18 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Starts and closes the Stripe payments of orders, so that each order has at most one payable
- * payment. Thread-safe.
+ * Creates and closes Stripe payments, so that each order has at most one payment that the customer
+ * can pay. Thread-safe.
  *
- * <p>A payment is returned only after it is recorded as open, and after the order's other open
- * payments have ended at Stripe. If two callers race, at least one caller therefore sees the
+ * <p>Before a payment is returned, it is recorded in the engine as open, and the order's other open
+ * payments are ended at Stripe. If two callers race, at least one of them therefore sees the
  * other's payment, and reuses or cancels it.
  *
- * <p>Idempotency keys only avoid creating surplus payments. A payment that is left unrecorded by a
- * crash is harmless, because it was never confirmed and no customer has its client secret.
+ * <p>Idempotency keys serve only to avoid surplus payments. A crash can leave a payment unrecorded.
+ * That is harmless, because the payment was never confirmed and no customer has its client secret.
  *
- * @param isClosedByEngine false if the engine's maintenance cannot close payments. Payments are
- *     then not recorded as open, because they would delay the expiry of their orders
+ * @param isClosedByEngine whether the engine's maintenance can close payments. If false, payments
+ *     are not recorded as open, because an open payment would delay its order's expiry
  */
 record OrderPaymentCoordinator(
     OrderingEngine engine, StripeEventReader events, String shop, boolean isClosedByEngine) {
@@ -61,9 +61,9 @@ record OrderPaymentCoordinator(
     Set<String> open = new LinkedHashSet<>();
     String replaced = "";
     for (int round = 0; round < MAX_ROUNDS; round++) {
-      open.addAll(
-          openPayments(
-              id)); // read before the order, so that a payment that closes in between is not missed
+      // Reads the open payments before the order, so that a payment that closes between the two
+      // reads is not missed.
+      open.addAll(openPayments(id));
       Order order = find(id);
       if (!order.toPay().isPositive() || order.status() == OrderStatus.CANCELLED) {
         return Optional.empty();
@@ -100,8 +100,8 @@ record OrderPaymentCoordinator(
   }
 
   /**
-   * Cancels all payable payments except the first one with this fingerprint, which is also
-   * cancelled if another payment is in progress. Returns all payments in their resulting state.
+   * Cancels the payable payments, but keeps the first one that has this fingerprint. If any payment
+   * is in progress, no payable payment is kept. Returns the resulting state of all payments.
    */
   private List<PaymentSnapshot> cancelAllButMatching(Set<String> ids, String fingerprint)
       throws StripeException {
@@ -135,7 +135,7 @@ record OrderPaymentCoordinator(
       if (!Integer.valueOf(500).equals(e.getStatusCode())) {
         throw e;
       }
-      return createOnce(params, key + "/2"); // Stripe replays a 500 for the same key for a day
+      return createOnce(params, key + "/2"); // Stripe replays the 500 for the old key for a day
     }
   }
 

@@ -27,8 +27,8 @@ record PaymentParams(
   static final String FINGERPRINT = "ordering_engine_params";
 
   /**
-   * The parameters that move to the confirm request, because they are specific to one payment
-   * attempt or Stripe accepts them only with {@code confirm}.
+   * The parameters that are sent with the confirm request instead of the create request. Each one
+   * either applies to a single payment attempt, or is accepted by Stripe only on confirmation.
    */
   private static final List<String> CONFIRM_PARAMS =
       List.of(

@@ -92,7 +92,7 @@ record PaymentSnapshot(
         return of(client, send(() -> client.v1().checkout().sessions().expire(id)));
       }
       if (session != null && !intent.getStatus().equals("requires_capture")) {
-        return this; // Stripe cancels a session's PaymentIntent only in requires_capture
+        return this; // a session's PaymentIntent can be cancelled only in status requires_capture
       }
       String intentId = intent.getId();
       PaymentSnapshot result = of(send(() -> client.v1().paymentIntents().cancel(intentId)));

@@ -11,9 +11,10 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Translates Stripe errors that prove a refund failed into the engine's exceptions, but only while
- * the engine is sending that refund. An application that calls {@link StripePayments} directly gets
- * the declared {@link StripeException}. Thread-safe.
+ * Translates a Stripe error into one of the engine's exceptions if the error proves that a refund
+ * failed. Errors are translated only while the engine itself is sending the refund. An application
+ * that calls {@link StripePayments} directly gets the original {@link StripeException}.
+ * Thread-safe.
  */
 record RefundErrorTranslator(OrderingEngine engine) {
   /**
@@ -38,10 +39,11 @@ record RefundErrorTranslator(OrderingEngine engine) {
   }
 
   /**
-   * Returns whether the error proves that no refund exists for the request's idempotency key. Only
-   * statuses 400 and 402 qualify, because Stripe stores them as the key's result. Other statuses,
-   * such as 401 or 429, may be the response to the SDK's retry of a successful request. Errors
-   * about the amount do not qualify, because an earlier refund can cause them.
+   * Returns whether the error proves that Stripe created no refund for the request's idempotency
+   * key. Only statuses 400 and 402 prove this, because Stripe stores them as the key's result.
+   * Another status, such as 401 or 429, may come from an SDK retry after the first attempt
+   * succeeded. An error about the amount is no proof either, because an earlier refund can cause
+   * it.
    */
   private static boolean isRefusal(StripeException error) {
     StripeError details = error.getStripeError();

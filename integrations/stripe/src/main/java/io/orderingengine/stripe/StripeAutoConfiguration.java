@@ -31,7 +31,7 @@ final class StripeAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean
-  @Lazy(false) // the engine needs its payment closer before the jobs start
+  @Lazy(false) // must register as the payment closer before maintenance starts
   StripePayments stripePayments(OrderingEngine engine, Environment settings) {
     var builder =
         StripePayments.builder()

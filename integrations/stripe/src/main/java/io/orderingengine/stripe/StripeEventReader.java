@@ -36,8 +36,8 @@ record StripeEventReader(StripeClient client, StripeCurrency currency) {
    */
   record Result(List<PaymentEvent> events, @Nullable Exception disputeFailure) {
     /**
-     * Rethrows the failure to read the disputes, if any. A missing API key permission is not
-     * rethrown, because a retry would not help.
+     * Rethrows the error that prevented reading the disputes, if there was one. A permission error
+     * is not rethrown, because a retry would not help.
      */
     void throwIfRetryable() throws StripeException {
       if (disputeFailure instanceof RuntimeException unchecked) {
@@ -55,8 +55,8 @@ record StripeEventReader(StripeClient client, StripeCurrency currency) {
           "payment " + intent.getId() + " is in " + intent.getCurrency());
     }
     if (intent.getAmountReceived() == 0) {
-      return new Result(
-          List.of(), null); // a released authorization can list a refund, but no money moved
+      // No money has moved, although Stripe may list a released authorization as a refund.
+      return new Result(List.of(), null);
     }
     List<PaymentEvent> events = new ArrayList<>();
     events.add(
@@ -87,8 +87,8 @@ record StripeEventReader(StripeClient client, StripeCurrency currency) {
   }
 
   /**
-   * Returns whether this refund is only the uncaptured remainder of a partial capture, which older
-   * API versions list as a refund.
+   * Returns whether the refund is really the uncaptured remainder of a partially captured payment.
+   * Older API versions list that remainder as a refund.
    */
   private static boolean isUncapturedRemainder(Refund refund) {
     BalanceTransaction transaction = refund.getBalanceTransactionObject();
@@ -108,10 +108,12 @@ record StripeEventReader(StripeClient client, StripeCurrency currency) {
   }
 
   /**
-   * Returns a dispute's reversal and reinstatements, derived from its balance transactions. Those
-   * transactions are in the account's settlement currency. If the shop uses another currency, each
-   * reinstatement is converted in proportion to the withdrawal, and a won dispute reinstates the
-   * full amount regardless of the exchange rate.
+   * Converts a dispute's balance transactions to events: a reversal for the money that Stripe
+   * withdrew, and a reinstatement for each amount that Stripe returned.
+   *
+   * <p>The transactions are in the account's settlement currency. If the shop uses another
+   * currency, returning half of the withdrawn money reinstates half of the disputed amount, and so
+   * on. A won dispute reinstates the full amount, even if the exchange rate has changed.
    */
   private List<PaymentEvent> events(String payment, Dispute dispute) {
     List<BalanceTransaction> transactions = dispute.getBalanceTransactions();

@@ -59,7 +59,7 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
             .setApiKey(settings.apiKey)
             .setApiBase(settings.apiBase)
             .setConnectTimeout(5_000)
-            .setReadTimeout(20_000) // keeps three attempts within the refund lease
+            .setReadTimeout(20_000) // three attempts must end before the refund's lease expires
             .setMaxNetworkRetries(2)
             .build();
     currency = StripeCurrency.of(shopCurrency);
@@ -331,7 +331,8 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
     private static @Nullable MaintenanceSettings maintenanceOf(OrderingEngine engine) {
       try {
         Maintenance maintenance = engine.maintenance();
-        if (maintenance.equals(engine.maintenance())) { // false for the interface's default method
+        // Detects the default maintenance() method, which returns a new object on each call.
+        if (maintenance.equals(engine.maintenance())) {
           return MaintenanceSettings.of(maintenance);
         }
       } catch (RuntimeException e) {

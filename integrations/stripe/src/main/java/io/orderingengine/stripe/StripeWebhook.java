@@ -44,8 +44,8 @@ final class StripeWebhook {
               + "|checkout\\.session\\.(completed|async_payment_succeeded)");
 
   /**
-   * An event's type and the id to look up. The id is the PaymentIntent's id or, for a Stripe thin
-   * event, the related object's id.
+   * A webhook event's type, and the id of the Stripe object to fetch. That object is the
+   * PaymentIntent or, for a Stripe "thin event", the event's related object.
    */
   private record Subject(String type, String id) {}
 
@@ -86,7 +86,7 @@ final class StripeWebhook {
           payload, Objects.requireNonNullElse(signature, ""), secret, Webhook.DEFAULT_TOLERANCE);
       subject = subject(JsonParser.parseString(payload).getAsJsonObject());
     } catch (SignatureVerificationException
-        | RuntimeException e) { // unchecked for a header like "t=x"
+        | RuntimeException e) { // a malformed header such as "t=x" throws a RuntimeException
       refused.warnOrDebug("refused a Stripe webhook; check the webhook secret and the clock: " + e);
       return 400;
     }
@@ -156,8 +156,9 @@ final class StripeWebhook {
   }
 
   /**
-   * Returns the order that a PaymentIntent belongs to. Throws if the order is missing but may still
-   * be uncommitted, so that Stripe retries the webhook.
+   * Returns the order that a PaymentIntent belongs to. Throws if the order is not found and the
+   * PaymentIntent is recent. The order may not be committed yet, and the exception makes Stripe
+   * retry the webhook.
    */
   private Optional<Order> orderOf(PaymentIntent intent) {
     Map<String, String> metadata = Objects.requireNonNullElse(intent.getMetadata(), Map.of());

@@ -22,8 +22,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The servlet filter that serves the webhook endpoint. After handling an event, it forwards the
- * request if the application has its own endpoint at the same path. Thread-safe.
+ * The servlet filter that serves the webhook endpoint. If the application has its own endpoint at
+ * the same path, the filter handles the event first and then forwards the request. Thread-safe.
  */
 record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndpoint)
     implements Filter {

@@ -74,8 +74,8 @@ public final class MockStripe implements AutoCloseable {
   }
 
   /**
-   * Returns the JSON of a webhook event in an old API version. Its object contains little more than
-   * ids.
+   * Returns the JSON of a webhook event in an old API version. The event's payload contains little
+   * more than ids.
    */
   public static String event(String type, String payment) {
     String object =
@@ -150,8 +150,8 @@ public final class MockStripe implements AutoCloseable {
   }
 
   /**
-   * Makes new refund requests fail with this error, which is also replayed for their idempotency
-   * keys.
+   * Makes new refund requests fail with this error. A retry with the same idempotency key gets the
+   * same error.
    */
   synchronized void refuseRefunds(int status, String type, String code, String param) {
     var error = Map.of("type", type, "code", code, "param", param, "message", "mock " + code);
@@ -243,8 +243,8 @@ public final class MockStripe implements AutoCloseable {
           .forEach(Runnable::run);
       Response response = respond(exchange);
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(latencyMillis));
-      // Allows SDK retries, which take half a second, only for a 502. Stripe also disables retries
-      // for a 500 that it stored under an idempotency key.
+      // Lets the SDK retry only a 502, because each retry takes half a second. The real Stripe also
+      // forbids retrying a 500 that it has stored under an idempotency key.
       exchange.getResponseHeaders().add("Stripe-Should-Retry", "" + (response.status() == 502));
       byte[] body = response.body().getBytes(UTF_8);
       exchange.sendResponseHeaders(response.status(), body.length);

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PaymentIntentLifecycleTest extends StripeFixture {
   @ParameterizedTest
   @ValueSource(strings = {"processing", "requires_capture"})
-  void paymentInProgressPreventsOrderExpiryForDays(String status) throws Exception {
+  void orderDoesNotExpireWhilePaymentIsInProgress(String status) throws Exception {
     String payment = charge(0);
     account.advance(payment, status);
     for (int day = 0; day < 5; day++) {
@@ -37,7 +37,7 @@ final class PaymentIntentLifecycleTest extends StripeFixture {
   }
 
   @Test
-  void failedDebitLetsOrderExpire() throws Exception {
+  void orderExpiresAfterDirectDebitFails() throws Exception {
     String payment = charge(0);
     account.advance(payment, "processing");
     passDeadline();
@@ -48,7 +48,7 @@ final class PaymentIntentLifecycleTest extends StripeFixture {
   }
 
   @Test
-  void paymentWithLateWebhookIsRecordedAtDeadline() throws Exception {
+  void paymentIsRecordedAtOrderDeadlineWhenWebhookIsLate() throws Exception {
     String payment = charge(1_000);
     passDeadline();
     assertPaidWithoutRefund();
@@ -57,7 +57,7 @@ final class PaymentIntentLifecycleTest extends StripeFixture {
   }
 
   @Test
-  void orderExpiryCancelsIntentDespiteRateLimit() throws Exception {
+  void intentOfExpiredOrderIsCancelledDespiteRateLimit() throws Exception {
     charge(0);
     account.failNext("/cancel", 429);
     passDeadline();
@@ -67,7 +67,7 @@ final class PaymentIntentLifecycleTest extends StripeFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"requires_action", "requires_capture"})
-  void orderCancellationCancelsIntentAndReleasesHold(String status) throws Exception {
+  void intentIsCancelledWhenOrderIsCancelled(String status) throws Exception {
     account.advance(charge(0), status);
     engine.orders().cancel(order).orElseThrow();
     runMaintenanceAfter(Duration.ofSeconds(1));
@@ -75,7 +75,7 @@ final class PaymentIntentLifecycleTest extends StripeFixture {
   }
 
   @Test
-  void debitSucceedingAfterOrderCancellationIsRefunded() throws Exception {
+  void directDebitIsRefundedIfItSucceedsAfterOrderIsCancelled() throws Exception {
     String payment = charge(0);
     account.advance(payment, "processing");
     engine.orders().cancel(order).orElseThrow();
@@ -87,7 +87,7 @@ final class PaymentIntentLifecycleTest extends StripeFixture {
   }
 
   @Test
-  void paymentRacingWithIntentCancellationPaysOrder() throws Exception {
+  void orderIsPaidWhenCustomerPaysJustBeforeIntentIsCancelled() throws Exception {
     String payment = charge(0);
     account.before("/cancel", () -> account.advance(payment, "succeeded"));
     passDeadline();
@@ -112,7 +112,7 @@ final class PaymentIntentLifecycleTest extends StripeFixture {
   }
 
   @Test
-  void applyingCouponReplacesIntentWithLowerAmount() throws Exception {
+  void intentIsReplacedWhenCouponLowersAmountDue() throws Exception {
     charge(0);
     var coupon = shop.coupon(engine.users().find(current().userId()).orElseThrow(), 300);
     engine.orders().applyCoupon(order, coupon.id()).orElseThrow();
@@ -163,7 +163,7 @@ final class PaymentIntentLifecycleTest extends StripeFixture {
   }
 
   @Test
-  void storeFailureBeforeIntentIsRecordedChargesNothing() throws Exception {
+  void customerIsNotChargedWhenStoreFailsToRecordIntent() throws Exception {
     account.before("POST", () -> shop.store().goDown());
     assertThatThrownBy(() -> confirm("pm_good")).isInstanceOf(RuntimeException.class);
     assertThat(intents()).containsExactly(PAYABLE);
@@ -173,8 +173,8 @@ final class PaymentIntentLifecycleTest extends StripeFixture {
   }
 
   /**
-   * A second instance creates its payment just before the first instance's request {@code step} is
-   * served.
+   * Races two application instances. The second instance creates its payment just before Stripe
+   * serves the first instance's POST or GET request.
    */
   @ParameterizedTest
   @ValueSource(strings = {"POST", "GET"})
@@ -205,7 +205,8 @@ final class PaymentIntentLifecycleTest extends StripeFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"maintenance", "payments", "maintenance|payments"})
-  void engineDecoratorRelyingOnDefaultMethodsIsSupported(String defaults) throws Exception {
+  void intentIsCreatedWhenEngineDecoratorDoesNotForwardAllMethods(String defaults)
+      throws Exception {
     InvocationHandler decorator =
         (proxy, method, arguments) ->
             method.getName().matches(defaults)

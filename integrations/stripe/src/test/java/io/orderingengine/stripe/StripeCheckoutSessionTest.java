@@ -22,7 +22,7 @@ final class StripeCheckoutSessionTest extends StripeFixture {
         "checkout.session.completed",
         "checkout.session.async_payment_succeeded"
       })
-  void sessionPaymentIsRecordedAndRefundedByPaymentIntentId(String type) throws Exception {
+  void paymentIsRecordedAndRefundedUsingPaymentIntentId(String type) throws Exception {
     String payment = account.complete(url(), "succeeded");
     deliver(type, payment);
     assertPaidWithoutRefund();
@@ -79,7 +79,7 @@ final class StripeCheckoutSessionTest extends StripeFixture {
   }
 
   @Test
-  void orderExpiryAlsoExpiresStripeSession() throws Exception {
+  void sessionIsExpiredWhenOrderExpires() throws Exception {
     url();
     passDeadline();
     assertThat(sessions()).containsExactly("expired");
@@ -87,7 +87,7 @@ final class StripeCheckoutSessionTest extends StripeFixture {
   }
 
   @Test
-  void paymentRacingWithSessionExpiryPaysOrder() throws Exception {
+  void orderIsPaidWhenCustomerPaysJustBeforeSessionExpires() throws Exception {
     String url = url();
     account.before("/expire", () -> account.complete(url, "succeeded"));
     passDeadline();
@@ -96,7 +96,7 @@ final class StripeCheckoutSessionTest extends StripeFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"processing", "requires_action", "requires_capture"})
-  void delayedPaymentPreventsOrderExpiryAndSecondSession(String status) throws Exception {
+  void orderDoesNotExpireWhileDelayedPaymentIsInProgress(String status) throws Exception {
     String payment = account.complete(url(), status);
     deliver("checkout.session.completed", payment);
     for (int day = 0; day < 5; day++) {
@@ -110,14 +110,14 @@ final class StripeCheckoutSessionTest extends StripeFixture {
   }
 
   @Test
-  void failedDelayedPaymentAllowsNewSession() throws Exception {
+  void newSessionIsCreatedAfterDelayedPaymentFails() throws Exception {
     account.complete(url(), PAYABLE);
     url();
     assertThat(sessions()).containsExactly("open", "complete");
   }
 
   @Test
-  void orderCancellationReleasesAuthorizationHold() throws Exception {
+  void authorizationHoldIsReleasedWhenOrderIsCancelled() throws Exception {
     account.complete(url(), "requires_capture");
     engine.orders().cancel(order).orElseThrow();
     runMaintenanceAfter(Duration.ofSeconds(1));

@@ -70,8 +70,8 @@ abstract class StripeFixture {
   }
 
   /**
-   * Returns the id of the order's PaymentIntent, which is created if necessary. A positive amount
-   * marks it as succeeded with that amount, without sending a webhook.
+   * Returns the id of the order's PaymentIntent, and creates the intent if necessary. If {@code
+   * amount} is positive, also marks the intent as paid with that amount. Sends no webhook.
    */
   final String charge(long amount) throws Exception {
     String payment = stripe.createPaymentIntent(order).orElseThrow().getId();

@@ -39,7 +39,7 @@ final class StripePaymentsTest extends StripeFixture {
   }
 
   @Test
-  void amountDueAfterChargebackGetsNewPaymentIntent() throws Exception {
+  void newPaymentIntentIsCreatedAfterChargeback() throws Exception {
     String payment = pay();
     assertThat(stripe.createPaymentIntent(order)).isEmpty();
     dispute(payment, "lost", List.of(balanceTransaction(-1_000, "usd")));
@@ -109,7 +109,7 @@ final class StripePaymentsTest extends StripeFixture {
   }
 
   @Test
-  void refundKeyIsScopedToItsPayment() throws Exception {
+  void sameRefundKeyCreatesSeparateRefundsForDifferentPayments() throws Exception {
     String first = account.add("pi", Map.of());
     String second = account.add("pi", Map.of());
     assertThat(stripe.refund(request(first)))
@@ -207,7 +207,7 @@ final class StripePaymentsTest extends StripeFixture {
   }
 
   @Test
-  void sdkWithoutV1ServicesIsRefused() {
+  void outdatedStripeSdkIsRejected() {
     assertThatThrownBy(() -> StripePayments.Builder.requireV1Services(Object.class))
         .hasMessageContaining("29.5.0");
   }

@@ -31,7 +31,8 @@ final class StripeRefundErrorsTest extends StripeFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"bank-1", "pi_of_another_account"})
-  void cancellationRefundsCardAndLeavesNonStripePaymentToOperator(String foreign) throws Exception {
+  void onlyStripePaymentIsRefundedAutomaticallyWhenOrderIsCancelled(String foreign)
+      throws Exception {
     OrderId mixed = place(shop, 2_000);
     engine.payments().record(mixed, PaymentEvent.received(foreign, Money.of(1_200))).orElseThrow();
     String card = stripe.createPaymentIntent(mixed).orElseThrow().getId();
@@ -67,7 +68,7 @@ final class StripeRefundErrorsTest extends StripeFixture {
   }
 
   @Test
-  void refundCreatedWithFailedStatusSucceedsOnRetry() throws Exception {
+  void refundIsRetriedWhenStripeReturnsFailedStatus() throws Exception {
     pay();
     cancel();
     account.createRefundsAs("failed");

@@ -67,7 +67,7 @@ final class StripeWebhookTest extends StripeFixture {
   }
 
   @Test
-  void eventOfOtherModeOrTypeIsIgnored() throws Exception {
+  void eventIsIgnoredWhenLiveModeDiffersOrTypeIsIrrelevant() throws Exception {
     String payment = charge(1_000);
     String live = MockStripe.event(SUCCEEDED, payment);
     int requests = account.requests();
@@ -89,7 +89,7 @@ final class StripeWebhookTest extends StripeFixture {
   }
 
   @Test
-  void partialCaptureRecordsOnlyCapturedAmount() throws Exception {
+  void onlyCapturedAmountIsRecordedAfterPartialCapture() throws Exception {
     deliver(SUCCEEDED, charge(600));
     assertThat(due()).isEqualTo(400);
     assertThat(stripe.createPaymentIntent(order).orElseThrow().getAmount()).isEqualTo(400);
@@ -153,7 +153,7 @@ final class StripeWebhookTest extends StripeFixture {
   }
 
   @Test
-  void refundOfManuallyRecordedPaymentIsRecorded() throws Exception {
+  void refundIsRecordedWhenPaymentWasEnteredManually() throws Exception {
     String payment =
         account.add("pi", Map.of("amount", 1_000, "amount_received", 1_000, "currency", "usd"));
     engine.payments().record(order, PaymentEvent.received(payment, Money.of(1_000))).orElseThrow();
@@ -170,7 +170,7 @@ final class StripeWebhookTest extends StripeFixture {
     "pending, canceled, charge.refund.updated",
     "pending, failed, charge.refunded"
   })
-  void refundIsRecordedAndUndoneWhenItFails(String before, String after, String type)
+  void recordedRefundIsUndoneWhenItFailsLater(String before, String after, String type)
       throws Exception {
     String payment = pay();
     String refund = refund(payment, 300, before);
@@ -203,7 +203,7 @@ final class StripeWebhookTest extends StripeFixture {
 
   @ParameterizedTest
   @CsvSource({"usd, -1000, 300", "eur, -900, 270"})
-  void lostDisputeReinstatesOnlyPreviouslyRefundedAmount(String settled, long out, long back)
+  void earlierRefundIsNotDeductedTwiceWhenDisputeIsLost(String settled, long out, long back)
       throws Exception {
     String payment = pay();
     engine.orders().refund(order, Money.of(300), "goodwill").orElseThrow();
@@ -239,7 +239,7 @@ final class StripeWebhookTest extends StripeFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {SUCCEEDED, "refund.failed", "charge.dispute.funds_reinstated"})
-  void eventOrderAndDuplicatesDoNotAffectResult(String first) throws Exception {
+  void resultIsSameWhenEventsAreReorderedOrDuplicated(String first) throws Exception {
     String payment = charge(1_000);
     refund(payment, 200, "failed");
     refund(payment, 300, "succeeded");
@@ -290,7 +290,7 @@ final class StripeWebhookTest extends StripeFixture {
   }
 
   @Test
-  void closingAndRefundingWorkWithoutDisputePermission() throws Exception {
+  void paymentIsClosedAndRefundedWhenApiKeyCannotReadDisputes() throws Exception {
     charge(1_000);
     account.failNext("disputes", 403);
     passDeadline();

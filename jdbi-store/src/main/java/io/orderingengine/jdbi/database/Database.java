@@ -124,8 +124,8 @@ public interface Database {
   JoinedStepSettings joinedSettings(Handle handle, boolean isLockingQuery) throws SQLException;
 
   /**
-   * Returns a statement that queues a joined transaction behind the other writers of a hot row, or
-   * null if waiting for the row lock is just as cheap.
+   * Returns a statement that makes the application's transaction wait in a queue before it writes a
+   * heavily contended row. Returns null if waiting for the row lock itself is just as cheap.
    */
   default @Nullable Select<?> hotRowQueue(String table, long id) {
     return null;
@@ -138,8 +138,8 @@ public interface Database {
   void abort(Statement statement) throws SQLException;
 
   /**
-   * Returns whether locking reads can see past a transaction's snapshot; see {@link
-   * JoinedStepSettings.ReadVisibility#SNAPSHOT_UNLESS_LOCKING}.
+   * Returns whether a locking read ({@code FOR UPDATE}) sees rows that were committed after the
+   * transaction's snapshot. See {@link JoinedStepSettings.ReadVisibility#SNAPSHOT_UNLESS_LOCKING}.
    */
   default boolean hasLockingReads() {
     return false;
@@ -159,7 +159,8 @@ public interface Database {
   }
 
   /**
-   * Returns the group commit settings that were fastest in benchmarks, regardless of server size.
+   * Returns the group commit settings for this database. They were the fastest in benchmarks on
+   * servers of all sizes.
    */
   default Grouping grouping() {
     return Grouping.between(2, 32, 2_000);

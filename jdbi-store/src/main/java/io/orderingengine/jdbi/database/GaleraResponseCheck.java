@@ -11,11 +11,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a response belongs to the statements that were just sent. On a Galera cluster, a
- * connection's responses can get out of sync with its requests, and an earlier response could then
- * acknowledge a failed commit. Each round trip therefore ends by selecting a unique token. If the
- * token does not come back, the store closes the connection as broken, and the commit marker
- * determines the outcome. Thread-safe.
+ * Checks that a response belongs to the statements that were just sent. Thread-safe.
+ *
+ * <p>On a Galera cluster, a connection's responses can get out of sync with its requests. A failed
+ * commit could then appear to have succeeded. Each round trip therefore ends by selecting a unique
+ * token. If the response lacks the token, the store closes the connection, and reads the commit
+ * marker to find out whether the commit took effect.
  */
 final class GaleraResponseCheck {
   private static final AtomicLong NUMBERS = new AtomicLong();

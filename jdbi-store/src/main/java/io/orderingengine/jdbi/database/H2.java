@@ -76,8 +76,8 @@ public final class H2 implements Database {
   }
 
   /**
-   * Returns no statements. Reads need no transaction, because each statement sees the latest
-   * commits and idempotency keys are read last.
+   * Returns no statements, because reads on H2 need no transaction. Each statement sees the latest
+   * commits, which is sufficient because the store reads idempotency keys after all other rows.
    */
   @Override
   public List<Simple> beginRead(Timeouts timeouts) {
@@ -100,8 +100,9 @@ public final class H2 implements Database {
   }
 
   /**
-   * Uses three commit threads in memory, because more would contend for H2's internal monitors.
-   * Uses one for a file, because a second would only wait for the write lock.
+   * Uses three commit threads for an in-memory database, because more threads would contend for
+   * H2's internal monitors. Uses one thread for a file database, because a second thread would only
+   * wait for the write lock.
    */
   @Override
   public Grouping grouping() {
@@ -188,8 +189,8 @@ public final class H2 implements Database {
 
   /**
    * Executes the statement once per item, and returns the total row count. H2's {@code
-   * executeBatch} is avoided because it continues after a deadlock has ended the transaction, which
-   * would commit the remaining rows on their own.
+   * executeBatch} is unsafe: it continues after a deadlock has rolled back the transaction, so only
+   * the remaining rows would be committed.
    */
   private static <T> int write(PreparedStatement statement, Batch<T> batch) throws SQLException {
     int rows = 0;

@@ -10,7 +10,7 @@ import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
 final class H2MigrationSupport extends MigrationSupport {
   /**
    * The queries for objects that may depend on a column. Triggers and routines are omitted because
-   * they are Java code, and materialized views because H2 does not expose their SQL.
+   * they are Java code. Materialized views are omitted because H2 does not expose their SQL.
    */
   private static final List<String> OBJECTS =
       List.of(
@@ -31,7 +31,10 @@ final class H2MigrationSupport extends MigrationSupport {
 
   private static final int INTERNAL_ERROR = 50_000;
 
-  /** Selects all columns, because H2's legacy information schema names them differently. */
+  /**
+   * The query for H2's settings. It uses {@code *} because the columns have different names in H2's
+   * legacy information schema.
+   */
   private static final String SETTINGS = "SELECT * FROM INFORMATION_SCHEMA.SETTINGS";
 
   @Override
@@ -51,9 +54,9 @@ final class H2MigrationSupport extends MigrationSupport {
   }
 
   /**
-   * Adds a temporary index for the script part that sums each order's refunds. H2 supports only
-   * nested-loop joins, so in a schema without foreign keys it would scan all refunds for each
-   * payment.
+   * Adds a temporary index on the refund table if the script part sums each order's refunds. A
+   * schema without foreign keys lacks that index. H2 would then scan all refunds for each payment,
+   * because it supports only nested-loop joins.
    */
   @Override
   public void prepare(Handle handle, TablePrefix prefix, String part, UndoStack undo) {

@@ -34,7 +34,7 @@ final class H2SettingsCheck {
   private H2SettingsCheck(Handle handle) throws SQLException {
     url = handle.getConnection().getMetaData().getURL();
     path = handle.createQuery("CALL DATABASE_PATH()").mapTo(String.class).findFirst().orElse(null);
-    // Reads by position, because the legacy information schema names the columns differently.
+    // Reads the columns by position, because their names differ in H2's legacy information schema.
     handle
         .createQuery("SELECT * FROM INFORMATION_SCHEMA.SETTINGS")
         .map((row, context) -> settings.put(row.getString(1), row.getString(2)))

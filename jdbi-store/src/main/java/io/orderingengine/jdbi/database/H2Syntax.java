@@ -61,9 +61,8 @@ final class H2Syntax implements SqlSyntax {
   }
 
   /**
-   * Returns a condition on the current time, because H2 does not cache the results of such queries.
-   * H2 otherwise caches a result until a table changes, and may return a stale result when a query
-   * races with a commit (H2 issues 3894 and 4208).
+   * Returns a condition that uses the current time, which stops H2 from caching the query's result.
+   * A cached result may be stale if the query raced with a commit (H2 issues 3894 and 4208).
    */
   @Override
   public String noCacheCondition() {
@@ -77,8 +76,9 @@ final class H2Syntax implements SqlSyntax {
   }
 
   /**
-   * Returns no statements, because setting the counter could race with another process and move it
-   * backwards. The caller instead draws ids until it finds an unused block.
+   * Returns no statements, because setting the identity counter could race with another process and
+   * move the counter backwards. Instead, the caller keeps allocating id blocks until it gets an
+   * unused block.
    */
   @Override
   public List<SqlStatement> advanceIdentity(String table, long number) {

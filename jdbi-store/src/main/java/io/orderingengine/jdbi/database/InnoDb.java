@@ -71,9 +71,9 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   /**
-   * Returns the statements that begin a transaction. They start with a ROLLBACK, because a failed
-   * compound statement leaves its transaction open, and that work would become part of the new
-   * transaction.
+   * Returns the statements that begin a transaction. The first statement is a ROLLBACK, because a
+   * failed compound statement may have left an earlier transaction open. Its changes must not
+   * become part of the new transaction.
    */
   private static List<Simple> begin(String isolation, String start) {
     return List.of(
@@ -83,8 +83,9 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   /**
-   * Returns whether all statements are {@link Simple}. Such statements are sent without per-call
-   * timeouts, because they never wait and may themselves set timeouts that must persist.
+   * Returns whether all statements are {@link Simple}. Such statements are sent without temporary
+   * timeouts. They never wait for locks, and they may set session timeouts that must stay in effect
+   * afterwards.
    */
   static boolean areSimple(List<? extends SqlStatement> statements) {
     return statements.stream().allMatch(Simple.class::isInstance);
@@ -114,11 +115,13 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
   }
 
   /**
-   * Sets the session's lock timeout only if a query may wait for locks, as locking queries and all
-   * queries at SERIALIZABLE do. Unlike writes, queries are sent without a timeout of their own.
+   * Sets the session's lock timeout if a query may wait for locks. That applies to locking queries,
+   * and to all queries at SERIALIZABLE. Writes do not need the session's timeout, because each
+   * write is sent with its own.
    *
-   * <p>Lock waits are not split into slices: InnoDB detects deadlocks immediately, a rollback to a
-   * savepoint releases no locks, and the step would lose its place in the lock queue.
+   * <p>A lock wait is not split into several short waits, because that would not help on InnoDB. It
+   * detects deadlocks immediately, and a rollback to a savepoint releases no locks. Each retry
+   * would also lose its place in the lock queue.
    */
   @Override
   public JoinedStepSettings joinedSettings(Handle handle, boolean isLockingQuery)

@@ -54,8 +54,8 @@ final class InnoDbMigrationSupport extends MigrationSupport {
   }
 
   /**
-   * Disables the statement timeout. MySQL applies that timeout only to SELECTs, so there it matters
-   * only for the wait for the migration lock.
+   * Disables the statement timeout. On MySQL, the timeout applies only to SELECTs, so it would
+   * affect only the query that waits for the migration lock.
    */
   @Override
   public void disableTimeouts(Handle handle, UndoStack undo) throws SQLException {
@@ -78,8 +78,8 @@ final class InnoDbMigrationSupport extends MigrationSupport {
   }
 
   /**
-   * Acquires a named lock with {@code GET_LOCK}. On clusters that do not support named locks, all
-   * processes run the same idempotent statements.
+   * Acquires a named lock with {@code GET_LOCK}. Does nothing on clusters that do not support named
+   * locks. That is safe, because the migration statements are idempotent.
    */
   @Override
   public void lock(Handle handle, TablePrefix prefix, UndoStack undo) {

@@ -106,8 +106,8 @@ abstract sealed class InnoDbSyntax implements SqlSyntax permits MariaDbSyntax, M
   }
 
   /**
-   * Inserts a row with id {@code number - 1}, because ALTER TABLE would commit the transaction
-   * implicitly.
+   * Restarts the counter by inserting a row with id {@code number - 1}. ALTER TABLE is not used,
+   * because it would commit the transaction.
    */
   @Override
   public List<SqlStatement> restartIdentity(String table, long number) {

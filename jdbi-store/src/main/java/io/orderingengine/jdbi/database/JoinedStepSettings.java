@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * The database-specific settings for running one step of a command in the application's
  * transaction.
  *
- * @param reads returns what the transaction's reads see; may take a round trip, unless the database
- *     supports locking reads
- * @param before returns the statements that set the timeouts, run after the savepoint is created
- * @param after the statements that restore the timeouts, run before the savepoint is released
+ * @param reads returns the row versions that the transaction's reads see. The call may take a round
+ *     trip, except on databases that support locking reads
+ * @param before returns the statements that set the timeouts after the savepoint is created
+ * @param after the statements that restore the timeouts before the savepoint is released
  * @param afterRollback the statements that restore the timeouts after a rollback
- * @param slices how to split a lock wait, or null to wait without interruption
+ * @param slices how to split a lock wait into several short waits, or null to wait only once
  */
 public record JoinedStepSettings(
     Supplier<ReadVisibility> reads,
@@ -47,19 +47,21 @@ public record JoinedStepSettings(
   }
 
   /**
-   * Splits a lock wait into short slices. After each slice, the step is rolled back and retried,
-   * which releases its row locks to waiting transactions.
+   * The settings for splitting a lock wait into short waits, called slices. After each slice, the
+   * waiting statements are rolled back and retried, so that other transactions can take their row
+   * locks.
    *
    * @param deadlockCheck null if the database detects a deadlock within one slice
    */
   public record LockWaitSlices(Duration length, @Nullable DeadlockCheck deadlockCheck) {}
 
   /**
-   * Lengthens a slice when a deadlock is possible, because normal slices end before the database's
-   * deadlock detection runs.
+   * The settings for using a longer lock wait when a deadlock is possible. The normal short wait
+   * times out before the database checks for deadlocks.
    *
-   * @param blocksOthers a query for whether other transactions are waiting for this transaction
-   * @param slice the length of the next slice if the query returns true
+   * @param blocksOthers a query that returns whether other transactions are waiting for this
+   *     transaction
+   * @param slice the length of the next wait if the query returns true
    */
   public record DeadlockCheck(String blocksOthers, Duration slice) {}
 }

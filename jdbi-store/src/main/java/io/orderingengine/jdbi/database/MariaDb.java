@@ -15,9 +15,9 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Support for MariaDB 10.11 or newer, with MariaDB's own driver. Several statements are sent as one
- * compound statement, which does not require {@code allowMultiQueries}. Values are inlined in the
- * SQL text, because with {@code useServerPrepStmts} the driver was seen to hang after a compound
- * statement failed halfway.
+ * compound statement, so {@code allowMultiQueries} is not required. Values are inlined in the SQL
+ * text instead of bound as parameters. With {@code useServerPrepStmts}, the driver can otherwise
+ * hang after a compound statement fails halfway.
  */
 public final class MariaDb extends InnoDb {
   private static final String FOREIGN_KEYS =

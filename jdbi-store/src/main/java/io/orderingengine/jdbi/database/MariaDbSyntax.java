@@ -1,6 +1,5 @@
 package io.orderingengine.jdbi.database;
 
-
 /** The SQL syntax that is specific to MariaDB. */
 final class MariaDbSyntax extends InnoDbSyntax {
   /**
@@ -35,7 +34,10 @@ final class MariaDbSyntax extends InnoDbSyntax {
     return hasSnapshotIsolation ? "SET STATEMENT " + LOCK_LATEST + " FOR " + select : select;
   }
 
-  /** Matches on bytes, because MariaDB 10.11 treats all four-byte characters as question marks. */
+  /**
+   * Compares bytes instead of characters, because MariaDB 10.11 treats all four-byte characters as
+   * question marks.
+   */
   @Override
   public String regexCondition(String column) {
     return "BINARY " + column + " REGEXP UNHEX(?)";

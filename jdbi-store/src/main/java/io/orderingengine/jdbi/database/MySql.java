@@ -43,8 +43,9 @@ public final class MySql extends InnoDb {
   private static final String GUARD = "SELECT IF(ROW_COUNT() = %s, 1, (SELECT 1 UNION SELECT 2))";
 
   /**
-   * The fetch size and row limit that override the URL's settings and fetch all rows at once.
-   * Errors in rows fetched later would go unnoticed.
+   * The value for the fetch size and row limit that makes the driver fetch all rows at once,
+   * regardless of the JDBC URL. Otherwise, an error in a row that is fetched later would go
+   * unnoticed.
    */
   private static final int ALL_ROWS = 0;
 

@@ -28,9 +28,9 @@ public final class PostgreSql implements Database {
   private static final String DIVISION_BY_ZERO = "22012";
 
   /**
-   * The message of an internal PostgreSQL error, a defect in all versions up to 18.6. It occurs
-   * when a row is updated while its previous update is being rolled back and foreign keys lock the
-   * row. The message is never localized.
+   * The message of an internal error that a PostgreSQL bug causes in all versions up to 18.6. The
+   * error occurs when a row is updated while foreign keys lock it and its previous update is being
+   * rolled back. The message is never localized.
    */
   private static final String CONCURRENT_ROLLBACK_MESSAGE = "more than one updating member";
 
@@ -129,8 +129,8 @@ public final class PostgreSql implements Database {
   }
 
   /**
-   * Also disables JIT compilation. A generic plan expects to read a tenth of the table, so the
-   * server would compile the query again for each chunk.
+   * Begins the transaction with JIT compilation disabled. A query would otherwise be compiled again
+   * for each chunk of rows, because a generic plan expects to read a tenth of the table.
    */
   @Override
   public List<Simple> beginSnapshot(Timeouts timeouts) {
@@ -166,9 +166,9 @@ public final class PostgreSql implements Database {
   }
 
   /**
-   * Raises an error, which aborts the transaction but keeps the application's savepoints. If the
-   * transaction survives the error, as it does with pgjdbc's {@code autosave=always}, it is rolled
-   * back instead.
+   * Aborts the transaction by raising an error, so that the application's savepoints are kept. With
+   * pgjdbc's {@code autosave=always}, an error does not abort the transaction, so this method then
+   * rolls it back.
    */
   @Override
   public void abort(Statement statement) throws SQLException {

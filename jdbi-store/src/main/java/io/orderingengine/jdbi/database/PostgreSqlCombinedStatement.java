@@ -19,12 +19,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * One or more statements that are sent to PostgreSQL as a single statement. The overhead per
- * statement exceeds the cost per row, so the writes of a small commit become common table
- * expressions of one SELECT, which fails unless all rows match.
+ * One or more statements that are sent to PostgreSQL as a single statement. In a small commit, the
+ * overhead per statement exceeds the cost of the rows. The writes are therefore combined as common
+ * table expressions of one SELECT. That SELECT fails unless the writes match all their rows.
  *
- * <p>The writes run in order, because the SELECT counts their rows in that order. Deletes are never
- * combined, because PostgreSQL skips a delete if the same statement updates the row.
+ * <p>The writes run in their original order, because the SELECT reads their row counts in that
+ * order. Deletes are never combined, because PostgreSQL skips a delete if the same statement
+ * updates the row.
  *
  * @param parts a single statement of any kind, or several inserts and updates
  */

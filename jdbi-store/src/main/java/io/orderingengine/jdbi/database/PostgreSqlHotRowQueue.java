@@ -8,17 +8,19 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Queues the writers of a hot row on an advisory lock. A statement that waits for the row lock
- * itself is rechecked after each commit ahead of it, which costs more than the update. The row lock
- * and the guards still ensure correctness.
+ * Makes the writers of a heavily contended (hot) row wait on an advisory lock instead of the row
+ * lock. PostgreSQL rechecks a statement that waits for a row lock after each earlier writer
+ * commits, and those checks cost more than the update. The queue is only an optimization: the row
+ * lock and the optimistic checks ensure correctness.
  *
- * <p>A transaction joins the queue only if it held no row locks before its current step. Otherwise
- * it might already hold the hot row, and would deadlock with the head of the queue. The rule also
- * excludes a step that is retried after a lock timeout, so the queue cannot prolong a deadlock.
+ * <p>A transaction enters the queue only if it held no row locks before its current step. Otherwise
+ * it might already hold the hot row, and would deadlock with the first transaction in the queue.
+ * This rule also keeps out a step that is retried after a lock timeout, so the queue cannot prolong
+ * a deadlock.
  *
  * <p>The advisory lock has two keys. The first is the table's OID, which differs between schemas
- * and table prefixes. The second is a negative hash of the row's id, so that it cannot collide with
- * an application's lock on the OID and the id.
+ * and table prefixes. The second is a hash of the row's id. The hash is negative, so that it cannot
+ * collide with an application that uses the OID and the id as its own lock keys.
  */
 final class PostgreSqlHotRowQueue {
   private static final List<SqlColumn<Long>> KEY =

@@ -18,9 +18,9 @@ final class PostgreSqlMigrationSupport extends MigrationSupport {
           + " set_config('jit', 'off', true)";
 
   /**
-   * The query for objects whose dependencies the server tracks, each with the relations and columns
-   * that it uses. A view is found through its rewrite rule. Objects with an automatic dependency on
-   * a single column are omitted, because they are dropped with that column.
+   * The query for the objects whose dependencies PostgreSQL tracks. It returns each object with the
+   * tables, views and columns that the object uses. Views are found through their rewrite rules.
+   * The query omits objects that PostgreSQL drops automatically with the only column that they use.
    */
   private static final String TRACKED =
       """

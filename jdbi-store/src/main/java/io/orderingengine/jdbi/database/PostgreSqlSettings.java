@@ -16,10 +16,9 @@ final class PostgreSqlSettings {
       List.of("enable_seqscan", "enable_hashjoin", "enable_mergejoin");
 
   /**
-   * Forces generic plans that always use indexes. Each statement is planned once, so its plan must
-   * not depend on the size of a table or array at that time. By default, the server would replan
-   * most of the store's statements on every execution, which takes a third of its time per
-   * checkout.
+   * The settings that force generic plans and index scans. By default, the server would replan most
+   * statements on every execution, and spend a third of each checkout on planning. A generic plan
+   * is made only once, so it must use indexes even if the table is still small at that time.
    */
   private static final String PLANS =
       SCANS.stream()
@@ -38,8 +37,8 @@ final class PostgreSqlSettings {
   static final String HELD_NO_ROWS = "ordering_engine.held_no_rows";
 
   /**
-   * Saves the application's settings in custom settings on the server, because reading them into
-   * the client would take a round trip.
+   * The statement that copies the application's settings into custom settings on the server. Saving
+   * them in the client would take an extra round trip.
    */
   private static final Simple SAVE =
       new Simple(
@@ -122,9 +121,10 @@ final class PostgreSqlSettings {
   }
 
   /**
-   * Returns slices that end before the server's deadlock detection runs. A deadlock on rows that
-   * only the waiting step has locked then resolves without aborting a transaction. A deadlock on
-   * the transaction's earlier locks persists, and one longer slice lets the server detect it.
+   * Splits a lock wait into short waits that time out before the server checks for deadlocks. Each
+   * timeout releases the rows that the current step has locked, which resolves most deadlocks
+   * without aborting a transaction. A deadlock on rows that the transaction locked earlier remains.
+   * One longer wait then lets the server detect that deadlock.
    */
   private static LockWaitSlices slices(Duration deadlockTimeout) {
     Duration half = deadlockTimeout.dividedBy(2);

@@ -5,8 +5,8 @@ import java.sql.SQLException;
 /** Interprets one database's error codes. Implementations are thread-safe. */
 public interface SqlErrorClassifier {
   /**
-   * Classifies an error. Callers handle {@linkplain SqlErrorKind#isGuardFailure failed guards}
-   * first.
+   * Classifies an error. Callers must first check for a {@linkplain SqlErrorKind#isGuardFailure
+   * failed optimistic check}.
    */
   SqlErrorKind classify(SQLException e);
 

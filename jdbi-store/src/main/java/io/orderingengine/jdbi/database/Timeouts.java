@@ -45,7 +45,7 @@ public record Timeouts(Duration lock, Duration answer, Duration outcome) {
     return () -> connection.setNetworkTimeout(Runnable::run, original);
   }
 
-  /** Returns the answer timeout in whole seconds, rounded up. */
+  /** Returns the timeout for one round trip in whole seconds, rounded up. */
   public long answerSeconds() {
     return answer.plusMillis(999).toSeconds();
   }

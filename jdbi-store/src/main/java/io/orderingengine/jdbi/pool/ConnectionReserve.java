@@ -20,29 +20,30 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a few of a pool's connections for the engine, shared by all stores on that pool.
+ * Reserves a few of a pool's connections for the engine. All stores on the pool share one reserve.
  * Thread-safe.
  *
- * <p>Callers may hold connections while they wait for the engine: on Spring Boot, each web request
- * keeps the connection of its first query. If callers held every connection, they would deadlock
- * with the engine. The reserve therefore never returns its last connections. A waiting call gets
- * the next free connection, either a reserved one or an extra one from the pool; {@link
- * ReserveAllocator} decides which. Only {@link ReserveThreads} borrow from the pool, because
+ * <p>Callers may hold connections while they wait for the engine. On Spring Boot, for example, each
+ * web request keeps the connection of its first query. If callers held every connection, they would
+ * deadlock with the engine. The reserve therefore always keeps a minimum number of connections. A
+ * waiting call gets the next free connection, either a reserved one or an extra one from the pool;
+ * {@link ReserveAllocator} decides which. Only {@link ReserveThreads} borrow from the pool, because
  * borrowing may block.
  *
- * <p>The reserve reads the pool's state on every operation, and a timer polls the state and the
- * size limits in between. If the pool is suspended or closed, or no store is open, all connections
- * are returned and waiting calls fail; the engine retries those calls until they time out. The
- * threads run only while a store is open and the pool is not closed.
+ * <p>The reserve reads the pool's state on every operation. A timer also polls the pool's state and
+ * size limits. If the pool is suspended or closed, or no store is open, the reserve returns all
+ * connections and fails the waiting calls. The engine retries those calls until they time out. The
+ * reserve's threads run only while a store is open and the pool is not closed.
  *
- * <p>Some pools reveal that they are closed only by refusing a connection, which the reserve
- * detects when it next replaces its connections. If such a pool is too small for a reserve, nothing
- * is ever replaced, so no timer runs and each call reads the size limits instead.
+ * <p>Some pools have no {@code isClosed} getter. The reserve detects that such a pool is closed
+ * when borrowing a replacement connection fails. If such a pool is too small for a reserve, the
+ * reserve never borrows and could not stop its timer. It therefore runs no timer, and each call
+ * reads the size limits instead.
  *
- * <p>While the pool is suspended, the reserve already requests its next connections, so that it is
- * ahead of the application's threads in the pool's queue. Otherwise those threads would take every
- * connection when the pool resumes. HikariCP's wait cannot be interrupted, so the reserve's threads
- * end only after the pool resumes.
+ * <p>While the pool is suspended, the reserve requests its next connections in advance, so that it
+ * is ahead of the application's threads in the pool's queue. Otherwise those threads would take
+ * every connection when the pool resumes. HikariCP's wait cannot be interrupted, so the reserve's
+ * threads end only after the pool resumes.
  */
 final class ConnectionReserve {
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
@@ -112,13 +113,12 @@ final class ConnectionReserve {
    * Waits uninterruptibly for a connection. If the pool is too small for a reserve, the calling
    * thread borrows from the pool directly.
    *
-   * @throws SQLException if the pool provides no connection, and no reserved connection becomes
-   *     free in the meantime
+   * @throws SQLException if borrowing from the pool fails before a reserved connection becomes free
    */
   Connection acquire(ConnectionPurpose purpose, Object store) throws SQLException {
     var result = new CompletableFuture<Connection>();
     if (monitor.hasRefusedAsClosed()) {
-      return monitor.borrow(pool); // the data source may wrap a new pool by now
+      return monitor.borrow(pool); // the closed pool may have been replaced by now
     }
     if (!update(() -> request(purpose, store, result))) {
       return borrowDirectly();
@@ -132,7 +132,7 @@ final class ConnectionReserve {
 
   private Connection borrowDirectly() throws SQLException {
     if (!monitor.hasClosedGetter()) {
-      refreshLimits(); // no timer runs for such a pool
+      refreshLimits(); // no timer polls the limits of this pool
     }
     monitor.requireOpen();
     return monitor.borrow(pool);
@@ -249,8 +249,8 @@ final class ConnectionReserve {
   /**
    * Borrows a connection for the reserve, blocking for up to the pool's timeout.
    *
-   * @param last the number of the newest waiting request; requests up to this number fail if
-   *     borrowing fails
+   * @param last the sequence number of the newest waiting request. If borrowing fails, that request
+   *     and all older requests fail
    */
   private void borrow(long last) {
     Connection connection;
@@ -295,8 +295,8 @@ final class ConnectionReserve {
   }
 
   /**
-   * Returns a connection to the pool. A failure is expected for a broken connection, because the
-   * pool tries to reset it, and is not logged.
+   * Returns a connection to the pool. A failure is not logged if the connection is broken, because
+   * the pool's attempt to reset such a connection is expected to fail.
    */
   private void close(BorrowedConnection borrowed) {
     boolean isBroken = borrowed.isClosed();

@@ -60,9 +60,9 @@ public final class DruidWallFilterCheck {
   }
 
   /**
-   * Returns the filter settings that must change. MariaDB needs only the syntax check disabled,
-   * because the filter skips its other checks for compound statements that it cannot parse. H2 does
-   * not need multi-statement support.
+   * Returns the filter settings that must change. On MariaDB, only the syntax check must be
+   * disabled: the filter cannot parse compound statements, and so skips its other checks. On H2,
+   * the store does not need multi-statement support.
    */
   private static List<String> missingSettings(Object wall, Database database) {
     List<String> missing = new ArrayList<>();

@@ -97,10 +97,7 @@ final class PoolMonitor {
     return hasClosedGetter;
   }
 
-  /**
-   * Returns whether {@link #borrow} has failed because the pool is closed, and has not succeeded
-   * since.
-   */
+  /** Returns whether {@link #borrow} found the pool closed, and no later borrow has succeeded. */
   boolean hasRefusedAsClosed() {
     return hasRefusedAsClosed;
   }

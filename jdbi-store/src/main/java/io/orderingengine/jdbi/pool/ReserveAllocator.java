@@ -112,8 +112,8 @@ final class ReserveAllocator {
   /**
    * Records a failed borrow, and fails the calls that were already waiting when the borrow began.
    *
-   * @param last the number of the newest request when the borrow began
-   * @return whether any call was failed
+   * @param last the sequence number of the newest request when the borrow began
+   * @return whether this method failed any call
    */
   boolean borrowFailed(long last, Throwable refusal) {
     pendingBorrows--;
@@ -218,8 +218,8 @@ final class ReserveAllocator {
   }
 
   /**
-   * Returns the minimum number of connections to hold, excluding connections in use for queries.
-   * Only connections above this number are returned to the pool.
+   * Returns the minimum number of connections that the reserve must hold. Connections that are
+   * running queries do not count toward this minimum.
    */
   private int minimumHeld() {
     Request next = requests.peek();
@@ -227,8 +227,8 @@ final class ReserveAllocator {
   }
 
   /**
-   * Returns the number of connections that must remain for purposes with a higher priority than
-   * {@code purpose}.
+   * Returns the number of connections that a request with this purpose must leave for requests with
+   * a higher priority.
    */
   private int withheldFrom(ConnectionPurpose purpose) {
     return switch (purpose) {

@@ -61,9 +61,10 @@ public final class CommitStatements {
       List.of(Table.CUSTOMER_LIMITS, Table.COMMAND_KEYS);
 
   /**
-   * The tables, other than order items, whose new rows reference product options. A commit with
-   * such rows bypasses the hot row queue: it would hold a foreign key lock on the option while
-   * waiting, and could deadlock with the application's {@code FOR UPDATE}.
+   * The tables whose new rows reference product options, apart from order items. A commit that
+   * inserts such rows does not wait in the queue for a contended option. While waiting, it would
+   * hold a foreign key lock on the option, and could deadlock with the application's {@code FOR
+   * UPDATE}.
    */
   private static final Set<Table<?>> REFERENCE_OPTIONS =
       Set.of(Table.STOCK_ADJUSTMENTS, Table.CUSTOMER_LIMITS);
@@ -132,10 +133,10 @@ public final class CommitStatements {
   }
 
   /**
-   * Returns the write order for databases on which an insert locks the rows that it references.
-   * Updates come before the referencing inserts, because two commits that insert first and then
-   * update the referenced row would deadlock. Inserts with contested keys also follow the updates,
-   * as in {@link #guardsFirst}.
+   * Returns the write order for databases on which an insert locks the rows that it references. A
+   * row is updated before rows that reference it are inserted. In the opposite order, two
+   * concurrent commits would deadlock. Inserts that may conflict on a unique key also come after
+   * the updates, as in {@link #guardsFirst}.
    */
   private static Stream<Write> updatesBeforeReferences(List<Write> inserts, List<Write> updates) {
     Predicate<Write> isEarly = Write::precedesOptions;
@@ -215,7 +216,8 @@ public final class CommitStatements {
 
   /**
    * Builds the SQL of an UPDATE from each column's {@link Column.Kind}. Most updates change only
-   * counters, so there is a shorter variant that checks the state columns without writing them.
+   * counters such as the stock. They use a shorter variant, which checks that the state columns are
+   * unchanged but does not write them.
    */
   private static final class UpdateSql<R extends Row> {
     final List<SqlColumn<Update<R>>> columns = new ArrayList<>();
@@ -317,20 +319,21 @@ public final class CommitStatements {
   }
 
   /**
-   * Returns the statements that write the changes, starting with the statements that may fail or
-   * block. At REPEATABLE READ, MySQL leaves a gap lock when an insert is rolled back to a
-   * savepoint. That lock would block all new orders until the application's transaction ends, and
-   * two retrying commands would deadlock.
+   * Returns the statements that write the changes, with the statements that may fail or block
+   * first. This order avoids rolling back inserts. At REPEATABLE READ, MySQL keeps a gap lock for
+   * an insert that is rolled back to a savepoint. That lock would block all new orders until the
+   * application's transaction ends, and would deadlock two commands that retry.
    */
   public List<SqlStatement> guardsFirst(Changes changes) {
     return of(changes, guardsFirst);
   }
 
   /**
-   * Returns the statements for a joined commit that updates a contended product option. If the
-   * database can queue writers, the other rows are written before queuing, so that their foreign
-   * key checks do not delay the queue. Order items are written after the option, because their
-   * foreign key checks also lock the option.
+   * Returns the statements that write the changes in the application's transaction, when many
+   * transactions compete for one product option. If the database supports it, the transaction waits
+   * in a queue before it updates the option. Most other rows are written before that wait, so that
+   * their foreign key checks do not delay the queue. Order items are written after the option,
+   * because their foreign key checks also lock the option.
    */
   public List<SqlStatement> withHotOption(Changes changes, long optionId) {
     SqlStatement queue =

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 record OrderFilterSql(Function<Table<?>, String> names) {
   /**
-   * Returns the selections whose merged results form one page of matching orders. A coupon filter
-   * needs two selections, because orders from before schema version 6 reference only the issued
-   * coupon.
+   * Returns the queries for one page of matching orders. The caller merges their results. A filter
+   * by coupon needs two queries, because orders from before schema version 6 store only the issued
+   * coupon's id, not the coupon's id.
    *
    * @param extraCondition an additional condition, or ""
    */
@@ -37,10 +37,13 @@ record OrderFilterSql(Function<Table<?>, String> names) {
   }
 
   /**
-   * Returns the condition for {@link StoreQueries#reversedOrders}: the order has a reversal and an
-   * amount due. Nothing is due if the provider payments cover their share of a paid order, or are
-   * not negative for a cancelled order. The condition has no plain test on the status, so that the
-   * planner starts from the few reversals instead of an index on the orders.
+   * Returns the condition for {@link StoreQueries#reversedOrders}: the order has a chargeback and
+   * an amount due. A paid order has an amount due if its net provider payments are less than the
+   * part of the price that the user's balance did not pay. A cancelled order has an amount due if
+   * its net provider payments are negative.
+   *
+   * <p>The status is tested only inside a CASE, so that the planner starts from the few chargebacks
+   * instead of an index on the orders.
    */
   String reversed() {
     return """

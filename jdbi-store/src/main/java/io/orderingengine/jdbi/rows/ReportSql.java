@@ -67,10 +67,10 @@ record ReportSql(SqlSyntax syntax, Function<Table<?>, String> names) {
   }
 
   /**
-   * Returns the query for {@link StoreQueries#refundedOrders}; the result may contain duplicate
-   * ids. The first branch tests the dates of both the order and its payment, which may differ for
-   * imported orders. The second branch finds orders with a payment event, the only other way in
-   * which an order's amounts change.
+   * Returns the query for {@link StoreQueries#refundedOrders}. The result may contain duplicate
+   * ids. The first SELECT finds orders with a refunded payment. It tests the dates of both the
+   * order and the payment, because they may differ for imported orders. The second SELECT finds
+   * orders with a payment event, such as a chargeback. Nothing else changes an order's amounts.
    */
   Query refundedOrders(Instant from, Instant before) {
     String sql =

@@ -35,7 +35,10 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
       "t.status = 'PLACED' AND t.accepted_at IS NULL AND t.expires_at <= ?"
           + " AND (t.open_payments IS NULL OR t.expires_at <= ?)";
 
-  /** The SQL equivalent of {@link EventSubject#of(EventRow)}. */
+  /**
+   * The SQL expression for the key of the entity that an event describes. It mirrors {@link
+   * EventSubject#of(EventRow)}.
+   */
   private static final String SUBJECT =
       Arrays.stream(EventType.values())
           .filter(type -> EventSubject.kind(type) != 0)
@@ -70,8 +73,8 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
   }
 
   /**
-   * Selects a coupon's issued coupons, sorted by user id because every database has an index in
-   * that order.
+   * Selects the issued coupons that have the given coupon id. They are sorted by user id, because
+   * every database has an index in that order.
    */
   static RowSelection holders(long couponId, long afterUser, int limit) {
     return new RowSelection(
@@ -97,8 +100,9 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
   }
 
   /**
-   * Selects the events whose subject has no row in the event delay table. The condition avoids NOT
-   * EXISTS, for which MariaDB would first scan that whole table.
+   * Selects the events that are not delayed, that is, whose entity has no row in the table {@code
+   * delays}. The condition avoids NOT EXISTS, because MariaDB would then scan that whole table
+   * first.
    */
   static RowSelection undelayed(String delays, long fromBucket, int limit) {
     return new RowSelection(

@@ -24,20 +24,20 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 
 /**
- * The pool of a store's commit markers, which determine whether a commit took effect after its
- * response was lost. Each concurrent commit uses its own marker. Thread-safe.
+ * The pool of a store's commit markers. A commit marker is a row that shows whether a commit took
+ * effect after its response was lost. Each concurrent commit uses its own marker. Thread-safe.
  *
  * <p>The writes and the COMMIT are sent together, so most errors leave the outcome unknown; the
  * statements may even still be in transit. Each commit therefore also updates its marker row from
- * {@code n-1} to {@code n}, with a guard like any other update. After an error, the store updates
- * the marker row, which blocks until the failed transaction has ended. If the row then holds {@code
- * n}, the commit took effect. Otherwise the store advances the row past {@code n}, so that the
- * original statements fail their guard if they arrive late.
+ * {@code n-1} to {@code n}, and fails if the row does not hold {@code n-1}. After an error, the
+ * store updates the marker row too. That update blocks until the failed transaction has ended. If
+ * the row then holds {@code n}, the commit took effect. Otherwise the store advances the row past
+ * {@code n}, so that the original statements fail if they arrive late.
  *
  * <p>A marker also records the schema version of its process. To stop processes of an incompatible
- * version, an upgrade deletes their markers and rejects new ones, so that their commits fail the
- * guard. The first release of version 6 records version 5, so a script can stop versions 5 and 6
- * only together.
+ * version, an upgrade deletes their markers and rejects new ones, so that their commits fail. A
+ * script cannot stop version 5 without also stopping version 6, because the first release of
+ * version 6 writes version 5 into its markers.
  */
 final class CommitMarkers {
   /**
@@ -80,7 +80,7 @@ final class CommitMarkers {
     }
 
     /**
-     * Counts a failed guard. The failure may come from the marker's own update, if the marker row
+     * Counts a commit that failed an optimistic check. Such a failure may mean that the marker row
      * was deleted.
      */
     void countFailedGuard() {
@@ -88,8 +88,8 @@ final class CommitMarkers {
     }
 
     /**
-     * Returns whether the marker row may have been deleted, because guards keep failing or because
-     * the marker has been idle and old rows are purged.
+     * Returns whether the marker row may have been deleted. That is suspected if optimistic checks
+     * keep failing, or if the marker has been idle long enough for its row to be purged.
      */
     boolean mayBeDeleted() {
       return failedGuards >= MAX_FAILED_GUARDS || System.nanoTime() - lastUsed > IDLE;

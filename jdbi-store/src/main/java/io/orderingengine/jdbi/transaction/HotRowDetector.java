@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects rows that commands in the application's transactions contend for, and logs one warning if
+ * Detects rows that are heavily contended in the application's transactions. Logs one warning if
  * commands repeatedly wait for the same row. A command counts as waiting if it starts to write a
  * row that another command is still writing. Thread-safe.
  */

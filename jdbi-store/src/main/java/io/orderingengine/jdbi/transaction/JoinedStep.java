@@ -81,7 +81,7 @@ final class JoinedStep {
 
   /**
    * Sends the statements, and then rolls back their changes. Throws {@link
-   * HostTransactionLostException} if a guard fails.
+   * HostTransactionLostException} if an optimistic check fails.
    */
   void sendAndRollBack(List<? extends SqlStatement> statements) {
     try {
@@ -92,8 +92,9 @@ final class JoinedStep {
   }
 
   /**
-   * Sends guarded writes. If a guard fails and the transaction's snapshot prevents a retry from
-   * seeing newer rows, throws {@link HostTransactionLostException}.
+   * Sends writes that have optimistic checks. If a check fails in a transaction that reads from a
+   * snapshot, throws {@link HostTransactionLostException}, because a retry would see the same stale
+   * rows.
    */
   void write(List<? extends SqlStatement> statements) {
     try {
@@ -142,7 +143,7 @@ final class JoinedStep {
     return begin;
   }
 
-  /** One attempt at a step, run with the timeouts of the current wait slice. */
+  /** One attempt to run a step with the given timeouts. */
   @FunctionalInterface
   private interface Work<R extends @Nullable Object> {
     R run(Timeouts slice) throws SQLException;
@@ -177,8 +178,8 @@ final class JoinedStep {
   }
 
   /**
-   * Runs one attempt. The lock wait is capped at half the answer timeout, because reaching the
-   * answer timeout may close the connection.
+   * Runs one attempt. The lock wait is limited to half the timeout for a round trip, because a
+   * round trip that times out may close the connection.
    */
   private <R extends @Nullable Object> R run(Work<R> work, Duration slice) {
     Duration wait =
@@ -228,8 +229,8 @@ final class JoinedStep {
   }
 
   /**
-   * Aborts a lost transaction, because some databases would otherwise let the application commit
-   * it.
+   * Aborts a transaction that cannot continue, because some databases would otherwise let the
+   * application commit it.
    */
   private void abort(HostTransactionLostException lost) {
     try (Statement statement = connection().createStatement()) {
@@ -243,9 +244,10 @@ final class JoinedStep {
   }
 
   /**
-   * Rolls back to the savepoint; if that fails, the transaction is lost. The rollback is sent twice
-   * because of H2, which wakes waiting transactions before it releases the rows. Those transactions
-   * go back to sleep, and the second rollback wakes them again.
+   * Rolls back to the savepoint. If the rollback fails, aborts the whole transaction.
+   *
+   * <p>The rollback is sent twice for H2, which wakes waiting transactions before it releases the
+   * row locks. Those transactions go back to sleep, and the second rollback wakes them again.
    */
   private void rollBackAfter(Throwable failure) {
     try {

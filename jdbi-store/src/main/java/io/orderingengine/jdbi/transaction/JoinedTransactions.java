@@ -59,8 +59,8 @@ public final class JoinedTransactions implements TransactionStrategy {
   private final LockingReads lockingReads;
 
   /**
-   * The connections on which commands have written. Entries do not carry over to later borrowers,
-   * because pools create a new wrapper for each borrow.
+   * The connections on which commands have written. A connection that is borrowed again from the
+   * pool is not in this set, because pools create a new wrapper each time.
    */
   private final Set<Connection> written =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -88,7 +88,7 @@ public final class JoinedTransactions implements TransactionStrategy {
     lockingReads = new ForUpdateReads(tables);
   }
 
-  /** Locking reads, which use {@code FOR UPDATE} to see past the transaction's snapshot. */
+  /** Reads that use {@code FOR UPDATE} to see rows committed after the transaction's snapshot. */
   private final class ForUpdateReads implements LockingReads, QueryRunner {
     private final ReadStatements statements;
     private final StoreQueries queries;
@@ -282,7 +282,10 @@ public final class JoinedTransactions implements TransactionStrategy {
     }
   }
 
-  /** Returns no rows, because joined commands are not grouped, and each waits for its own locks. */
+  /**
+   * Returns no keys. Only group commit needs to detect locked rows, and commands in the
+   * application's transaction are not grouped.
+   */
   @Override
   public RowKeys lockedRows(RowKeys keys) {
     return RowKeys.builder().build();

@@ -68,8 +68,8 @@ public final class JtaConnectionSource implements HostConnection {
   }
 
   /**
-   * Borrows a connection in a rollback-only transaction. That succeeds only if the transaction
-   * already had a connection when it was marked.
+   * Borrows a connection in a transaction that is marked as rollback-only. Borrowing succeeds only
+   * if the transaction had used a connection before it was marked.
    */
   private Connection borrowIfStillPossible() throws SQLException {
     try {

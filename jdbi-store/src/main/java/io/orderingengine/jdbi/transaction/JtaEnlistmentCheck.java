@@ -14,9 +14,10 @@ import javax.sql.DataSource;
  * off, and Payara and Open Liberty report it as on for enlisted connections. The check therefore
  * sets a savepoint, closes the connection, and looks for the savepoint on the next connection.
  *
- * <p>An ordinary pool with autoCommit off can pass that test by reusing a connection without a
- * rollback. A pool with autoCommit off must therefore also share the savepoint between two open
- * connections. Other pools skip this second test, because Payara would open a second XA branch.
+ * <p>An ordinary pool with autoCommit off could pass that test, if it reuses a connection without
+ * rolling it back. If autoCommit is off, the check therefore also tests that two connections that
+ * are open at the same time share a savepoint. This second test is skipped if autoCommit is on,
+ * because Payara would open a second XA branch.
  */
 final class JtaEnlistmentCheck {
   private static final String SAVEPOINT = "SAVEPOINT ordering_engine_jta";

@@ -5,8 +5,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks, for each thread, the deadline of the current call's lock waits in the application's
- * transaction. Thread-safe.
+ * Tracks each thread's deadline for lock waits in the application's transaction. All waits of one
+ * call share a deadline. Thread-safe.
  */
 final class LockWaitDeadlines {
   /** The timeout when the store is called directly rather than through the engine. */
@@ -26,8 +26,7 @@ final class LockWaitDeadlines {
   /**
    * Creates the tracker for one store.
    *
-   * @param lockTimeout the configured timeout per call, which overrides the engine's timeout; or
-   *     null
+   * @param lockTimeout how long one call may wait for locks, or null to use the engine's timeout
    */
   LockWaitDeadlines(@Nullable Duration lockTimeout) {
     this.lockTimeout = lockTimeout;

@@ -6,7 +6,8 @@ import org.jdbi.v3.core.statement.StatementContext;
 
 /**
  * A SQL parser that treats every question mark as a positional parameter. JDBI's own parsers also
- * look for named parameters, which takes longer than most of a process's first queries.
+ * look for named parameters. In a newly started process, that parsing takes longer than most
+ * queries.
  */
 final class PositionalParameterParser implements SqlParser {
   @Override

@@ -96,8 +96,9 @@ public final class StoreSessionFactory {
   }
 
   /**
-   * Runs work in a new session, without a commit marker. Suitable for reads, and for writes whose
-   * outcome need not be determined if the response is lost.
+   * Runs work in a new session. If the response to a commit is lost, this method does not find out
+   * whether the commit took effect. Use it only for reads, and for writes whose outcome may stay
+   * unknown.
    */
   <R extends @Nullable Object> R run(Work<R> work) {
     try (StoreSession session = open()) {

@@ -31,8 +31,8 @@ public interface TransactionStrategy extends QueryRunner {
   void requireUnused(UniqueKey<CommandKeyRow> key);
 
   /**
-   * Returns locking reads that see past the snapshot of the application's transaction, or null if
-   * they are unavailable or unnecessary.
+   * Returns reads that lock rows and see commits made after the application's transaction took its
+   * snapshot. Returns null if such reads are unavailable or unnecessary.
    */
   default @Nullable LockingReads lockingReads() {
     return null;

@@ -36,7 +36,7 @@ final class ApplicationWebhookEndpointTest {
   private static final String INVOICE = MockStripe.event("invoice.paid", "pi_1");
   private static ConfigurableApplicationContext context;
 
-  @Profile("subscriptions") // hides it from the component scan of StripeShopTest
+  @Profile("subscriptions") // hides this class from StripeShopTest's component scan
   @EnableAutoConfiguration
   @RestController
   static class Subscriptions {
@@ -47,8 +47,8 @@ final class ApplicationWebhookEndpointTest {
     }
 
     /**
-     * Permits all requests. The query strings {@code csrf} and {@code login} simulate two common
-     * misconfigurations, which require a CSRF token or a login for the webhook.
+     * Permits all requests, except in two simulated misconfigurations. With the query string {@code
+     * csrf}, the webhook requires a CSRF token. With {@code login}, it requires a login.
      */
     @Bean
     SecurityFilterChain security(HttpSecurity http) throws Exception {
@@ -94,7 +94,7 @@ final class ApplicationWebhookEndpointTest {
   }
 
   @Test
-  void applicationEndpointReceivesBodyAndSetsStatus() throws Exception {
+  void eventIsForwardedToApplicationEndpoint() throws Exception {
     String payment = MockStripe.event("payment_intent.succeeded", "pi_unknown");
     String failing = MockStripe.event("invoice.voided", "pi_1");
     assertThat(send("", INVOICE, MockStripe.SECRET)).isEqualTo(204);

@@ -59,7 +59,8 @@ final class StripeShopTest {
   private static final int CUSTOMERS = 40;
   private static final String LOGIN =
       "Basic " + Base64.getEncoder().encodeToString("user:test".getBytes(UTF_8));
-  private static final PasswordEncoder PASSWORDS = new BCryptPasswordEncoder(4); // minimum cost
+  private static final PasswordEncoder PASSWORDS =
+      new BCryptPasswordEncoder(4); // BCrypt's lowest cost
   private static final MockStripe ACCOUNT = new MockStripe();
   private static final HttpClient STRIPE = HttpClient.newHttpClient();
   private static ConfigurableApplicationContext context;
@@ -147,7 +148,7 @@ final class StripeShopTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/plain", "/transactional"})
-  void concurrentCustomersPayAndCancelledOrderIsRefunded(String path) throws Exception {
+  void concurrentCustomersCanPayAndGetRefunded(String path) throws Exception {
     OrderingEngine engine = context.getBean(OrderingEngine.class);
     ShopFixtures shop = ShopFixtures.over(engine);
     long mug = shop.product("Mug", 1_000, CUSTOMERS).id().value();
